@@ -486,6 +486,7 @@ export class AppDriver {
 
   async #close(answer: number): Promise<void> {
     await this.electron.evaluate(({ BrowserWindow, dialog }, response) => {
+      Object.assign(globalThis, { question: '' });
       dialog.showMessageBox = (...asked: readonly unknown[]) => {
         const { message } = asked.at(-1) as { readonly message: string };
         Object.assign(globalThis, { question: message });

@@ -14,9 +14,9 @@ import { freePort } from '../free-port.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { axeViolations } from './axe.ts';
 import type { AppDriver } from './electron-app.ts';
-import { answerSaveDialog } from './file-steps.ts';
 import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
+import { answerFileDialogs } from './window-steps.ts';
 
 /** Enough messages that the window first loads only the newest, as for any long history. */
 const MESSAGES = 5_500;
@@ -112,7 +112,7 @@ test('search jumps to an old message, and back to the previous position', async 
 
 test('the whole history is exported to a verifiable file', async () => {
   const path = join(launcher.folder, 'years.json');
-  await answerSaveDialog(ada, path);
+  await answerFileDialogs(ada, path);
   await ada.chooseInMenu(t.menu.file, t.commands.export);
   const exporting = ada.page.getByRole('dialog', { name: like(t.export.title(ANY)) });
   await exporting.getByRole('radio', { name: t.export.forms.json.name }).check();

@@ -58,13 +58,6 @@ export function pictureSizes({ conversation }: AppDriver): Promise<readonly stri
   );
 }
 
-/** A test cannot operate the native dialog. */
-export async function answerSaveDialog({ electron }: AppDriver, path: string): Promise<void> {
-  await electron.evaluate(({ dialog }, filePath) => {
-    dialog.showSaveDialog = async () => ({ canceled: false, filePath });
-  }, path);
-}
-
 /** Null while there is no file. */
 export function readFileOrNull(path: string): Uint8Array | null {
   try {

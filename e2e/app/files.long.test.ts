@@ -6,20 +6,16 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { latin1Bytes } from '../../shared/files/bytes.ts';
 import { segment, tiff } from '../../shared/files/testing/samples.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver } from './electron-app.ts';
-import {
-  answerSaveDialog,
-  PASTED,
-  pastePicture,
-  pictureSizes,
-  readFileOrNull,
-} from './file-steps.ts';
+import { PASTED, pastePicture, pictureSizes, readFileOrNull } from './file-steps.ts';
 import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
-import { enterBensGroup, fileAt, sendFile, startMember } from './window-peers.ts';
+import { enterBensGroup, fileAt, startMember } from './window-peers.ts';
+import { answerFileDialogs } from './window-steps.ts';
 
 let ada: AppDriver;
 
@@ -58,7 +54,7 @@ async function send(name: string, buffer = sample(name)): Promise<void> {
 /** Clicks Save in `within`, and returns the saved bytes. */
 async function saved(within: Locator, name: string): Promise<Buffer> {
   const path = join(launcher.folder, name);
-  await answerSaveDialog(ada, path);
+  await answerFileDialogs(ada, path);
   await within.getByRole('button', { name: t.files.save }).click();
   await expect.poll(() => readFileOrNull(path)?.length).toBeTruthy();
   return readFileSync(path);

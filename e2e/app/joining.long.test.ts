@@ -59,8 +59,6 @@ test('an unresponsive seed is named, and joined automatically once it is up', as
   await app.saveScreenshots('joining');
   // No tray would bring a closed window back here.
   expect(await app.cancelClose()).toBe(t.joining.closing.message);
-  // The driver would take this question for that of a later test.
-  await app.electron.evaluate(() => Object.assign(globalThis, { question: '' }).question);
 
   // Going back preserves the form's input.
   await app.page.getByRole('button', { name: t.common.cancel }).click();

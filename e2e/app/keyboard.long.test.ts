@@ -1,6 +1,6 @@
 /**
  * The keyboard in one window: starting a group, the focus, undo and formatting; then the import of an old chat. axe audits the main states,
- * and accessibility.long.test.ts the rarer ones. Each test continues from the previous one.
+ * and layout.long.test.ts the rarer ones. Each test continues from the previous one.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

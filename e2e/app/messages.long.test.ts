@@ -11,14 +11,13 @@ import { finalAt } from '../../main/peer/testing/peers.ts';
 import { createCertificate } from '../../main/platform/network/certificate.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { appendForgedText, connectAttacker, newerRecord } from '../processes/attacker.ts';
-import { Cluster } from '../processes/cluster.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { answerSaveDialog } from './file-steps.ts';
 import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
 import { enterBensGroup, joinAsAda, recordAt, startMember } from './window-peers.ts';
+import { answerFileDialogs, newCluster } from './window-steps.ts';
 
 let ada: AppDriver;
 
@@ -92,7 +91,7 @@ test('the palette renames, finds a day, exports, and leaves the only group', asy
     [t.export.forms.text.name, 'Cabin weekend'],
   ] as const) {
     const path = join(launcher.folder, form);
-    await answerSaveDialog(ada, path);
+    await answerFileDialogs(ada, path);
     await choose(t.commands.export);
     const exporting = page.getByRole('dialog', { name: t.export.title('Cabin weekend') });
     await exporting.getByRole('radio', { name: form }).check();
@@ -303,12 +302,6 @@ test('the sender adds a link preview on request, and a reader does not contact t
   await composer.press('Enter');
   await conversation.getByRole('link', { name: /^The longest title/ }).waitFor();
 });
-
-function newCluster(): Cluster {
-  const cluster = new Cluster();
-  onTestFinished(() => cluster.close());
-  return cluster;
-}
 
 test('forged messages are marked, and records of a newer version show a placeholder', async () => {
   const cluster = newCluster();

@@ -4,6 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { finalAt, linkOf, SILENT } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { sampleMessages, telegramChat } from '../../shared/archive/testing/exports.ts';
@@ -15,7 +16,7 @@ import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
 import { Phone } from './phone.ts';
 import { ANY, like } from './text-patterns.ts';
-import { fileAt, recordAt, sendFile, startMember } from './window-peers.ts';
+import { fileAt, recordAt, startMember } from './window-peers.ts';
 
 let phone: Phone;
 let app: AppDriver;

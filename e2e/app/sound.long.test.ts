@@ -6,13 +6,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { afterEach, beforeAll, expect, test } from 'vitest';
+import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
-import { enterBensGroup, fileAt, sendFile } from './window-peers.ts';
+import { enterBensGroup, fileAt } from './window-peers.ts';
 
 const [WIDTH, HEIGHT] = [6000, 900];
 

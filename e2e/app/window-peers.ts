@@ -3,8 +3,6 @@ import { expect, vi } from 'vitest';
 import type { Peer, PeerOptions } from '../../main/peer/assembly/peer.ts';
 import { openLocalStore } from '../../main/peer/storage/testing/local-store.ts';
 import { linkOf, startPeer, type TestPeer, valueOf } from '../../main/peer/testing/peers.ts';
-import type { Attachment } from '../../shared/files/attachment.ts';
-import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
 import type { AppDriver } from './electron-app.ts';
@@ -49,13 +47,4 @@ export async function fileAt(peer: Peer, wanted: object) {
   const { file, id } = await recordAt(peer, { file: expect.anything(), ...wanted });
   await expect.poll(() => peer.files.stateOf(id)?.localBytes, { interval: 20 }).toBe(file.size);
   return { id, file, bytes: Buffer.from(await peer.files.read(id, 0, file.size)) };
-}
-
-export async function sendFile(peer: Peer, bytes: Uint8Array, given: Partial<Attachment>) {
-  const intake = await peer.files.startImport();
-  for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
-    await intake.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
-  const plain = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
-  const file = { ...plain, ...given, digest: await intake.end(), size: bytes.length };
-  valueOf(await peer.messages.sendFile(file, { text: '' }));
 }

@@ -1,4 +1,4 @@
-/** Attacks on real sockets: foreign addresses, impostors and floods. headless/attacks.story.test.ts has those on the log's rules. */
+/** Attacks on real sockets: foreign addresses, impostors and floods. stories/attacks.story.test.ts has those on the log's rules. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** A member's fork does not affect the other members. headless/fork.story.test.ts runs with the default delay. */
+/** A member's fork does not affect the other members. stories/fork.story.test.ts runs with the default delay. */
 import { expect } from 'vitest';
 import { forkSignedBytes, encodeRoots, groupOf } from '../../main/peer/keys/group-id.ts';
 import { createIdentity } from '../../main/peer/keys/identity.ts';

@@ -1,4 +1,4 @@
-/** Relays and file servers beside real processes: their options, `check`, and older apps. headless/mailbox.story.test.ts has the stories. */
+/** Relays and file servers beside real processes: their options, `check`, and older apps. stories/mailbox.story.test.ts has the stories. */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Restores, repairs and forks beside released peers. headless/restore.story.test.ts has those among current ones. */
+/** Restores, repairs and forks beside released peers. stories/restore.story.test.ts has those among current ones. */
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { backUp, backupOf, restore } from './fixtures/backup.ts';

@@ -1,4 +1,5 @@
 /** The steps of the stories about files and histories on file servers. */
+import type { Attachment } from '../../../../../shared/files/attachment.ts';
 import { FILE_CHUNK_BYTES } from '../../../../../shared/files/chunks.ts';
 import type { Entry } from '../../../../../shared/protocol/types.ts';
 import { must } from '../../../../../shared/util/assert.ts';
@@ -9,22 +10,17 @@ import { expect } from 'vitest';
 
 export const PHONE = { learner: true };
 
-export async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
+export async function sendFile(
+  peer: Peer,
+  bytes: Uint8Array,
+  given: Partial<Attachment> = {},
+): Promise<string> {
   const intake = must(await peer.files.startImport(), 'the group is open');
   for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
     await intake.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
-  const file = {
-    digest: await intake.end(),
-    size: bytes.length,
-    name: 'a.bin',
-    media: 'file' as const,
-  };
-  return valueOf(
-    await peer.messages.sendFile(
-      { ...file, width: 0, height: 0, thumbnail: new Uint8Array(0) },
-      { text: '' },
-    ),
-  );
+  const plain = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
+  const file = { ...plain, ...given, digest: await intake.end(), size: bytes.length };
+  return valueOf(await peer.messages.sendFile(file, { text: '' }));
 }
 
 export async function postFile(sender: Person, bytes: Buffer): Promise<string> {
