@@ -320,7 +320,7 @@ const inBackground = {
 };
 
 /** These tests start the built programs, some of them in a hook for all tests of a file. */
-const onPrograms = { ...common, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };
+const onPrograms = { ...inNode, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };
 
 const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] = [
   {
@@ -368,7 +368,7 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     expect: { poll: WINDOW_POLL },
     ...testsIn('e2e/app/**/*.test.ts'),
     // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens its own.
-    maxWorkers: hasDisplay() ? 1 : 2,
+    maxWorkers: hasDisplay() ? 1 : 3,
     fileParallelism: !hasDisplay(),
     sequence: { groupOrder: 3 },
   },
