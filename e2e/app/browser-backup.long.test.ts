@@ -1,7 +1,7 @@
 /** A member moves by backup files: between pages, with and without OPFS, and to and from the app. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { completeRestore } from '../../main/backup/complete-restore.ts';
 import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
 import { writeBackupFile } from '../../main/backup/write-backup.ts';
@@ -13,19 +13,26 @@ import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { backUpPage, restorePage, submitBackup } from './backup-steps.ts';
-import {
-  finalTexts,
-  groupAtPageServer,
-  groupOnSite,
-  joinOnSite,
-  shownTexts,
-} from './browser-peer.ts';
+import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
-import { launcher } from './launcher-per-test.ts';
-import { Phone } from './phone.ts';
+import { launcher } from './launcher-per-file.ts';
+import { openPhone, type VisitingPhone } from './visiting-phone.ts';
 
-async function expectHeard(phone: Phone, ada: Peer, text: string): Promise<void> {
-  await phone.say(text);
+/** Each test has origins of its own, and so empty storage on both. */
+let old: VisitingPhone;
+let phone: VisitingPhone;
+
+beforeAll(async () => {
+  [old, phone] = [await openPhone(launcher), await openPhone(launcher)];
+});
+
+afterEach(async ({ task }) => {
+  // A failed test's screenshots are taken afterwards.
+  if (task.result?.state !== 'fail') await Promise.all([old.close(), phone.close()]);
+});
+
+async function expectHeard(ben: VisitingPhone, ada: Peer, text: string): Promise<void> {
+  await ben.say(text);
   await expect.poll(() => finalTexts(ada)).toContain(text);
   expect(
     ada
@@ -49,7 +56,9 @@ function failAtDatabase(): void {
 
 test('a page whose site is gone backs up, and its file restores on another site after three failures', async () => {
   const { ada, site, url } = await groupOnSite(launcher);
-  const old = await joinOnSite(launcher, url);
+  await old.visit(url);
+  await old.accept('Ben');
+  await old.app.untilOpen();
   await expectHeard(old, ada, 'before');
   await pastePicture(old.app, { type: 'image/png' });
   await old.say('');
@@ -70,12 +79,12 @@ test('a page whose site is gone backs up, and its file restores on another site 
   await old.app.untilOpen();
   const small = await backUpPage(old, join(launcher.folder, 'small'), { omitsFiles: true });
   const backup = await backUpPage(old, join(launcher.folder, 'whole'));
-  await old.app.kill();
+  await old.close();
   const root = join(launcher.folder, 'unpacked');
   valueOf(await restoreBackupFile({ ...small, root }));
   expect(readdirSync(root, { recursive: true }).join()).not.toContain(BLOB_FOLDER);
 
-  const phone = await Phone.open(launcher, url.replace(site.url, other.url));
+  await phone.visit(url.replace(site.url, other.url));
   const { page } = phone.app;
   await phone.app.saveScreenshots('site-has-backup');
   await page.getByRole('link', { name: siteEnglish.invitation.hasBackup }).click();
@@ -107,12 +116,12 @@ test('a page whose site is gone backs up, and its file restores on another site 
 
 test('without OPFS a restored membership outlasts a reload', async () => {
   const { ada, url } = await groupAtPageServer('plain.test');
-  const old = await Phone.open(launcher, url);
+  await old.visit(url);
   await old.join('Ben');
   await expectHeard(old, ada, 'before');
   const backup = await backUpPage(old, join(launcher.folder, 'backup'));
-  await old.app.kill();
-  const phone = await Phone.open(launcher, url);
+  await old.close();
+  await phone.visit(url);
   await restorePage(phone, backup);
   await phone.app.page.reload();
   await expect.poll(() => shownTexts(phone)).toEqual(['before']);
@@ -121,11 +130,11 @@ test('without OPFS a restored membership outlasts a reload', async () => {
 
 test('a page’s copy gets a vote on a computer, and gives it back in a page, which needs OPFS for that', async () => {
   const { ada, url } = await groupAtPageServer('localhost');
-  const old = await Phone.open(launcher, url);
+  await old.visit(url);
   await old.join('Ben');
   await expectHeard(old, ada, 'before');
-  const backup = await backUpPage(old, join(launcher.folder, 'backup'));
-  await old.app.kill();
+  const backup = await backUpPage(old, join(launcher.folder, 'voter'));
+  await old.close();
 
   const root = join(launcher.folder, 'app');
   valueOf(await restoreBackupFile({ ...backup, root }));
@@ -139,10 +148,9 @@ test('a page’s copy gets a vote on a computer, and gives it back in a page, wh
   valueOf(await writeBackupFile({ ...backup, root }));
 
   const plain = await groupAtPageServer('plain.test');
-  const tab = await Phone.open(launcher, plain.origin);
-  await expect(restorePage(tab, backup)).rejects.toThrow(t.backup.problems['needs-storage']);
-  await tab.app.kill();
-  const phone = await Phone.open(launcher, url);
+  await phone.visit(plain.origin);
+  await expect(restorePage(phone, backup)).rejects.toThrow(t.backup.problems['needs-storage']);
+  await phone.visit(url);
   await restorePage(phone, backup);
   await expectHeard(phone, ada, 'after');
   await expect.poll(() => ada.status().voters).toEqual([1]);

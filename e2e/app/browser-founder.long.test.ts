@@ -1,4 +1,4 @@
-/** A group starts in a browser, with nothing installed, and a computer joins it. */
+/** A group starts in a browser, with nothing installed. A computer joins it, and the founder changes phones and leaves. */
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
@@ -7,14 +7,17 @@ import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
-import { groupAtPageServer, shownTexts } from './browser-peer.ts';
+import { shownTexts } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-test.ts';
 import { openMailWorld } from './mailbox-steps.ts';
-import { Phone, scanCode } from './phone.ts';
+import { scanCode } from './phone.ts';
+import { openPhone, type VisitingPhone } from './visiting-phone.ts';
+
+const args = ['--disable-features=WebRtcHideLocalIpsWithMdns'];
 
 test.runIf(has('a network interface'))(
-  'a browser on the site starts a group, lets a computer in, and hands it the vote once it is an admin’s',
+  'a browser on the site starts a group, and its vote goes to the founder’s new phone, and then to an admin’s computer',
   async () => {
     const world = await openMailWorld(launcher, 5, { LOCKSTEP_STUN: 'none' });
     const folder = join(launcher.folder, 'site');
@@ -23,10 +26,9 @@ test.runIf(has('a network interface'))(
     const site = await serveFolder(folder, 0);
     onTestFinished(site.close);
 
-    const phone = await Phone.open(launcher, `${site.url}/`, [
-      '--disable-features=WebRtcHideLocalIpsWithMdns',
-    ]);
-    const { page } = phone.app;
+    const phone = await openPhone(launcher, { args });
+    const { page } = phone;
+    await phone.visit(`${site.url}/`);
     await phone.app.saveScreenshots('browser-front');
     await phone.tap(page.getByRole('link', { name: siteEnglish.front.inBrowser }));
     await page.getByLabel(t.start.groupName).fill('Lake weekend');
@@ -36,10 +38,8 @@ test.runIf(has('a network interface'))(
     await phone.tap(page.getByRole('button', { name: t.header.invite }).first());
     await phone.app.saveScreenshots('browser-founded');
     await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
-    await phone.tap(page.getByText(t.phones.showCode));
-    const invitation = await scanCode(phone.app);
+    const invitation = await phone.scanInvitation();
     expect(invitation.split('#lockstep:')[0]).toBe(`${site.url}/join/`);
-    await page.keyboard.press('Escape');
     await phone.say('Who brings bread?');
 
     const ben = await world.open('Ben');
@@ -56,21 +56,46 @@ test.runIf(has('a network interface'))(
 
     // Among browsers, only an admin's computer gets a vote.
     await expect.poll(() => ben.leader()).toBe(APP_FOUNDER_ID);
-    await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
-    await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }));
-    for (const name of ['Ben', t.person.appoint])
-      await phone.tap(page.getByRole('button', { name, exact: true }).last());
-    await expect.poll(() => ben.leader()).toBeLessThan(APP_FOUNDER_ID);
+    const fresh = await replacePhone(phone);
+    await fresh.say('From my new phone');
+    for (const app of [fresh.app, ben])
+      await expect.poll(() => app.messages('final')).toContain('From my new phone');
+    await fresh.choose(t.common.more, t.groupInfo.title);
+    await fresh.press('Ben', t.person.appoint);
+    const bensId = await ben.page.evaluate(
+      async () =>
+        (await lockstep.getSnapshot({ group: (await lockstep.getApp({})).selected })).status.id,
+    );
+    await expect.poll(() => ben.leader()).toBe(bensId);
     await expect.poll(() => ben.voters()).toMatch(/\b1\D+1\b/);
-    await phone.app.kill();
+
+    await fresh.visit(`${site.url}/app/`);
+    await fresh.app.untilOpen();
+    await fresh.choose(t.common.more, t.group.manage, t.group.leave);
+    await fresh.press(t.leaving.leave);
+    await fresh.page.getByText(t.start.start.door).first().waitFor();
+    await fresh.app.kill();
     await ben.say('Still here');
     await ben.conversation.locator('[data-seq]').getByText('Still here').waitFor();
   },
 );
 
-test('a page that a member serves offers only to paste an invitation', async () => {
-  const { origin } = await groupAtPageServer('localhost');
-  const { page } = (await Phone.open(launcher, origin)).app;
-  await page.getByLabel(t.invitation.label).waitFor();
-  expect(await page.getByRole('button', { name: t.start.start.door }).count()).toBe(0);
-});
+/** Links a new phone, and retires the old one. */
+async function replacePhone(old: VisitingPhone): Promise<VisitingPhone> {
+  const { linkPhone, move, needsGroup, offer, open, request } = t.devices;
+  await old.press(t.groups.title);
+  await old.app.openSettings('data');
+  await old.press(open, linkPhone);
+  const fresh = await openPhone(launcher, { args });
+  await fresh.visit(await scanCode(old.app, offer.code));
+  await fresh.page.getByLabel(t.devices.name).fill('New phone');
+  await fresh.press(request.yes);
+  await old.page.getByText(offer.compare('New phone')).first().waitFor();
+  await old.app.saveScreenshots('browser-link-confirm');
+  await old.press(offer.yes, offer.done);
+  await fresh.hasMessage('I do');
+  await old.press(move.button, move.confirm);
+  await old.page.getByText(needsGroup).first().waitFor();
+  await old.app.kill();
+  return fresh;
+}

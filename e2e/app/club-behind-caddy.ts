@@ -14,15 +14,24 @@ export async function openClub(launcher: AppLauncher, origin: string, wrap: read
   mkdirSync(home);
   const program = await installServer(home);
   const certificate = await startCaddy(launcher, origin, wrap);
+  async function serve(folder: string, options: readonly string[], prefix: readonly string[] = []) {
+    const args = ['--json', '--data', folder, ...options];
+    const server = new PeerProcess({ args, home, program, wrap: prefix });
+    launcher.onClose(async () => void (await server.kill()));
+    await server.event('ready');
+    return server;
+  }
   return {
     certificate,
-    start: async () => {
-      const args = ['--json', '--data', data, '--serve', origin, '--group-name', 'Rowing club'];
-      const server = new PeerProcess({ args, home, program, wrap });
-      launcher.onClose(async () => void (await server.kill()));
-      await server.event('ready');
-      return server;
-    },
+    start: () => serve(data, ['--serve', origin], wrap),
+    /** A fresh server on the members' loopback. */
+    startAnother: (port: number) =>
+      serve(join(home, 'another'), [
+        '--serve',
+        `http://localhost:${port}`,
+        '--pages',
+        String(port),
+      ]),
     run: (...args: string[]) =>
       String(execFileSync(process.execPath, [program, ...args, '--data', data])),
     /** The contents of all files in the server's folder. */

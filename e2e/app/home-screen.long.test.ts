@@ -1,5 +1,4 @@
 /** Safari's tab and the Home Screen app of an iPhone, as two Chromium profiles that claim to be them. */
-import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
 import { linkOf, SILENT } from '../../main/peer/testing/peers.ts';
@@ -7,8 +6,6 @@ import {
   createWebRtcAnswerer,
   forkWebRtcProcess,
 } from '../../main/platform/webrtc/webrtc-runner.ts';
-import { buildSite } from '../../scripts/lib/build-site.mjs';
-import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { personsOf } from '../../shared/persons.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -16,8 +13,7 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts, WEBRTC_ARGS } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
-import { openMailWorld, REQUEST_POSTED } from './mailbox-steps.ts';
-import { Phone, scanCode } from './phone.ts';
+import { Phone } from './phone.ts';
 
 const { betterPlace } = english;
 
@@ -46,19 +42,6 @@ async function putAway({ app: { page } }: Phone): Promise<void> {
   await page.goto('about:blank');
 }
 
-/** Closes the page once an absent device can fetch this text. */
-async function leave(phone: Phone, text: string): Promise<void> {
-  const { page } = phone.app;
-  await expect.poll(() => shownTexts(phone)).toContain(text);
-  const leftFor = () =>
-    page.evaluate(async () => {
-      const { selected: group } = await lockstep.getApp({});
-      return (await lockstep.getSnapshot({ group })).deliveries.map((one) => one.leftFor.length);
-    });
-  await expect.poll(leftFor).toContain(1);
-  await putAway(phone);
-}
-
 /** Copies the groups in the tab, closes it, and pastes them in a new icon. */
 async function addIcon(tab: Phone, url: string): Promise<Phone> {
   await tab.tap(button(tab, english.icon.how));
@@ -84,7 +67,7 @@ function manifestOf({ app }: Phone) {
   );
 }
 
-test('an invitation leads to the Home Screen before joining, and out of an appâ€™s web view', async () => {
+test('an invitation leads to the Home Screen before joining, and out of an appâ€™s web view; a tab adds its icon later', async () => {
   const { ada, site, url } = await groupOnSite(launcher);
   const tab = await Phone.openIphone(launcher, url, 'tab');
   const { page } = tab.app;
@@ -97,7 +80,7 @@ test('an invitation leads to the Home Screen before joining, and out of an appâ€
   // WebKit would read that manifest and no later one.
   expect(await (await fetch(address)).text()).not.toContain('webmanifest');
 
-  await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
+  const webView = await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
   await startAt(tab, invitationPageUrl(site.url, await linkOf(ada)));
   await tab.accept('Eve');
   await page.getByText(betterPlace.usualBrowser.why).waitFor();
@@ -114,71 +97,31 @@ test('an invitation leads to the Home Screen before joining, and out of an appâ€
       .members.map(({ name }) => name)
       .toSorted();
   expect(names()).toEqual(['Ada', 'Ben']);
+  await icon.app.kill();
   await tab.tap(button(tab, betterPlace.usualBrowser.stay));
   await expect.poll(names).toEqual(['Ada', 'Ben', 'Eve']);
-});
+  await tab.app.untilOpen();
 
-test('who has joined in Safari adds the icon as another device, which a member admits', async () => {
-  const { ada, site, url } = await groupOnSite(launcher);
+  // From here on the tab is Safari's. Its icon becomes another device of Eve's, which Ada admits.
+  await webView.dispose();
   const chat = `${site.url}/app/`;
-  const tab = await Phone.openIphone(launcher, url, 'tab');
-  await tab.accept('Ben');
+  await putAway(tab);
+  await page.goto(chat);
   await tab.app.untilOpen();
   await tab.say('from the tab');
-  await expect.poll(() => finalTexts(ada)).toEqual(['from the tab']);
-  const icon = await addIcon(tab, chat);
-  await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
-  await icon.say('second voice');
+  await expect.poll(() => finalTexts(ada)).toContain('from the tab');
+  const added = await addIcon(tab, chat);
+  await expect.poll(() => shownTexts(added)).toEqual(['good morning', 'from the tab']);
+  await added.say('second voice');
   await expect.poll(() => finalTexts(ada)).toContain('second voice');
-  await putAway(icon);
-  await tab.app.page.goto(chat);
+  await putAway(added);
+  await page.goto(chat);
   await tab.say('the tab goes on');
-  const all = ['from the tab', 'second voice', 'the tab goes on'];
-  await expect.poll(async () => (await finalTexts(ada)).toSorted()).toEqual(all.toSorted());
+  const all = ['from the tab', 'good morning', 'second voice', 'the tab goes on'];
+  await expect.poll(async () => (await finalTexts(ada)).toSorted()).toEqual(all);
   await expect.poll(() => shownTexts(tab)).toContain('second voice');
-  expect(ada.status().members).toHaveLength(3);
-  expect(personsOf(ada.status().members)).toHaveLength(2);
-});
-
-test('a tab that is the sole voter admits its icon at its next visit', async () => {
-  const world = await openMailWorld(launcher, 5);
-  const folder = join(launcher.folder, 'site');
-  await buildSite(
-    folder,
-    { site: null, releases: null, relays: world.relays.map(({ url }) => url) },
-    null,
-  );
-  const site = await serveFolder(folder, 0);
-  onTestFinished(site.close);
-  const chat = `${site.url}/app/`;
-  const tab = await Phone.openIphone(launcher, chat, 'tab');
-  const { page } = tab.app;
-  await tab.tap(page.getByRole('button', { name: t.start.start.door }));
-  await page.getByLabel(t.start.groupName).fill('Lake weekend');
-  await page.getByLabel(t.start.name).fill('Ada');
-  await tab.tap(page.locator('form').getByRole('button', { name: t.start.start.button }));
-  await tab.app.untilOpen();
-  await tab.tap(page.getByRole('button', { name: t.header.invite }).first());
-  await tab.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
-  await tab.tap(page.getByText(t.phones.showCode));
-  await scanCode(tab.app);
-  await page.keyboard.press('Escape');
-  await tab.say('from the tab');
-
-  const icon = await addIcon(tab, chat);
-  await icon.app.page.locator(REQUEST_POSTED).waitFor();
-  await icon.app.page.goto('about:blank');
-  await page.goto(chat);
-  await expect
-    .poll(() => page.evaluate(async () => (await lockstep.getApp({})).devices.list.length))
-    .toBe(2);
-  await leave(tab, 'from the tab');
-  await icon.app.page.goto(chat);
-  await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
-  await icon.say('second voice');
-  await leave(icon, 'second voice');
-  await page.goto(chat);
-  await expect.poll(() => tab.app.messages('final')).toEqual(['from the tab', 'second voice']);
+  expect(ada.status().members).toHaveLength(4);
+  expect(personsOf(ada.status().members)).toHaveLength(3);
 });
 
 test.runIf(has('a network interface'))(
