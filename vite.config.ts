@@ -4,7 +4,7 @@
  * and Node 20.18. scripts/build.mjs decides when to build.
  */
 import react from '@vitejs/plugin-react';
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
@@ -12,6 +12,7 @@ import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } fro
 import { dictionaries } from './build/dictionaries.ts';
 import { splitByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
+import { repositoryFiles } from './e2e/repository-files.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
@@ -269,9 +270,11 @@ function unitTestsIn(
 /** The unit tests without a DOM. */
 const NODE_TESTS = ['{shared,main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'];
 /** Only Vite's module runner can replace a module, or load it again. */
-const MOCKING_TESTS = globSync(NODE_TESTS, { cwd: root })
-  .filter((file) => /\bvi\.(?:mock|doMock|resetModules)\(/.test(readFileSync(root + file, 'utf8')))
-  .map((file) => file.replaceAll('\\', '/'));
+const MOCKING_TESTS = repositoryFiles().filter(
+  (file) =>
+    /^(?:main|preload|scripts|web)\/.*\.test\.ts$/.test(file) &&
+    /\bvi\.(?:mock|doMock|resetModules)\(/.test(readFileSync(root + file, 'utf8')),
+);
 
 /** Most of these files take less time than the start of a process, so they share one. */
 const inNode = {
