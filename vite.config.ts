@@ -322,8 +322,22 @@ const inBackground = {
   sequence: { groupOrder: 4 },
 };
 
+const OUTSIDE_E2E = ['main', 'scripts', 'shared', 'web'].map(
+  (folder) =>
+    new RegExp(
+      `^${(root + folder).replaceAll('\\', '/').replaceAll(/[^\w/]/g, '.')}/.*\\.(?:ts|mjs)$`,
+    ),
+);
+
 /** These tests start the built programs, some of them in a hook for all tests of a file. */
-const onPrograms = { ...inNode, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };
+const onPrograms = {
+  ...inNode,
+  pool: 'forks',
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
+  // Only the fixtures in e2e/ must be fresh for each file. The product is loaded once, and the site is compiled once.
+  server: { deps: { external: OUTSIDE_E2E } },
+};
 
 const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] = [
   {
@@ -371,7 +385,7 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     expect: { poll: WINDOW_POLL },
     ...testsIn('e2e/app/**/*.test.ts'),
     // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens its own.
-    maxWorkers: hasDisplay() ? 1 : 3,
+    maxWorkers: hasDisplay() ? 1 : 2,
     fileParallelism: !hasDisplay(),
     sequence: { groupOrder: 3 },
   },

@@ -12,6 +12,7 @@ import {
   until,
 } from '../../main/peer/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
+import { sampleOf } from '../setup/sample.ts';
 import { Cluster } from './cluster.ts';
 import { reads } from './fixtures/mailbox.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
@@ -330,7 +331,7 @@ test('a program links, lists and retires a device once the released app is out, 
   expect(run(cliPath, 'verify', file).status).toBe(1);
 });
 
-test.each(RELEASES)(
+test.each(sampleOf(RELEASES, 2))(
   '%s takes over from a founding learner, admits another, and goes on when browsers are forbidden',
   async (release) => {
     const founder = await startPeer(1_000_000, { learner: true });

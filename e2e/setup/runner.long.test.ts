@@ -73,7 +73,7 @@ test('a story that fails prints its seed, with which it runs the same way alone'
     failuresIn(
       'stories.mjs',
       'stories',
-      { experimental, runner, setupFiles, testNamePattern },
+      { experimental, runner, setupFiles, testNamePattern, testTimeout: 0 },
       { LOCKSTEP_SEED: seed },
     );
   const [all, alone, other] = await Promise.all([

@@ -12,7 +12,7 @@ const PROGRAM = fileURLToPath(new URL('run.ts', import.meta.url));
 const CPU_SECONDS_MAX = 400;
 const SEEDS = [1, 3, 4];
 /** Loading and warming up the code takes about as long as a story. */
-const STORIES_PER_PROCESS = 5;
+const STORIES_PER_PROCESS = 14;
 
 const batches = Map.groupBy(Object.keys(STORIES), (_, at) => Math.floor(at / STORIES_PER_PROCESS));
 

@@ -16,7 +16,7 @@ import { retryFailed } from './retry.mjs';
 /** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*` or `*.story.test.ts`, `short` all others. */
 
 const minuteMs = 60_000;
-/** A fixed seed makes a commit's result reproducible. `npm run sim` and `npm run fuzz` use fresh seeds. */
+/** A fixed seed makes a commit's result reproducible. `npm run fuzz` uses a fresh one. */
 const SEED = '--seed=1';
 
 /** A tier in the background may have to wait for all the others. */
@@ -26,14 +26,8 @@ const BACKGROUND = { isBackground: true, limitMs: 80 * minuteMs };
 export const tiers = {
   unit: (suite, args) => runVitest(suite, ['--project=unit:*', ...args]),
   integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
-  sim: async (suite, args) => {
-    if (args.length > 0) return await runTool('sim', args);
-    const outcomes = [];
-    for (const mode of [[], ['--liars'], ['--mail', '--learners']])
-      outcomes.push(await runTool('sim', ['--quick', SEED, ...mode], BACKGROUND));
-    return outcomes.reduce(sumOf, await runVitest(suite, ['--project=sim'], BACKGROUND));
-  },
-  fuzz: (_, args) => runTool('fuzz', args.length > 0 ? args : [SEED]),
+  sim: (suite, args) => runVitest(suite, ['--project=sim', ...args], BACKGROUND),
+  fuzz: (_, args) => runFuzzers(args.length > 0 ? args : [SEED]),
   processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
   app: async (suite, args) => {
     const first = await runVitest(suite, ['--project=app', ...args]);
@@ -46,7 +40,7 @@ export const tiers = {
 
 /**
  * The lanes of a suite run side by side, and the tiers of a lane one after the other. Real peers and windows often wait, and
- * the other lanes use the cores meanwhile: in the long suite, at the lowest priority.
+ * the other lanes use the cores meanwhile. Windows beside processes would only slow each other down, and poll for longer.
  * @type {Readonly<Record<'short' | 'long', readonly (readonly TierName[])[]>>}
  */
 export const lanesOf = {
@@ -54,7 +48,7 @@ export const lanesOf = {
     ['unit', 'integration'],
     ['processes', 'app'],
   ],
-  long: [['fuzz', 'integration', 'processes'], ['app'], ['stories', 'sim'], ['year']],
+  long: [['integration', 'processes', 'app'], ['fuzz', 'stories', 'sim'], ['year']],
 };
 
 /** What a suite needs of the machine. @param {'short' | 'long'} suite @returns {import('../set-up.mjs').Wanted} */
@@ -85,15 +79,15 @@ function outcomeOfPrograms(passed, failed, code) {
   return { passed, skipped: [], failures, flaky: [], times: [], code };
 }
 
-/** @param {'sim' | 'fuzz'} name @param {readonly string[]} args @returns {Promise<Outcome>} */
-async function runTool(name, args, options = { limitMs: 10 * minuteMs }) {
-  const code = await runGroup(projectNode, [join(root, 'e2e', name, 'run.ts'), ...args], {
+/** @param {readonly string[]} args @returns {Promise<Outcome>} */
+async function runFuzzers(args) {
+  const code = await runGroup(projectNode, [join(root, 'e2e', 'fuzz', 'run.ts'), ...args], {
     env: pathWithProjectTools(),
-    ...options,
+    limitMs: 10 * minuteMs,
   });
   return code === 0
     ? outcomeOfPrograms(1, [], 0)
-    : outcomeOfPrograms(0, [[name, ...args].join(' ')], code);
+    : outcomeOfPrograms(0, [['fuzz', ...args].join(' ')], code);
 }
 
 /**

@@ -24,6 +24,7 @@ import {
   describeLogStoreContract,
   wideTail,
 } from './store.acceptance.ts';
+import { openLocalStore } from './testing/local-store.ts';
 import { packOp } from './write-codec.ts';
 import SqliteDatabase from 'better-sqlite3';
 import {
@@ -64,9 +65,9 @@ function tryOpen(folder: string, handlers = ignore): Promise<Result<LogStore, Pe
   return openSqliteLogStore({ folder, tail: wideTail, handlers });
 }
 
-function opener(folder: string): OpenStore {
+function opener(folder: string, open = openSqliteLogStore): OpenStore {
   return async (handlers, tail) => {
-    const opened = await openSqliteLogStore({ folder, tail, handlers });
+    const opened = await open({ folder, tail, handlers });
     if (!opened.ok) throw new Error(opened.error.message);
     return opened.value;
   };
@@ -96,7 +97,7 @@ function folderWith(count: number): Promise<string> {
 /** A folder with this log, all but its last two entries final, and these pending messages. */
 async function folderOf(log: readonly Entry[], pending: readonly Message[]): Promise<string> {
   const folder = newFolder();
-  const driver = await drive(opener(folder));
+  const driver = await drive(opener(folder, openLocalStore));
   await driver.store.saveMetadata(metadata);
   await driver.store.saveGroup(group, log[0] ?? null);
   driver.write(
