@@ -24,10 +24,12 @@ jobs:
             command: npm run fuzz -- --runs=20000 --keep
           - name: property tests
             command: LOCKSTEP_SEED=$RANDOM$RANDOM npx vitest run --project=unit:* --project=integration:* --project=stories
+          - name: all that the long suite samples
+            command: npm run test:long -- --all
           - name: nemesis
             command: for run in {1..10}; do npx node e2e/processes/trials/nemesis.ts --minutes 1 || exit; done
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:

@@ -509,14 +509,6 @@ export class AppDriver {
     }, byMs);
   }
 
-  /** Advances the main process's monotonic clock by this many milliseconds. */
-  async advanceMonotonicClock(ms: number): Promise<void> {
-    await this.electron.evaluate((_, ahead) => {
-      const now = performance.now.bind(performance);
-      performance.now = () => now() + ahead;
-    }, ms);
-  }
-
   /** Sends SIGTERM, as a logout does, and returns the exit code. */
   async terminate(): Promise<number | null> {
     const ended = this.#ended();

@@ -4,6 +4,8 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 
 const START = Date.UTC(2027, 0, 4, 9);
 const HANG_MS = 10 * 60_000;
+/** More tasks than this without any time passing are taken for an endless loop. */
+const INSTANT_TASKS_MAX = 1_000_000;
 const BETWEEN_JUMPS_MS = 3_000;
 
 interface Task {
@@ -84,9 +86,12 @@ export async function drive<Value>(promise: Promise<Value>, hangMs = HANG_MS): P
   const progress = { isDone: false };
   void Promise.allSettled([promise]).then(() => (progress.isDone = true));
   await settle();
-  while (!progress.isDone) {
+  for (let instantTasks = 0; !progress.isDone;) {
     const task = tasks.shift();
     if (task === undefined || task.at > deadline) throw new Error('a call has not returned');
+    instantTasks = task.at > now ? 0 : instantTasks + 1;
+    if (instantTasks > INSTANT_TASKS_MAX)
+      throw new Error('tasks follow each other without a pause');
     now = Math.max(now, task.at);
     await task.run();
     await settle();

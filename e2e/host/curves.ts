@@ -1,6 +1,7 @@
 /** Stands in for noble's curves, which would take most of the time. Records keep their real signatures, and letters their encryption. */
-import { createECDH, createPrivateKey, type ECDH, hash, randomBytes, sign } from 'node:crypto';
+import { createECDH, type ECDH, hash, randomBytes } from 'node:crypto';
 import { x25519 as realX25519 } from '@noble/curves/ed25519.js';
+import { p256 as realP256 } from '@noble/curves/nist.js';
 import { schnorr as realSchnorr } from '@noble/curves/secp256k1.js';
 import { memoised } from './memoised.ts';
 
@@ -33,20 +34,12 @@ function p256Key(secret: Uint8Array): ECDH {
   return key;
 }
 
-/** For Web Push, on OpenSSL. Public keys are uncompressed, and a shared secret has no valid first byte. */
+/** For Web Push. Public keys are uncompressed, and a shared secret has no valid first byte. */
 export const p256: object = {
   utils: { randomSecretKey: () => randomBytes(32) },
   getPublicKey: (secret: Uint8Array) => p256Key(secret).getPublicKey(),
   getSharedSecret: (secret: Uint8Array, publicKey: Uint8Array) =>
     Buffer.concat([Buffer.alloc(1), p256Key(secret).computeSecret(publicKey)]),
-  sign: (message: Uint8Array, secret: Uint8Array) =>
-    sign('sha256', message, { key: p256SigningKey(secret), dsaEncoding: 'ieee-p1363' }),
+  // OpenSSL's signatures are random.
+  sign: realP256.sign,
 };
-
-const p256SigningKey = memoised((secret) => {
-  const point = p256Key(secret).getPublicKey();
-  const [d, x, y] = [secret, point.subarray(1, 33), point.subarray(33)].map((part) =>
-    Buffer.from(part).toString('base64url'),
-  );
-  return createPrivateKey({ key: { kty: 'EC', crv: 'P-256', d, x, y }, format: 'jwk' });
-});

@@ -1,8 +1,10 @@
 /** Makes Node's platform deterministic: virtual time, seeded randomness, no threads and no sockets. */
 import { fail } from 'node:assert';
 import { scryptSync } from 'node:crypto';
+import dgram from 'node:dgram';
+import dns from 'node:dns/promises';
 import { syncBuiltinESMExports } from 'node:module';
-import net from 'node:net';
+import { Socket } from 'node:net';
 import type { Crypto } from '../../main/peer/platform/crypto.ts';
 import type { Files } from '../../main/peer/platform/files.ts';
 import type { WorkerPort, Workers } from '../../main/peer/platform/workers.ts';
@@ -35,7 +37,7 @@ const quickCrypto: Partial<Crypto> = {
 /** Starts a fresh world. The same seed and the same calls give the same run. */
 export function installPlatform(seed: number): void {
   installClock();
-  Object.assign(net, { connect: () => fail('the host has no sockets') });
+  removeNetwork();
   installRandomness(seed);
   syncBuiltinESMExports();
   installHttp();
@@ -49,6 +51,13 @@ export function installPlatform(seed: number): void {
     createTransport: () => memoryTransport(LOOPBACK, () => null),
   });
   Object.assign(webSockets, resetRelays(), { watchNetwork: undefined });
+}
+
+function removeNetwork(): void {
+  const refuse = (): never => fail('the host has no network');
+  Object.assign(Socket.prototype, { connect: refuse });
+  Object.assign(dgram, { createSocket: refuse });
+  Object.assign(dns, { lookup: refuse });
 }
 
 function serialFiles(): Files {

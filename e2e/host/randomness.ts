@@ -1,4 +1,7 @@
-/** Seeds the sources of randomness that the product, its libraries and the tests use. */
+/**
+ * Seeds the randomness of the product and the tests. `getRandomValues` stays real: noble blinds its scalars with it, which changes no
+ * result, and a memoised call would draw nothing.
+ */
 import nodeCrypto, { createCipheriv, hash } from 'node:crypto';
 import { Random } from '../../shared/util/random.ts';
 
@@ -17,5 +20,4 @@ export function installRandomness(seed: number): void {
   const randomInt = (min: number, max: number): number => random.between(min, max - 1);
   Math.random = () => random.unit();
   Object.assign(nodeCrypto, { randomBytes, randomFillSync: fill, randomInt, randomUUID });
-  Object.assign(globalThis.crypto, { getRandomValues: fill, randomUUID });
 }

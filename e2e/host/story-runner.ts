@@ -1,6 +1,6 @@
 /** Vitest's runner for `*.story.test.ts`: each test gets a fresh world on the host, and time passes while it waits. */
 import './register.ts';
-import type { RunnerTask, RunnerTestCase } from 'vitest';
+import type { RunnerTask, RunnerTestCase, RunnerTestFile } from 'vitest';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import LeakCheckingRunner, { CLOSING_MS } from '../setup/runner.ts';
 
@@ -11,6 +11,12 @@ const SEED = Number(process.env['LOCKSTEP_SEED'] ?? 1);
 
 // oxlint-disable-next-line import/no-default-export -- Vitest takes a runner from the default export.
 export default class StoryRunner extends LeakCheckingRunner {
+  /** A file may draw random bytes as it loads. */
+  override onCollectStart(file: RunnerTestFile): void {
+    installPlatform(SEED);
+    super.onCollectStart(file);
+  }
+
   override onBeforeRunTask(test: RunnerTask): Promise<void> {
     installPlatform(SEED);
     return super.onBeforeRunTask(test);
@@ -32,11 +38,17 @@ export default class StoryRunner extends LeakCheckingRunner {
 }
 
 async function finish(test: RunnerTestCase): Promise<void> {
-  await advance(CLOSING_MS);
-  const [failure] = test.result?.errors ?? [];
-  const [timer] = openTimers();
   const name = test.name.replaceAll(/[^\p{L}\d ,-]/gu, '.');
-  const replay = `\nreplay: LOCKSTEP_SEED=${SEED} npx vitest run ${test.file.name} -t '${name}'`;
-  if (failure !== undefined) failure.message += replay;
-  else if (timer !== undefined) throw new Error(`This test left a timer behind: ${timer}${replay}`);
+  const replay = `replay: LOCKSTEP_SEED=${SEED} npx vitest run ${test.file.name} -t '${name}'\n`;
+  const withReplay = (error: Pick<Error, 'message' | 'stack'>): object =>
+    Object.assign(error, { message: replay + error.message, stack: replay + error.stack });
+  const [failure] = test.result?.errors ?? [];
+  if (failure !== undefined) return void withReplay(failure);
+  try {
+    await advance(CLOSING_MS);
+    const [timer] = openTimers();
+    if (timer !== undefined) throw new Error(`This test left a timer behind: ${timer}`);
+  } catch (error) {
+    throw withReplay(error as Error);
+  }
 }

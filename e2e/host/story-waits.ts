@@ -34,7 +34,7 @@ function poll(read: () => unknown, options?: Options, names: readonly string[] =
         const assertion = names
           .slice(0, -1)
           .reduce<object>((target, name) => Reflect.get(target, name), expect(await read()));
-        Reflect.apply(Reflect.get(assertion, names.at(-1) ?? ''), assertion, args);
+        await Reflect.apply(Reflect.get(assertion, names.at(-1) ?? ''), assertion, args);
       }, options),
   });
 }

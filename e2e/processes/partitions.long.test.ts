@@ -6,9 +6,40 @@ import { converse, ids, onFive, waitForSameLeader } from './fixtures/partitions.
 import { bothWays, oneWay } from './test-network.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 
+const behindProxies = { ids: [1, 2, 3], wiring: (all) => ProxyNetwork.open(all) };
+
+test('connections black-holed in one and in both directions, without namespaces', async () => {
+  await withTrial(behindProxies, async (group) => {
+    const { network } = group;
+    network.cut(oneWay([3], [1]));
+    await group
+      .peer(1)
+      .statusWhere('3 is not heard', ({ peers }) =>
+        peers.some(({ id, connected }) => id === 3 && !connected),
+      );
+    await group.final(
+      group.ids,
+      group.ids.flatMap((id) => group.send(id, 20)),
+    );
+    network.cut(bothWays([1], [2, 3]));
+    await group.peer(1).statusWhere('alone', ({ established }) => !established);
+    await group.final([2, 3], group.send(2, 20));
+    const open = group.send(1, 20);
+    await group.accepted(1, open);
+    expect(
+      group
+        .peer(1)
+        .texts()
+        .filter((text) => open.includes(text)),
+    ).toEqual([]);
+    network.heal();
+    await group.final(group.ids, open);
+    expect(await group.atRest()).toEqual([]);
+  });
+});
+
 test('slow connections that break repeatedly under load lose and duplicate nothing', async () => {
-  const wiring = (all: readonly number[]) => ProxyNetwork.open(all);
-  await withTrial({ ids: [1, 2, 3], wiring }, async (group) => {
+  await withTrial(behindProxies, async (group) => {
     const { network } = group;
     network.delay(bothWays([1], [2, 3]), 30);
     network.delay(oneWay([3], [2]), 5);

@@ -79,7 +79,7 @@ export default class LeakCheckingRunner extends TestRunner {
       if (resource.kind === 'timer') continue;
       blame(
         resource,
-        `A unit test or story opens no ${resource.kind}: name its file *.integration.test.ts.`,
+        `A unit test or story opens no ${resource.kind}: name its file *.integration.test.ts or *.long.test.ts.`,
       );
     }
     for (const resource of leaks()) {

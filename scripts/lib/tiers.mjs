@@ -44,10 +44,7 @@ export const tiers = {
  * @type {Readonly<Record<'short' | 'long', readonly (readonly TierName[])[]>>}
  */
 export const lanesOf = {
-  short: [
-    ['unit', 'integration'],
-    ['processes', 'app'],
-  ],
+  short: [['unit'], ['integration'], ['processes', 'app']],
   long: [['integration', 'processes', 'app'], ['fuzz', 'stories', 'sim'], ['year']],
 };
 
