@@ -1,7 +1,4 @@
-/**
- * Seeds the randomness of the product and the tests. `getRandomValues` stays real: noble blinds its scalars with it, which changes no
- * result, and a memoised call would draw nothing.
- */
+/** Seeds the randomness of the product and the tests. */
 import nodeCrypto, { createCipheriv, hash } from 'node:crypto';
 import { Random } from '../../shared/util/random.ts';
 
@@ -20,4 +17,6 @@ export function installRandomness(seed: number): void {
   const randomInt = (min: number, max: number): number => random.between(min, max - 1);
   Math.random = () => random.unit();
   Object.assign(nodeCrypto, { randomBytes, randomFillSync: fill, randomInt, randomUUID });
+  // noble takes salts and blinding from it. A memoised call draws nothing, so it must not advance the others.
+  Object.assign(globalThis.crypto, { getRandomValues: (bytes: Uint8Array) => bytes.fill(7) });
 }
