@@ -39,9 +39,13 @@ export default class StoryRunner extends LeakCheckingRunner {
 
 async function finish(test: RunnerTestCase): Promise<void> {
   const name = test.name.replaceAll(/[^\p{L}\d ,-]/gu, '.');
-  const replay = `replay: LOCKSTEP_SEED=${SEED} npx vitest run ${test.file.name} -t '${name}'\n`;
-  const withReplay = (error: Pick<Error, 'message' | 'stack'>): object =>
-    Object.assign(error, { message: replay + error.message, stack: replay + error.stack });
+  const replay = `replay: LOCKSTEP_SEED=${SEED} npx vitest run ${test.file.name} -t '${name}'`;
+  // Vitest prints the message, and the suite's summary the first lines of the stack.
+  const withReplay = <Failure extends Pick<Error, 'message' | 'stack'>>(error: Failure): Failure =>
+    Object.assign(error, {
+      message: `${error.message}\n${replay}`,
+      stack: `${replay}\n${error.stack}`,
+    });
   const [failure] = test.result?.errors ?? [];
   if (failure !== undefined) return void withReplay(failure);
   try {
