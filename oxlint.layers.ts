@@ -37,7 +37,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['lists/', 'overview/'],
     ['composer/', 'search/'],
     ['attachments/', 'contacts/', 'mailbox/', 'palette/', 'recovery/'],
-    ['devices/', 'people/'],
+    ['devices/', 'people/', 'reach/'],
     ['lost-devices/', 'settings/', 'topics/'],
     ['groups/', 'invite/', 'message/'],
     ['conversation/'],
@@ -66,7 +66,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['services/'],
     ['commands/', 'group-info/'],
     ['mailbox/', 'repeats/'],
-    ['notes/', 'push/', 'succession/'],
+    ['notes/', 'push/', 'reach/', 'succession/'],
     ['assembly/'],
   ],
   'main/groups/': [

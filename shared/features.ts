@@ -49,6 +49,8 @@ export const FEATURE = {
   storageReceipts: 15,
   /** Answers invitations to a group, and lets an heir have a removed person's seats (main/groups/people/). Older apps would free them. */
   people: 19,
+  /** Follows an admin's word that the group works from anywhere (record/reach.ts). Older apps use only its mailbox. */
+  reach: 20,
 } as const;
 
 /** The features of this build. */

@@ -1,4 +1,5 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
+import { TextDecoder } from 'node:util';
 import type { Attachment } from '../../shared/files/attachment.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -136,6 +137,8 @@ export function payloadFields(payload: Payload): {
       return { mailbox: 'relays', relays: payload.relays };
     case 'file-servers':
       return { mailbox: 'file-servers', servers: payload.servers };
+    case 'reach':
+      return { reach: payload.isAnywhere ? 'anywhere' : 'local' };
     case 'blob-pointer':
       return { mailbox: 'blob' };
     case 'mailbox-key':

@@ -20,6 +20,8 @@ export interface NewJoin {
   readonly ref: GroupRef;
   readonly requested: RequestedProfile;
   readonly target: JoinTarget;
+  /** See `OpenParams.stayedOutAt`. */
+  readonly stayedOutAt?: number | undefined;
 }
 
 type JoinOutcome = Promise<Result<null, FormError>>;
@@ -93,10 +95,10 @@ export function renewMailJoin(
  */
 export async function beginJoin(
   { manager, settingsStore }: JoinsDeps,
-  { ref, requested, target }: NewJoin,
+  { ref, requested, stayedOutAt, target }: NewJoin,
   mayUseOtherPort: boolean,
 ): JoinOutcome {
-  const opening = joinParams(requested, target);
+  const opening = { ...joinParams(requested, target), stayedOutAt };
   const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
   for (const older of joinsTo(settingsStore, target)) {
@@ -106,7 +108,13 @@ export async function beginJoin(
   // A join request in the mailbox names the id, so a resumed join must keep it.
   const picked = isByMail(target) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
-    settingsStore.saveJoin({ ref, ...requested, ...storedTargetOf(target), ...picked });
+    settingsStore.saveJoin({
+      ref,
+      ...requested,
+      ...storedTargetOf(target),
+      ...picked,
+      stayedOutAt,
+    });
   return opened;
 }
 
@@ -116,14 +124,15 @@ export async function beginJoin(
  */
 export function storeJoin(
   { manager, settingsStore }: JoinsDeps,
-  { ref, requested, target }: NewJoin,
+  { ref, requested, stayedOutAt, target }: NewJoin,
 ): () => JoinOutcome {
-  const opening = joinParams(requested, target);
+  const opening = { ...joinParams(requested, target), stayedOutAt };
   settingsStore.saveJoin({
     ref,
     ...requested,
     ...storedTargetOf(target),
     pickedId: opening.profile.id,
+    stayedOutAt,
   });
   return () => manager.addAndOpen(ref, opening, true);
 }

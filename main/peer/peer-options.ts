@@ -36,6 +36,7 @@ import type { Relays } from './network/nostr-relays.ts';
 import type { AttachEndpoint } from './network/pages/group-endpoint.ts';
 import type { Transport } from './network/transport.ts';
 import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
+import type { DhtOptions } from './platform/network.ts';
 import type { LogStoreOpener } from './storage/log-store.ts';
 import type { InviteRequestHandler } from './network/invite-requests.ts';
 
@@ -51,10 +52,14 @@ export interface PeerOptions {
   /** The port to listen on. 0: the folder's stored port, or else a free port, which is then stored. Null: the stored port, or 6001. */
   readonly port: number | null;
   /**
-   * Whether to use HyperDHT for NAT traversal to peers in other networks; null: as stored, or on if a seed is a DHT
-   * address.
+   * Whether to use HyperDHT for NAT traversal to peers in other networks. The choice is stored. Null: as stored or, if the user has never
+   * said no, on if a seed is a DHT address.
    */
   readonly usesNatTraversal?: boolean | null;
+  /** This peer joins the DHT when an admin makes the group work from anywhere, and a silent direct chat leaves it: see reach/. */
+  readonly followsReach?: boolean;
+  /** While true, this peer contacts neither the DHT nor the mailbox, whatever the group, a link or another option says. */
+  readonly staysOut?: () => boolean;
   /** Gets the invite requests that reach this peer's port. Without it they are refused. */
   readonly onInviteRequest?: InviteRequestHandler | undefined;
   /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
@@ -95,7 +100,7 @@ export interface PeerOptions {
   /** Dial addresses that override those of single peers; for tests that cut connections. */
   readonly dial?: ReadonlyMap<PeerId, string>;
   /** Creates the transport; the platform's unless a test passes another. */
-  readonly createTransport?: () => Transport;
+  readonly createTransport?: (dht: DhtOptions) => Transport;
   /** The page server of this process. Without it no browser can connect by WebSocket. */
   readonly pages?: AttachEndpoint | undefined;
   /** The user's local invites; the default store unless a test passes one. */

@@ -96,6 +96,13 @@ export function hasDhtAddress(addressList: string): boolean {
   return parseAddressList(addressList).some((address) => dhtKeyOf(address) !== null);
 }
 
+/** The address list `known`, with the DHT address of the list `newer` if it lacks one. */
+export function withDhtAddressOf(known: string, newer: string): string {
+  const dht = parseAddressList(newer).find((address) => dhtKeyOf(address) !== null);
+  if (dht === undefined || hasDhtAddress(known)) return known;
+  return known === '' ? formatAddress(dht) : joinAddresses(known, formatAddress(dht));
+}
+
 /** Concatenates two address lists. If the result is too long, the last addresses of `first` are dropped. */
 export function joinAddresses(first: string, second: string): string {
   let kept = first;

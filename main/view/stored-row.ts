@@ -66,6 +66,7 @@ const KINDS = [
   'group-info',
   'appointment',
   'seat-notice',
+  'reach',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

@@ -43,7 +43,7 @@ export type SettingsPage = 'general' | 'chats' | 'data' | 'advanced';
 export type DialogState =
   | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
   | { readonly kind: 'settings'; readonly page?: SettingsPage }
-  | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'mailbox' }
+  | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'reach' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }
   | { readonly kind: 'bookmarks' | 'profile' }

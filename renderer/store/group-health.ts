@@ -1,11 +1,12 @@
 /** Words a {@link PanelState} in everyday words, for the header, the banners and the composer. Pure. */
 import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
+import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import { personKeyOf, selfMemberOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
+import { describeAlone } from './alone.ts';
 import { type PanelState, panelStateOf } from './panel-state.ts';
-import { offlineNamesText, peopleOf, removerName, listedMembersOf } from './selectors.ts';
+import { peopleOf, removerName, listedMembersOf } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
@@ -53,7 +54,7 @@ export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): Group
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
   const isNormal =
-    health.kind === 'alone' ? canPostMail(status) : health.kind === 'few' && usesMailbox(status);
+    health.kind === 'alone' ? health.detail === '' : health.kind === 'few' && usesMailbox(status);
   return isNormal ? { ...health, tone: 'calm', detail: '', composerHint: '' } : health;
 }
 
@@ -91,7 +92,7 @@ function describeState(state: PanelState, status: PeerStatus, partnerSeen: strin
       : partnerPresence;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (state.isAlone && (state.kind !== 'led' || listedMembersOf(status).offline.length > 0)) {
-    const detail = t.health.alone(offlineNamesText(offline));
+    const detail = describeAlone(status);
     return { kind: 'alone', tone: 'waiting', label, detail, composerHint: detail };
   }
   switch (state.kind) {
@@ -103,6 +104,7 @@ function describeState(state: PanelState, status: PeerStatus, partnerSeen: strin
       return { ...busy, kind: 'opening', label, headline: t.conversation.earlierLoading(0) };
     case 'electing':
       return { ...busy, kind: 'electing', label, headline: t.health.electing };
+    case 'mailed':
     case 'waiting': {
       const detail = state.why === 'absent' ? t.health.few : t.health.keepWriting;
       return { kind: 'few', tone: 'calm', label, detail };

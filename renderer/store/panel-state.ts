@@ -2,6 +2,7 @@
  * Decides the one state from which the status panel, the header and the leader's badge are worded, and when a new state may replace
  * the shown one. Pure. A state names no cause that the status does not carry.
  */
+import { canPostMail } from '../../shared/mailbox/availability.ts';
 import {
   isFormerMember,
   isLive,
@@ -62,6 +63,15 @@ export type PanelState =
         | { readonly kind: 'electing'; readonly leader: null }
         /** The leader, if there is one, is provisional. */
         | ({ readonly kind: 'waiting'; readonly leader: PeerId | null } & Wait)
+        /**
+         * This peer has no quorum, and gets mail. It can't tell whether the others have one, except by the numbers that mail has brought at
+         * `numberedAt`. Its own provisional leader would only mislead.
+         */
+        | ({
+            readonly kind: 'mailed';
+            readonly leader: null;
+            readonly numberedAt: number | null;
+          } & Wait)
       ));
 
 /** A peer's commit index is known from its last heartbeat, so a smaller lag than this says nothing. */
@@ -85,6 +95,9 @@ export function panelStateOf(status: PeerStatus): PanelState {
   const wait = waitOf(status, quorum);
   if (wait === null) return { ...withQuorum, kind: 'electing', leader: null };
   const explains = !isQuorumOfEach(quorum.connected, quorum.voterSets);
+  const numberedAt = status.mailbox?.numberedAt ?? null;
+  if (wait.why === 'absent' && canPostMail(status) && (isAlone || numberedAt !== null))
+    return { ...around, ...wait, kind: 'mailed', leader: null, numberedAt };
   return { ...around, ...wait, kind: 'waiting', leader, votes: explains ? votes : null };
 }
 
@@ -169,7 +182,7 @@ const READABLE_WHILE_SLOW_MS = 5_000;
 export function healthDisplayDelay(next: PanelState | null, shown: PanelState | null): number {
   if (next === null || next.kind === 'stopped' || shown?.kind === 'stopped') return 0;
   // At the start, the connections to the other peers are still being made.
-  if (shown === null) return next.kind === 'waiting' ? READABLE_MS : 0;
+  if (shown === null) return next.kind === 'waiting' || next.kind === 'mailed' ? READABLE_MS : 0;
   if (JSON.stringify(next) === JSON.stringify(shown)) return 0;
   if (next.kind === shown.kind ? next.kind === 'opening' : next.kind === 'electing') return 0;
   if (

@@ -27,6 +27,7 @@ export function roleTextOf({ state, status }: Shown): string {
     return state.kind === 'waiting' ? provisionalLeader : roles.leader;
   if (isLearner(status, status.key)) return t.browser.role;
   if (state.leader !== null) return roles.follower;
+  if (state.kind === 'mailed') return t.status.byMail.role;
   return state.kind === 'opening' ? roles.joining : roles.candidate;
 }
 
@@ -40,6 +41,8 @@ function subjectOf(status: PeerStatus, id: PeerId): string | null {
 /** “Ben leads”, or what there is instead of a leader. */
 export function describeLead({ label, state, status }: GroupHealth): string {
   if (state.kind === 'stopped') return label;
+  if (state.kind === 'mailed')
+    return t.status.byMail[state.numberedAt === null ? 'messages' : 'numbers'];
   if (state.leader === null) return t.status.withoutLeader[state.kind];
   const leads = t.status.leads(subjectOf(status, state.leader));
   return state.kind === 'waiting' ? t.status.forNow(leads) : leads;
@@ -49,6 +52,7 @@ export function describeLead({ label, state, status }: GroupHealth): string {
 export function describeWhy({ state, status }: Shown): string {
   if (state.kind === 'led') return describeReason(status, state.reason, state.leader);
   if (state.kind === 'waiting') return describeWait(status, state);
+  if (state.kind === 'mailed') return describeMail(status, state, state.numberedAt);
   return state.kind === 'electing' ? t.status.why.electing : '';
 }
 
@@ -67,6 +71,17 @@ function describeWait(status: PeerStatus, { needs, waitsFor }: Wait): string {
   return t.status.why.waits(names, isChoice);
 }
 
+function describeMail(
+  status: PeerStatus,
+  { needs, waitsFor }: Wait,
+  numberedAt: number | null,
+): string {
+  const { follow, followAll, lastAt } = t.status.byMail;
+  if (numberedAt !== null) return lastAt(formatTime(numberedAt));
+  const isOne = needs === 'one' || waitsFor.length < 2;
+  return (isOne ? follow : followAll)(deviceOwnersText(status, waitsFor, isOne ? t.or : t.and));
+}
+
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
 export function describeRoleAndLeader(health: GroupHealth): string {
   const { leader } = health.state;
@@ -79,6 +94,7 @@ export function describeRoleAndLeader(health: GroupHealth): string {
 /** “Yes, 2 of 3”. A peer that still loads the history can't tell. */
 export function describeQuorum(state: PanelState): string {
   if (state.kind === 'opening') return '…';
+  if (state.kind === 'mailed') return t.status.byMail.quorum;
   const answer = t.status.quorum(state.kind === 'led' || state.kind === 'electing');
   if (state.kind === 'stopped' || state.votes === null) return answer;
   return `${answer}, ${t.status.voters(state.votes.connected, state.votes.all)}`;

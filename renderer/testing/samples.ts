@@ -220,7 +220,6 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
     unread: 0,
     mentions: 0,
     notificationLevel: null,
-    reach: null,
     joinedAt: 1,
     hasDraft: false,
     ...part,

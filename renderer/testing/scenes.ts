@@ -218,10 +218,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
       ...NOBODY_NEARBY,
       incomingRequests: [{ id: 1, group: 'here', name: 'Edda', number: '4711' }],
     };
-    return over(
-      { kind: 'invite' },
-      { app: appView({ groups: [groupCard({ reach: 'here' })], nearby }) },
-    );
+    return over({ kind: 'invite' }, { app: appView({ groups: [groupCard()], nearby }) });
   },
   'invite-elsewhere': () => {
     const invites = [inviteView({ link: `${inviteView().link}&seed=${FAR}` })];

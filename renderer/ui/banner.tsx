@@ -25,6 +25,8 @@ const PRIORITY = [
   'chat-invitation',
   'turn',
   'long-history',
+  'reach',
+  'uninformed',
   // Lasting states.
   'club-server',
   'lost-vote',
@@ -40,7 +42,6 @@ const PRIORITY = [
   'iphone-icon',
   'notifications',
   'install',
-  'mailbox',
   'file-servers',
   'always-on',
   'sole-admin',

@@ -31,6 +31,7 @@ import { mailbox } from './de/mailbox.ts';
 import { onboarding } from './de/onboarding.ts';
 import { overview } from './de/overview.ts';
 import { people } from './de/people.ts';
+import { reach } from './de/reach.ts';
 import { recovery } from './de/recovery.ts';
 import { status } from './de/status.ts';
 import { touch } from './de/touch.ts';
@@ -57,6 +58,7 @@ export const german = {
   ...direct,
   ...events,
   ...people,
+  ...reach,
   ...recovery,
   ...formatting,
   ...groupInfo,

@@ -21,6 +21,7 @@ import { mailbox } from './en/mailbox.ts';
 import { onboarding } from './en/onboarding.ts';
 import { overview } from './en/overview.ts';
 import { people } from './en/people.ts';
+import { reach } from './en/reach.ts';
 import { recovery } from './en/recovery.ts';
 import { status } from './en/status.ts';
 import { touch } from './en/touch.ts';
@@ -46,6 +47,7 @@ export const english = {
   ...direct,
   ...events,
   ...people,
+  ...reach,
   ...recovery,
   ...formatting,
   ...groupInfo,

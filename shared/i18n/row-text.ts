@@ -104,6 +104,8 @@ export function rowAsText(
       return t.rows.departed(nameOf(row.author));
     case 'forked':
       return t.rows.forked(nameOf(row.author));
+    case 'reach':
+      return t.reach.row[row.isAnywhere ? 'anywhere' : 'local'](nameOf(row.author));
     case 'mailbox':
       return t.mailbox.row[row.isOn ? 'on' : 'off'](nameOf(row.author));
     case 'group-info':

@@ -90,9 +90,6 @@ export interface StartView {
   readonly version: string;
 }
 
-/** Where the user's invitees are: on the local network, or elsewhere. */
-export type InviteReach = 'here' | 'elsewhere';
-
 /** A group's entry in the group list. */
 export interface GroupCard {
   readonly ref: GroupRef;
@@ -151,12 +148,12 @@ export interface GroupCard {
   readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
-  /** Where the group's invites must work; null until the user has chosen. */
-  readonly reach: InviteReach | null;
+  /** The devices of `ReachStatus.uninformed` whose notice the user has closed. */
+  readonly knownUninformed?: readonly PeerKey[];
   /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   /**
-   * `undecided` until the mailbox has been switched on, or the user has declined the offer to do so. Absent if this app
+   * `undecided` until the mailbox has been switched on, or the user has put off the question where the group works. Absent if this app
    * never uses a mailbox.
    */
   readonly mailbox?: 'undecided' | 'decided';

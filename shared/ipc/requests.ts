@@ -58,7 +58,6 @@ import {
   notificationLevel,
   bytes,
   fileMetadataFields,
-  inviteReach,
   group,
   integer,
   joinForm,
@@ -137,14 +136,21 @@ export const OPENER_REQUESTS = {
   forkGroup: groupRequest({ how: v.picklist(['create', 'follow', 'repair']) }, orFormError<null>),
 };
 
-/** Handled by main/groups/opener/reachability.ts. */
-export const REACHABILITY_REQUESTS = {
-  /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
-  setInviteReach: groupRequest({ reach: inviteReach }, orFormError<null>),
+/** Handled by main/groups/opener/reach-setup.ts. */
+export const REACH_REQUESTS = {
+  /** Makes the group work from anywhere, or in one network only. Admins only. A yes takes seconds, because it probes relays. */
+  setReach: groupRequest({ isAnywhere: v.boolean() }, orError<null>),
+  /** Keeps the user's devices out of the group's mailbox and the DHT, or lets this one take part again. The choice persists. */
+  setStaysOut: groupRequest({ isOut: v.boolean() }, orError<null>),
+  /** Opts this app out of the group's mailbox alone, or back in. The choice persists. */
+  setMailboxOptOut: groupRequest({ isOptedOut: v.boolean() }, orError<null>),
+  dismissReachQuestion: groupRequest({}, noResult),
+  /** Closes the notice about the members who have missed that the group works from anywhere. */
+  dismissUninformed: groupRequest({}, noResult),
   /** Reopens the group listening on all interfaces. The choice persists. */
   listenOnAllInterfaces: groupRequest({}, orFormError<null>),
-  /** Reopens the group with access over the internet on or off. The choice persists. */
-  setNatTraversal: groupRequest({ isOn: v.boolean() }, orFormError<null>),
+  /** Switches the DHT alone on or off for this app. The choice persists. */
+  setNatTraversal: groupRequest({ isOn: v.boolean() }, orError<null>),
 };
 
 /** Handled by main/groups/session/turned-away.ts. */
@@ -341,9 +347,6 @@ export const MAILBOX_REQUESTS = {
   chooseFileServers: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
   switchFileServersOff: groupRequest({}, orError<null>),
-  /** Opts this app out of the group's mailbox, or back in. The choice persists. */
-  setMailboxOptOut: groupRequest({ isOptedOut: v.boolean() }, orError<null>),
-  dismissMailboxPrompt: groupRequest({}, noResult),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
   probeRelays: groupRequest({}, orEmpty<ServerProbe>),
 };
@@ -711,7 +714,7 @@ export const SYSTEM_REQUESTS = {
 export const REQUESTS = {
   ...GROUP_REQUESTS,
   ...OPENER_REQUESTS,
-  ...REACHABILITY_REQUESTS,
+  ...REACH_REQUESTS,
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
   ...GROUP_LIST_REQUESTS,

@@ -118,8 +118,6 @@ export const draftTarget = v.variant('kind', [
 
 export const notificationLevel = v.picklist(['off', 'calls', 'all']);
 
-export const inviteReach = v.picklist(['here', 'elsewhere']);
-
 /** A field has a default if older versions did not write it. */
 export const settings = v.strictObject({
   language: v.picklist(LANGUAGE_CHOICES),

@@ -57,6 +57,8 @@ export type MailInput =
   | { readonly kind: 'messages'; readonly messages: readonly Message[] }
   /** Names and addresses, as in ADDRESSES. */
   | { readonly kind: 'members'; readonly members: readonly PeerInfo[] }
+  /** A known member's address, as that member itself has signed it. */
+  | { readonly kind: 'address'; readonly key: PeerKey; readonly address: string }
   /** Consecutive entries that a checkpoint proves final. */
   | { readonly kind: 'final'; readonly entries: readonly Entry[] }
   /** Consecutive entries that a member holds as final, without proof. Only a rolled-back sole voter takes them (M12). */

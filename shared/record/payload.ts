@@ -78,6 +78,7 @@ import {
   decodeKey,
   type RecordedInvite,
 } from './membership.ts';
+import { decodeReach, type ReachChoice } from './reach.ts';
 import * as types from './record-types.ts';
 import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
 import { decodeScheduleChange, type ScheduleChange } from './schedule.ts';
@@ -169,6 +170,8 @@ export type Payload =
   /** Names the file servers, if the author is an admin. */
   | ({ readonly kind: 'file-servers' } & FileServerChoice)
   | ({ readonly kind: 'blob-pointer' } & BlobPointer)
+  /** Says where the group works, if the author is an admin. */
+  | ({ readonly kind: 'reach' } & ReachChoice)
   /** Null withdraws the author's keys. */
   | { readonly kind: 'mailbox-key'; readonly keys: MailKeys | null }
   | ({ readonly kind: 'checkpoint' } & CheckpointRecord)
@@ -354,6 +357,8 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return withKind('mailbox', decodeRelayChoice(content));
     case types.FILE_SERVERS:
       return withKind('file-servers', decodeFileServerChoice(content));
+    case types.REACH:
+      return withKind('reach', decodeReach(content));
     case types.BLOB_POINTER:
       return withKind('blob-pointer', decodeBlobPointer(content));
     case types.MAILBOX_KEY:

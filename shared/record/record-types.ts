@@ -173,3 +173,5 @@ export const DEVICE_PROOF = define(103, 'member', ['bookkeeping']);
 export const HEIR_CLAIM = define(104, 'custom');
 /** Like {@link REPLACEMENT}. The person with this key also inherits the name and the seats, if they have claimed them. */
 export const INHERITANCE = define(105, 'admin');
+/** An admin says where the group works: in one network only, or from anywhere (reach.ts). */
+export const REACH = define(106, 'admin', ['welcome']);

@@ -122,6 +122,8 @@ export interface MailboxStatus {
   readonly withoutQuorumSince?: number;
   /** While the group's club server is unreachable: the last contact with it or a member, milliseconds since 1970. */
   readonly serverSeenAt?: number;
+  /** When mail last made entries final here, milliseconds since 1970. Absent after ten minutes. */
+  readonly numberedAt?: number;
   /** Set while the initial sync with the relays is running. */
   readonly isFetching?: true;
   /** This device was away for longer than the relays keep mail, and nothing shows yet that it has caught up. */

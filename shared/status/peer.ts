@@ -20,6 +20,25 @@ export type NatTraversalState =
   /** The DHT does not answer. */
   | 'blocked';
 
+/** An admin's word on where the group works. */
+export interface ReachStatus {
+  readonly isAnywhere: boolean;
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  /** The group is to work from anywhere, and no admin's app has found relays yet. */
+  readonly lacksMailbox?: true;
+  /** The absent devices that neither mail nor the DHT reaches, because they have yet to hear of it. */
+  readonly uninformed?: readonly PeerKey[];
+}
+
+/**
+ * Where the members' last addresses lie, seen from a computer that accepts other computers.
+ * - `no-network`: this computer has no address.
+ * - `other-network`: they are in a private network that this computer is not in.
+ * - `unknown`: one may be near. A closed laptop can't be told from one that has moved.
+ */
+export type Whereabouts = 'no-network' | 'other-network' | 'unknown';
+
 /** What a peer knows about the voters' and admins' absence. Times are milliseconds since 1970. */
 export interface SuccessionStatus {
   /** This peer has read its mail, and knows of no history that it lacks. */
@@ -65,6 +84,12 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   readonly natTraversal: NatTraversalState;
+  /** Absent until an admin has decided. */
+  readonly reach?: ReachStatus;
+  /** The user keeps this device out of the mailbox and the DHT. */
+  readonly staysOut?: true;
+  /** Present while this computer has other members, but no connection. */
+  readonly whereabouts?: Whereabouts;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;
   /** The connections through the DHT or a relay. */

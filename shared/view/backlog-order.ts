@@ -232,6 +232,7 @@ const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([
   'file-servers',
   'hiding',
   'mailbox',
+  'reach',
   'removal',
   'replacement',
 ]);

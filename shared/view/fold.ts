@@ -39,6 +39,8 @@ export interface FoldState {
   /** Absent until the view has folded an election. */
   readonly leaderChange?: LeaderChange;
   readonly groupName: string;
+  /** Absent until an admin has said where the group works. */
+  readonly isAnywhere?: boolean;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
   /** Only admins may change the group info. Absent until an admin first sets this. */
@@ -200,6 +202,8 @@ function foldMessage(
       return addRow(state, entry, payload);
     case 'mailbox':
       return foldMailbox(state, entry, payload);
+    case 'reach':
+      return foldReach(state, entry, payload);
     case 'group-info':
       return foldInfo(state, entry, payload, members);
     case 'member-name':
@@ -299,6 +303,18 @@ function foldMailbox(
   if (isOn === (state.hasMailbox ?? false)) return null;
   state.hasMailbox = isOn;
   return addRow(state, entry, { kind: 'mailbox', isOn });
+}
+
+/** Its row stands for the switching of the mailbox that follows it. */
+function foldReach(
+  state: BatchState,
+  entry: PersonEntry,
+  { isAnywhere }: PayloadOfKind<'reach'>,
+): FoldUpdate | null {
+  if (isAnywhere === state.isAnywhere) return null;
+  state.isAnywhere = isAnywhere;
+  state.hasMailbox = isAnywhere;
+  return addRow(state, entry, { kind: 'reach', isAnywhere });
 }
 
 function foldInfo(

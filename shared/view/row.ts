@@ -53,6 +53,8 @@ export type RowContent =
   | (PayloadOfKind<'member-name'> & { readonly previousName: string })
   /** The author, an admin, switched the mailbox on or off. */
   | { readonly kind: 'mailbox'; readonly isOn: boolean }
+  /** The author, an admin, made the group work from anywhere, or in one network only. */
+  | { readonly kind: 'reach'; readonly isAnywhere: boolean }
   /** The author started the group. */
   | { readonly kind: 'founded' }
   /** These people joined for the first time. */

@@ -56,6 +56,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   'member-picture': 'member',
   features: 'features',
   mailbox: 'other',
+  reach: 'other',
   'mailbox-key': 'features',
   checkpoint: 'member',
   learner: 'member',

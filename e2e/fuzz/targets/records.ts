@@ -34,6 +34,7 @@ import {
 } from '../../../shared/record/mailbox.ts';
 import { decodeKey, encodeKey } from '../../../shared/record/membership.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
+import { encodeReach } from '../../../shared/record/reach.ts';
 import {
   ADMIN_GROUP_INFO,
   ADMIN_LIST_CLOSING,
@@ -61,6 +62,7 @@ import {
   MAILBOX_KEY,
   MEMBER_NAME,
   MEMBER_PICTURE,
+  REACH,
   REACTION,
   REDUCED_PICTURE,
   REPLACEMENT,
@@ -241,6 +243,7 @@ function mailboxRecords(): readonly Uint8Array[] {
     record(BLOB_POINTER, encodeBlobPointer({ target: idOf(4), parts: ['ab'.repeat(32)] })),
     record(MAILBOX_KEY, encodeMailKeys(keys)),
     record(MAILBOX_KEY, encodeMailKeys(null)),
+    record(REACH, encodeReach({ isAnywhere: true })),
     record(CHECKPOINT, encodeCheckpointRecord({ seq: 7, hash: new Uint8Array(32).fill(6) })),
   ];
 }
@@ -321,6 +324,8 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
       return encodeLearner(payload);
     case 'file-servers':
       return encodeFileServerChoice(payload);
+    case 'reach':
+      return encodeReach(payload);
     case 'blob-pointer':
       return encodeBlobPointer(payload);
     case 'browsers':

@@ -192,6 +192,10 @@ export class EntryFormatter {
       case 'mailbox-key':
       case 'file-servers':
         return describeMailboxRecord(payload);
+      case 'reach':
+        return payload.isAnywhere
+          ? ' made the group work from anywhere; --anywhere lets members elsewhere connect to this peer'
+          : ' made the group work in one network only';
       case 'learner':
         return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
       case 'browsers':

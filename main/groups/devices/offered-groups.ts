@@ -77,14 +77,14 @@ async function advanceOffer(
 
 async function join(
   deps: DeviceContext,
-  { invite, name, offeredBy = [] }: GroupOffer,
+  { choices, invite, name, offeredBy = [] }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
   const { deviceStore, host, onJoining, settingsStore } = deps;
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
-  const start = storeJoin(deps, { ref, requested, target });
+  const start = storeJoin(deps, { ref, requested, target, stayedOutAt: choices?.stayedOutAt });
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();

@@ -140,6 +140,7 @@ export function adoptMarksAndMutes(
     choices: mergeMutes(before, choices),
     told: { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) },
   });
+  if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);
   const { mute, topics } = syncState.choices;
   if (mute !== undefined && mute !== before.mute)
     session.setNotificationLevel({

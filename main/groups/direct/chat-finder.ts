@@ -73,6 +73,10 @@ export class ChatFinder {
     );
   }
 
+  get settingsStore(): ChatFinderDeps['settingsStore'] {
+    return this.#deps.settingsStore;
+  }
+
   /** The chats with a contact, the best one first: by stage, then the newest. */
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
@@ -227,6 +231,16 @@ export class ChatFinder {
     );
     const partners = initial === null ? [] : [initial];
     return best === undefined || best.carrier === initial?.carrier ? partners : [...partners, best];
+  }
+
+  /** The chat's partner as a contact in each group that both people are known to share. */
+  allPartnersIn(chat: ActiveMembership): readonly Contact[] {
+    const initial = this.initialContactOf(chat);
+    const others = contactsIn(this.groups.filter((carrier) => carrier !== initial?.carrier));
+    return [
+      ...(initial === null ? [] : [initial]),
+      ...others.filter((contact) => this.#isWith(chat, contact)),
+    ];
   }
 
   /** The stored blocks that apply to a person. */

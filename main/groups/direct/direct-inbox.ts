@@ -11,6 +11,7 @@ import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
+import { applyMailKeys } from './chat-reach.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
@@ -88,12 +89,24 @@ export class DirectInbox {
       const chat = provenChatOf(note, origin, author);
       const { aliases, link } = note;
       if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
+    } else if (note.kind === 'mail-keys') {
+      return this.#applyMailKeys(note);
     } else {
       applyUpdate(inbox, author, note);
       if (note.kind === 'withdrawal' && isCurrent)
         return this.#applyDeparture(note.chat, { carrier, person });
     }
     return 'done';
+  }
+
+  #applyMailKeys({
+    chat: origin,
+    keys,
+  }: Extract<DirectNote, { kind: 'mail-keys' }>): 'done' | 'later' {
+    const finder = this.#finder();
+    const chat = finder.chats.find((candidate) => candidate.origin === origin);
+    if (chat !== undefined) return applyMailKeys(finder.settingsStore, chat, keys);
+    return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
   }
 
   /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */

@@ -44,6 +44,12 @@ export const directNote = v.variant('kind', [
   }),
   /** The sender has deleted the chat. Older apps send and apply this note only until the other person has joined. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
+  /** The sender's mail keys in the chat, in base64url: see chat-reach.ts. */
+  v.object({
+    kind: v.literal('mail-keys'),
+    chat: chatId,
+    keys: v.pipe(v.string(), v.regex(/^(?:[\w-]{4}){1,256}(?:[\w-]{2,3})?$/)),
+  }),
   /** Syncs blocks and ignored invitations to the sender's other devices. */
   v.object({
     kind: v.literal('answers'),

@@ -37,6 +37,7 @@ import {
   chatStageOf,
 } from './chat-finder.ts';
 import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
+import { followReach, hasReachChoice } from './chat-reach.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes } from './direct-pushes.ts';
@@ -247,6 +248,7 @@ export class DirectService {
       if (this.#deps.settingsStore.group(chat.session.ref)?.clubRelays !== undefined)
         await followClub(this.#deps.settingsStore, chat, finder.partnersIn(chat));
     }
+    await this.#followReach(finder);
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);
     this.#pushes.notifyInviters(finder);
@@ -254,6 +256,18 @@ export class DirectService {
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
+  }
+
+  async #followReach(finder: ChatFinder): Promise<void> {
+    const { manager, settingsStore } = this.#deps;
+    if (!finder.groups.some((carrier) => hasReachChoice(carrier, settingsStore))) return;
+    // A group that is still opening may be the one that counts.
+    if (manager.list().some(({ phase }) => phase.kind === 'opening')) return;
+    for (const chat of finder.chats)
+      if (chatStageOf(chat) !== null)
+        await followReach(settingsStore, chat, finder.allPartnersIn(chat));
+    // The partner's keys wait for this device's own.
+    await this.#inbox.notes.listen(this.#finder().groups);
   }
 
   /** Closes the chats with each person whom an admin has replaced. Nothing moves to the new person, whom only the admin vouches for. */

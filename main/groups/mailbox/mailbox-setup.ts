@@ -9,10 +9,11 @@ import { selfMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { backoffMs } from '../../../shared/util/backoff.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { wallNow } from '../../util/clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
@@ -23,11 +24,14 @@ import type { MailServerProvider } from './mail-server-provider.ts';
 
 type Context = Pick<
   SessionContext,
-  'groupSettings' | 'peerHandle' | 'updateSettingsLater' | 'updateSettingsNow'
+  'groupSettings' | 'openGroup' | 'peerHandle' | 'updateSettingsLater' | 'updateSettingsNow'
 >;
 
 /** Minimum interval between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
+
+/** The first and the longest wait before an admin's app looks for the relays that a group lacks. */
+const WISH_RETRY_MS = { first: 10_000, longest: 15 * 60_000 };
 
 export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
@@ -41,14 +45,20 @@ export class MailboxSetup {
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #fileServerSearch: Promise<readonly string[]> | null = null;
 
+  readonly #wishAlarm = new Alarm(() => void this.findWishedRelays());
+  #wishSearch: Promise<unknown> | null = null;
+  #wishFailures = 0;
+
   constructor(context: Context, deps: MailboxSetupDeps) {
     this.#context = context;
     this.#deps = deps;
   }
 
-  async chooseRelays({
-    customUrls,
-  }: GroupArgs<'chooseRelays'>): Promise<ResponseTo<'chooseRelays'>> {
+  /** `isStillWanted` is asked after the probes, which take seconds. */
+  async chooseRelays(
+    { customUrls }: GroupArgs<'chooseRelays'>,
+    isStillWanted = (): boolean => true,
+  ): Promise<ResponseTo<'chooseRelays'>> {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
@@ -62,10 +72,36 @@ export class MailboxSetup {
         : await probeCustomServers(customUrls, RELAY_RULES, (url) => provider.probe(url));
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
+    if (!isStillWanted()) return ok(null);
     const chosen = await this.#setRelays(relays.value);
     if (chosen.ok && areClubRelays(relays.value)) return this.#useClubFileServers(relays.value);
     if (chosen.ok && search !== null) void this.#adoptFileServers(search);
     return chosen;
+  }
+
+  /** Switches the mailbox on, if the group is to work from anywhere and lacks it. Tries again later if no relay passes. */
+  async findWishedRelays(): Promise<void> {
+    this.#wishAlarm.clear();
+    if (!this.#hasOpenWish) return;
+    await (this.#wishSearch ??= this.chooseRelays({ customUrls: null }, () => this.#hasOpenWish));
+    this.#wishSearch = null;
+    this.#wishFailures = this.#hasOpenWish ? this.#wishFailures + 1 : 0;
+    this.#scheduleWish();
+  }
+
+  get #hasOpenWish(): boolean {
+    const status = this.#context.openGroup?.peerHandle.status();
+    return status?.reach?.lacksMailbox === true && this.#providerForAdmin().ok;
+  }
+
+  #scheduleWish(): void {
+    const { first, longest } = WISH_RETRY_MS;
+    if (this.#wishSearch === null && this.#hasOpenWish)
+      this.#wishAlarm.within(backoffMs(this.#wishFailures, first, longest));
+  }
+
+  onStopping(): void {
+    this.#wishAlarm.clear();
   }
 
   switchMailboxOff(): Promise<ResponseTo<'switchMailboxOff'>> {
@@ -99,17 +135,6 @@ export class MailboxSetup {
     return this.#setFileServers([]);
   }
 
-  setMailboxOptOut({
-    isOptedOut,
-  }: GroupArgs<'setMailboxOptOut'>): Promise<ResponseTo<'setMailboxOptOut'>> {
-    return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut: isOptedOut })));
-  }
-
-  dismissMailboxPrompt(): null {
-    this.#context.updateSettingsNow({ isMailboxDecided: true });
-    return null;
-  }
-
   async probeRelays(): Promise<readonly ServerProbe[]> {
     return (await (await this.#context.peerHandle?.whenRunning())?.mailbox.probeRelays()) ?? [];
   }
@@ -121,7 +146,10 @@ export class MailboxSetup {
 
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
+    if (status.reach?.lacksMailbox === true && !this.#wishAlarm.isSet) this.#scheduleWish();
     if (status.mailbox === undefined) return;
+    if (this.#context.groupSettings?.returnLink !== undefined && status.mailbox.state !== 'joining')
+      this.#context.updateSettingsNow({ returnLink: undefined });
     if (status.mailbox.state === 'on') this.#storeClubRelays(relayUrlsOf(status));
     if (
       this.#context.groupSettings?.linkRelays &&
@@ -199,7 +227,8 @@ export class MailboxSetup {
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseServers(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
-    if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
+    if (status.staysOut === true || status.mailbox?.state === 'opted-out')
+      return notReady(t.mailbox.standing.out);
     return ok(provider);
   }
 

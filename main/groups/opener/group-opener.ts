@@ -257,6 +257,7 @@ export class GroupOpener implements OpenerState {
       this.#deps;
     const { ref, settingsStore } = this.#context;
     const data = settingsStore.folderOf(ref);
+    const { returnLink } = this.#context.groupSettings ?? {};
     const opened = await openPeerHandle(
       {
         data,
@@ -264,12 +265,15 @@ export class GroupOpener implements OpenerState {
         ...options,
         ...peerOptionsOf(target),
         areSeedsTyped: true,
+        ...(returnLink !== undefined && { inviteLink: returnLink }),
         ...(requestedLink !== undefined && { inviteLink: requestedLink, isInviteRequested: true }),
         onInviteRequest:
           inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
         readMark,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
+        followsReach: true,
+        staysOut: () => this.#staysOut(attempt.params),
         startsReadOnly: this.#deps.startsReadOnly,
         staysOpenIfExcluded: true,
         takesOver: 'if-named-or-excluding',
@@ -295,6 +299,11 @@ export class GroupOpener implements OpenerState {
       this.#setPhase(attempt.joinProgress.phase);
     }
     return ok(null);
+  }
+
+  #staysOut({ stayedOutAt }: OpenParams): boolean {
+    const { groupSettings } = this.#context;
+    return groupSettings === null ? stayedOutAt !== undefined : groupSettings.staysOut === true;
   }
 
   /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */

@@ -20,6 +20,8 @@ export interface OpenParams {
   readonly isIdUserTyped: boolean;
   /** The link with which a member has answered the user's invite request. */
   readonly requestedLink?: string;
+  /** The user stays out of this new group's mailbox and DHT, by what they said at this time elsewhere. */
+  readonly stayedOutAt?: number | undefined;
   /** Passed to the peer as they are. */
   readonly options?: Pick<PeerOptions, 'fork' | 'groupName' | 'isDirect' | 'usesNatTraversal'>;
 }
@@ -28,8 +30,6 @@ export interface OpenParams {
 export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'host' | 'port'>> {
   /** `[ID:]HOST:PORT` of members, in addition to those stored in the data folder. */
   readonly seeds?: readonly string[];
-  /** Whether the peer is reachable over the internet. */
-  readonly usesNatTraversal?: boolean;
   /** Forks the group without some of its members. */
   readonly fork?: ForkRequest;
 }
@@ -54,19 +54,19 @@ export function joinParams(requested: RequestedProfile, target: JoinTarget): Ope
 export function resumeJoinParams(join: StoredJoin): OpenParams {
   const { host, id, name, pickedId = null } = join;
   const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, joinTargetOf(join));
-  return { ...params, isIdUserTyped: id !== null };
+  return { ...params, isIdUserTyped: id !== null, stayedOutAt: join.stayedOutAt };
 }
 
 /** Reopens a stored group with its stored values, except for the overrides. */
 export function reopenParams(
   stored: GroupSettings,
-  { seeds = [], usesNatTraversal, fork, ...profileOverrides }: ReopenOverrides = {},
+  { seeds = [], fork, ...profileOverrides }: ReopenOverrides = {},
 ): OpenParams {
   const { host, id } = stored;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
   // dials them.
   const profile = { id, name: null, host, port: 0, ...profileOverrides };
-  const options = { usesNatTraversal: usesNatTraversal ?? null, ...(fork && { fork }) };
+  const options = { ...(fork && { fork }) };
   return { target: joinTargetOf({ seeds }), profile, isIdUserTyped: false, options };
 }
 

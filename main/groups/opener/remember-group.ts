@@ -28,6 +28,7 @@ export function rememberGroup(
     activeAt: now,
     joinedAt: now,
     ...(readAsGuestUntil && { readAsGuestUntil }),
+    ...(params.stayedOutAt !== undefined && { staysOut: true, stayedOutAt: params.stayedOutAt }),
   };
   settingsStore.saveGroup({ ...known, ...profile, ref, origin });
   return profile;

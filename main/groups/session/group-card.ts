@@ -80,7 +80,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(settings?.isArchived === true && { isArchived: true }),
     ...(settings?.isMarkedUnread === true && { isMarkedUnread: true }),
     ...(phase.kind === 'open' && status?.mailbox?.isFetching === true && { isFetching: true }),
-    reach: settings?.inviteReach ?? null,
+    ...(settings?.knownUninformed && { knownUninformed: settings.knownUninformed }),
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: settings?.isMailboxDecided === true ? 'decided' : 'undecided',

@@ -18,7 +18,7 @@ import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opener/group-opener.ts';
-import { ReachabilityRequests } from '../opener/reachability.ts';
+import { ReachSetup } from '../opener/reach-setup.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from './clock-offsets.ts';
 import { PresenceTracker } from '../presence/presence.ts';
@@ -65,7 +65,7 @@ export class GroupSession {
   readonly traceSharing: TraceSharing;
   readonly mailboxSetup: MailboxSetup;
   readonly directChat: DirectChatState;
-  readonly reachability: ReachabilityRequests;
+  readonly reach: ReachSetup;
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
   readonly clockOffsets: ClockOffsets;
@@ -118,7 +118,7 @@ export class GroupSession {
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
     this.opener = new GroupOpener(context, openerDeps, this.#events);
-    this.reachability = new ReachabilityRequests(context, this.opener);
+    this.reach = new ReachSetup(context, this.opener, this.mailboxSetup);
   }
 
   get phase(): SessionContext['phase'] {
@@ -237,15 +237,6 @@ export class GroupSession {
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
     this.#context.updateSettingsNow({ notificationLevel, mutedUntil });
     return null;
-  }
-
-  /** Takes over the user's choices in the group from which this one was started, so that they are not asked again. */
-  inheritChoicesFrom(other: GroupSession): void {
-    const inviteReach = other.#context.groupSettings?.inviteReach;
-    this.#context.updateSettingsNow({
-      ...(inviteReach && { inviteReach }),
-      isMailboxDecided: true,
-    });
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */

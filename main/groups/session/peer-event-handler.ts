@@ -64,6 +64,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onStopping(peerHandle: PeerHandle): void {
     this.#parts.presence.trackStopping(peerHandle.status().peers);
+    this.#parts.mailboxSetup.onStopping();
   }
 
   onPolledStatus(polled: PeerStatus): void {

@@ -6,7 +6,6 @@ import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts
 import {
   draftTarget,
   notificationLevel,
-  inviteReach,
   group,
   key,
   message,
@@ -26,7 +25,6 @@ const NAMES = {
   notificationLevel: 'announced',
   verifiedKeys: 'compared',
   lastSentElsewhere: 'answer',
-  inviteReach: 'friends',
   hasSeenQuitWarning: 'doorExplained',
   showsProtocol: 'protocol',
   notificationPreviews: 'previews',
@@ -113,8 +111,16 @@ export const groupSchema = v.object({
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
-  /** Whether invites must work beyond the local network; unset until the user has chosen. */
-  friends: v.optional(inviteReach),
+  /** See `PeerOptions.staysOut`. */
+  staysOut: v.optional(v.boolean()),
+  /** When the user last said so, on any device. It outlasts `staysOut`, so that the same no is not adopted twice. */
+  stayedOutAt: v.optional(number),
+  /** An invite link with relays, by which this member asks for the mail that it has missed. Dropped once it has the mailbox. */
+  returnLink: v.optional(v.string()),
+  /** See `GroupCard.knownUninformed`. */
+  knownUninformed: v.optional(v.array(v.string())),
+  /** For a direct chat: this device's mail keys have been sent through a group that both people share. */
+  hasSentMailKeys: v.optional(v.boolean()),
   /** When this app first opened it, milliseconds since 1970. */
   joinedAt: number,
   /** The last known state of the other members, shown while they are offline. */
@@ -152,7 +158,7 @@ export const groupSchema = v.object({
       }),
     ),
   ),
-  /** The mailbox has been on, or the user has declined its offer. */
+  /** The mailbox has been on, or the user has put off the question where the group works. */
   isMailboxDecided: v.optional(v.boolean()),
   /** Those of the group's relays that are club servers. */
   clubRelays: v.optional(v.array(v.string())),
@@ -208,6 +214,8 @@ export const joinSchema = v.object({
   colours: groupSchema.entries.colours,
   replacement: groupSchema.entries.replacement,
   readAsGuestUntil: groupSchema.entries.readAsGuestUntil,
+  /** See `OpenParams.stayedOutAt`. */
+  stayedOutAt: groupSchema.entries.stayedOutAt,
 });
 
 export const earlySchema = v.array(

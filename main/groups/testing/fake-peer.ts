@@ -110,6 +110,7 @@ export class FakePeer {
       direct: NOT_DIRECT,
       files: NO_FILES,
       mailbox: this.mailbox,
+      reach: UNDECIDED_REACH,
       greetings: { whenStored: async () => {} },
       verdictsFrom: () => NO_VERDICTS,
       clocks: NO_CLOCKS,
@@ -136,6 +137,14 @@ export const UNUSED_MAILBOX: Peer['mailbox'] = {
   probeFileServers: async () => [],
   flush: async () => {},
   postGreetings: () => {},
+};
+
+/** The commands of a peer that never joins the DHT. */
+export const UNDECIDED_REACH: Peer['reach'] = {
+  choose: async () => ok('01900000-0000-7000-8000-00000000000d'),
+  setNatTraversal: async () => {},
+  inheritNatTraversal: async () => {},
+  wake: () => {},
 };
 
 /** The device commands of a peer whose user has one device, and gets no other. */

@@ -11,6 +11,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
@@ -68,20 +69,22 @@ export async function foundThrough(
   const ref = settingsStore.newRef();
   const requested = identityIn(carrier, settingsStore, name);
   const opening = foundParams({ ...requested, groupName: groupName ?? '' });
-  const usesNatTraversal = carrier.status.natTraversal !== 'off';
+  const usesNatTraversal = carrier.status.natTraversal !== 'off' || null;
+  const stayedOutAt = stayedOutAtIn(carrier, settingsStore);
   const options = {
     ...(groupName === null ? { isDirect: true } : opening.options),
     usesNatTraversal,
   };
-  const opened = await manager.addAndOpen(ref, { ...opening, options }, true);
+  const opened = await manager.addAndOpen(ref, { ...opening, options, stayedOutAt }, true);
   if (!opened.ok) return notReady(opened.error.message);
   const founded = activeMembershipOf(manager.get(ref));
   if (founded === null) return notReady(t.errors.notOpen);
+  if (groupName !== null && carrier.status.reach?.isAnywhere === true && stayedOutAt === undefined)
+    await founded.peer.reach.choose({ isAnywhere: true });
   if (!(await copyServers(founded.peer, carrier.status)) || (await begin?.(founded)) === false) {
     await manager.leavePermanently(founded.session);
     return notReady(t.errors.notOpen);
   }
-  founded.session.inheritChoicesFrom(carrier.session);
   return ok(founded);
 }
 
@@ -111,16 +114,34 @@ export async function joinThrough(
   name?: string,
 ): Promise<Result<GroupRef, PeerError>> {
   const hasOptedOut = carrier.status.mailbox?.state === 'opted-out';
+  // The sender's own choice for the DHT is no yes of the user's.
+  const isOnDht = carrier.status.natTraversal !== 'off';
+  const seeds = link.seeds.filter((seed) => isOnDht || !hasDhtAddress(seed));
   // The names in a link are not authenticated.
   const inviterName = personNameOf(person, carrier.status);
-  const inviteLink = formatInvite({ ...link, inviterName, ...(hasOptedOut && { relays: [] }) });
+  const inviteLink = formatInvite({
+    ...link,
+    inviterName,
+    seeds,
+    ...(hasOptedOut && { relays: [] }),
+  });
   const ref = settingsStore.newRef();
   const requested = identityIn(carrier, settingsStore, name);
-  const join = { ref, requested, target: joinTargetOf({ inviteLink }) };
+  const stayedOutAt = stayedOutAtIn(carrier, settingsStore);
+  const join = { ref, requested, stayedOutAt, target: joinTargetOf({ inviteLink }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
-  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOptedOut: true });
+  if (hasOptedOut) await manager.get(ref)?.reach.setMailboxOptOut({ isOptedOut: true });
   return ok(ref);
+}
+
+/** When the user chose to stay out of this group's mailbox and DHT; undefined if they take part. */
+export function stayedOutAtIn(
+  { session, status }: ActiveMembership,
+  settingsStore: Pick<SettingsStore, 'group'>,
+): number | undefined {
+  // An opt-out that an earlier version has stored has no time.
+  return status.staysOut ? (settingsStore.group(session.ref)?.stayedOutAt ?? 1) : undefined;
 }
 
 function identityIn(

@@ -279,10 +279,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /**
-   * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
-   * with the invite's seeds and, for a club that may have moved, its relays.
+   * Selects the group of an invite; false if the user is not a member. Reopens the group with the invite's seeds if no member is
+   * connected, or if the link has news: the relays of a club that may have moved, or of a mailbox that this member has not heard of.
    */
-  async #showGroupOf({ parsedLink }: JoinTarget): Promise<boolean> {
+  async #showGroupOf({ inviteLink, parsedLink }: JoinTarget): Promise<boolean> {
     const session = parsedLink && this.#groupOf(parsedLink);
     if (session === null) return false;
     this.#window.select(session.ref);
@@ -292,7 +292,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const mayHaveMoved =
       known.length > 0 && areClubRelays(relays) && relays.join() !== known.join();
     if (mayHaveMoved) settingsStore.updateGroupNow(session.ref, { linkRelays: [...relays] });
-    if (mayHaveMoved || !session.hasConnectedPeer) await session.opener.reopenGroup({ seeds });
+    const hasMissed =
+      relays.length > 0 && (session.lastStatus?.mailbox?.state ?? 'joining') === 'joining';
+    if (hasMissed)
+      settingsStore.updateGroupNow(session.ref, { returnLink: inviteLink ?? undefined });
+    if (mayHaveMoved || hasMissed || !session.hasConnectedPeer)
+      await session.opener.reopenGroup({ seeds });
     return true;
   }
 

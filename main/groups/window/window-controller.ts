@@ -222,6 +222,7 @@ export class WindowController
       void this.startScreen.refreshDefaults();
     } else {
       settingsStore.updateGroupLater(ref, { openedAt: wallNow() });
+      session?.peerHandle?.newestInstance.reach.wake();
       this.startScreen.clearError();
     }
     this.#emitAppView();

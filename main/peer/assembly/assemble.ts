@@ -42,6 +42,7 @@ import type { PeerEvent } from '../peer-event.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
 import { LazyPushSender } from '../push/lazy-push-sender.ts';
 import { OwnSubscription } from '../push/own-subscription.ts';
+import { Reach } from '../reach/reach.ts';
 import { Repeater } from '../repeats/repeater.ts';
 import { CoreRunner } from '../runtime/core-runner.ts';
 import { Lifecycle } from '../runtime/lifecycle.ts';
@@ -169,6 +170,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     delayCatchUp:
       delayCatchUp && ((progress) => delayCatchUp(progress) ?? recentExchange.headStart()),
     events: () => incoming,
+    isSparing: (addresses) => reach.isSparing(addresses),
   });
   const directories = new Directories(group);
   const onlinePeers = new OnlinePeers(network);
@@ -261,7 +263,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     join: (learned) => startup.joinByMail(learned),
     commitLimit: () => stance.commitLimit,
     loadPushSender: pushSender.load,
+    onFreshLetter: () => reach.wake(),
   });
+  const reach: Reach = new Reach({ ...services, mailbox });
   const stance: StanceKeeper = new StanceKeeper({
     ...services,
     hasForkFailed,
@@ -271,6 +275,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(infoIndex);
   status.register(mailbox);
+  status.register(reach);
   status.register(stance);
   status.register(succession);
   const parts: TopLayerParts = {
@@ -282,6 +287,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailbox,
     membership,
     pushSender,
+    reach,
     repeater,
     stance,
     succession,

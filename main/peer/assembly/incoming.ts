@@ -60,7 +60,13 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
     onRefused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
-      [FEATURE.files, files.handleFrame],
+      [
+        FEATURE.files,
+        (from, content) => {
+          deps.reach.wake();
+          return files.handleFrame(from, content);
+        },
+      ],
       [FEATURE.recent, recentExchange.handleFrame],
       [FEATURE.storageReceipts, deps.storageReceipts.handleFrame],
       [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],

@@ -17,6 +17,7 @@ import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { LazyPushSender } from '../push/lazy-push-sender.ts';
 import type { OwnSubscription } from '../push/own-subscription.ts';
+import type { Reach } from '../reach/reach.ts';
 import type { Repeater } from '../repeats/repeater.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { StanceKeeper } from '../succession/stance-keeper.ts';
@@ -41,6 +42,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly notes: Notes;
   readonly pushSender: LazyPushSender;
   readonly ownSubscription: OwnSubscription;
+  readonly reach: Reach;
   readonly repeater: Repeater;
   readonly stance: StanceKeeper;
   readonly succession: Succession;

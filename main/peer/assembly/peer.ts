@@ -128,11 +128,14 @@ interface PublicParts extends Pick<
   >;
   readonly mailbox: Only<
     'mailbox',
+    | 'areNewKeys'
     | 'bootstrapRecords'
     | 'deliveries'
     | 'finishUploads'
     | 'flush'
     | 'hasHistoryAt'
+    | 'introduce'
+    | 'ownKeys'
     | 'isOn'
     | 'postGreetings'
     | 'probeRelays'
@@ -142,6 +145,7 @@ interface PublicParts extends Pick<
     | 'setOptedOut'
   >;
   readonly pushSender: Only<'pushSender', 'notifyDirect'>;
+  readonly reach: Only<'reach', 'choose' | 'inheritNatTraversal' | 'setNatTraversal' | 'wake'>;
   readonly ownSubscription: Only<
     'ownSubscription',
     'isJoinSubscriptionDue' | 'publish' | 'revokedInvites'
@@ -175,6 +179,7 @@ function publicApiOf(parts: AssembledPeer) {
     history: parts.history,
     mailbox: parts.mailbox,
     pushSender: parts.pushSender,
+    reach: parts.reach,
     ownSubscription: parts.ownSubscription,
     notes: parts.notes,
     direct: parts.direct,

@@ -81,6 +81,7 @@ export class RecordApplier {
       lifecycle.emit({ kind: 'final', entries: committed });
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
+    this.#deps.reach.afterTurn(ready, hasStatusChanged);
     this.#deps.stance.afterTurn(ready, hasStatusChanged);
     this.#deps.seatNotices.afterTurn(ready);
     this.#deps.repeater.afterTurn();

@@ -160,6 +160,7 @@ export class Shutdown {
   async #close(): Promise<void> {
     const { files, lifecycle, metadata, network, outbox, runner, store } = this.#deps;
     runner.stop();
+    this.#deps.reach.close();
     // A broken part must not keep the store open: the folder could then be neither reopened nor exported.
     for (const part of [this.#deps.mailbox, files, network, this.#deps.detachedMessages])
       await part.close().catch(reportBug);

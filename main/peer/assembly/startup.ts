@@ -58,9 +58,10 @@ export class Startup {
     const mayReturn = options.staysOpenIfExcluded === true && !metadata.current.stale;
     if (store.stored.recovery.hasLeft || (group.roster.departed.has(group.self) && !mayReturn))
       return err(HAS_LEFT);
+    const isReadOnly = options.startsReadOnly?.() === true;
+    if (!isReadOnly) await this.#deps.reach.open();
     const listening = await network.listen();
     if (!listening.ok) return listening;
-    const isReadOnly = options.startsReadOnly?.() === true;
     if (isReadOnly) await network.close();
     await metadata.update({ port: must(network.listening, 'the peer is listening').port });
     await (isReadOnly ? this.#deps.mailbox.close() : this.#deps.mailbox.open());

@@ -22,7 +22,7 @@ import { DEFAULT_PORT } from '../../../shared/invites/join-text.ts';
 /** The stored port of a peer that has never listened. */
 export const NO_PORT = 0;
 
-/** The metadata for this start. A DHT address among the `seeds` switches the DHT on. */
+/** The metadata for this start. */
 export function metadataFor(
   { id, host, port, name, newFolder, usesNatTraversal = null }: PeerOptions,
   seeds: readonly string[],
@@ -42,12 +42,21 @@ export function metadataFor(
     name: name ?? stored?.name ?? newFolder?.name ?? defaultNameOf(selfId),
     host: host ?? stored?.host ?? DEFAULT_HOST,
     port: port === 0 ? (storedPort ?? 0) : (port ?? storedPort ?? DEFAULT_PORT),
-    usesNatTraversal:
-      usesNatTraversal ?? (stored?.usesNatTraversal === true || seeds.some(hasDhtAddress)),
+    usesNatTraversal: natTraversalFor(usesNatTraversal, stored?.usesNatTraversal ?? false, seeds),
     createdAt: stored?.createdAt ?? wallNow(),
     // Only a folder that already has a group can be an outdated copy.
     stale: folder.durable === null ? null : (stored?.stale ?? null),
   });
+}
+
+/** A DHT address among the `seeds` switches the DHT on, unless the user has switched it off. */
+function natTraversalFor(
+  option: boolean | null,
+  stored: FolderMetadata['usesNatTraversal'],
+  seeds: readonly string[],
+): FolderMetadata['usesNatTraversal'] {
+  if (option !== null) return option || 'never';
+  return stored === false ? seeds.some(hasDhtAddress) : stored;
 }
 
 /**

@@ -10,6 +10,7 @@ import { DeviceProofDirectory } from '../../../shared/record/device-proof.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
+import { ReachDirectory } from '../../../shared/record/reach.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import { ReplacementDirectory } from '../../../shared/record/roster/replacement-directory.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
@@ -33,6 +34,7 @@ export class Directories {
   readonly mail: MailDirectory;
   readonly blobPointers: BlobDirectory;
   readonly push: PushDirectory;
+  readonly reach: ReachDirectory;
   readonly handovers: HandoverDirectory;
   readonly voters: VoterDirectory;
   readonly replacements: ReplacementDirectory;
@@ -49,6 +51,7 @@ export class Directories {
     this.mail = new MailDirectory({ hasValidSignature, verify: verifySignature });
     this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
+    this.reach = new ReachDirectory(hasValidSignature);
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
     this.voters = new VoterDirectory(hasValidSignature);
     this.replacements = new ReplacementDirectory(hasValidSignature);
@@ -67,6 +70,7 @@ export class Directories {
       mail,
       profiles,
       push,
+      this.reach,
       this.replacements,
       topics,
       voters,

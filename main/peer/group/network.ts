@@ -7,8 +7,10 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import { hasYielded } from '../../../shared/recovery/recovery.ts';
 import type { NatTraversalState } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
+import type { Address } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
+import { type DhtMode, DhtSwitch } from '../network/combined-transport.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
 import type { ListenAddress, Transport } from '../network/transport.ts';
@@ -49,15 +51,17 @@ export interface PeerNetworkDeps extends Pick<
   readonly group: GroupState;
   readonly delayCatchUp: PeerOptions['delayCatchUp'];
   readonly events: () => NetworkEvents;
+  readonly isSparing: (addresses: readonly Address[]) => boolean;
 }
 
 export class PeerNetwork {
   readonly #signalling = new SignallingSlot();
+  readonly #dhtSwitch = new DhtSwitch();
   readonly #deps: PeerNetworkDeps;
   readonly #gate: CatchUpGate;
   #connections: ConnectionManager | null = null;
   #listening: ListenAddress | null = null;
-  #natTraversal: NatTraversalState;
+  #natTraversal: NatTraversalState = 'off';
   #stopDiscovery = (): void => undefined;
 
   constructor(deps: PeerNetworkDeps) {
@@ -67,7 +71,6 @@ export class PeerNetwork {
       delayCatchUp: deps.delayCatchUp,
       send: ({ frame, to }) => this.#connections?.send(to, frame),
     });
-    this.#natTraversal = deps.metadata.current.usesNatTraversal ? 'seeking' : 'off';
   }
 
   /** This peer's WebRTC role, and the slot in which the mailbox installs its signalling; null without WebRTC. */
@@ -88,6 +91,18 @@ export class PeerNetwork {
   /** Whether peers in other networks can reach this one through the DHT. */
   get natTraversal(): NatTraversalState {
     return this.#natTraversal;
+  }
+
+  get dhtMode(): DhtMode {
+    return this.#dhtSwitch.mode;
+  }
+
+  /** Attaches or detaches the DHT. Other connections, and requests to join, are not touched. */
+  setDhtMode(mode: DhtMode): void {
+    if (mode === this.#dhtSwitch.mode) return;
+    this.#natTraversal = mode === 'off' ? 'off' : 'seeking';
+    this.#dhtSwitch.set(mode);
+    if (this.#connections !== null) this.#deps.events().onStatusChange();
   }
 
   /** This peer as it appears in a voter set. */
@@ -174,6 +189,7 @@ export class PeerNetwork {
         isStranger: group.isStranger,
         mayReach: (member, to) => runner.replica?.mayHear(member, to) !== false,
         leader: () => runner.replica?.leader ?? null,
+        isSparing: this.#deps.isSparing,
         patienceMs: (id) => runner.replica?.patienceMs(id) ?? 0,
         excusedSilenceMs: (id) => runner.replica?.excusedSilenceMs(id) ?? 0,
         host,
@@ -191,24 +207,20 @@ export class PeerNetwork {
         guard: this.#deps.guard,
         logger: options.logger,
       },
-      options.createTransport?.() ?? this.#createTransport(),
+      this.#createTransport(),
     );
     for (const seed of checkedOptions.seeds) connections.addSeed(seed);
     return connections;
   }
 
   #createTransport(): Transport {
-    const { webRtc = null } = this.#deps.options;
-    const createOwn = (): Transport => this.#createPlatformTransport();
-    return webRtc === null ? createOwn() : withWebRtc(createOwn, webRtc, this.#signalling);
-  }
-
-  #createPlatformTransport(): Transport {
-    const { group, identity, metadata, options } = this.#deps;
-    if (!metadata.current.usesNatTraversal) return network.createTransport();
-    const { bootstrap = null } = options;
+    const { group, identity, options } = this.#deps;
+    const { bootstrap = null, createTransport, webRtc = null } = options;
     const { privateKey } = identity;
-    return network.createTransport({ privateKey, bootstrap, groupId: () => group.id });
+    const dht = { privateKey, bootstrap, groupId: () => group.id, dhtSwitch: this.#dhtSwitch };
+    if (createTransport !== undefined) return createTransport(dht);
+    const createOwn = (): Transport => network.createTransport(dht);
+    return webRtc === null ? createOwn() : withWebRtc(createOwn, webRtc, this.#signalling);
   }
 
   #handlers(): ConnectionHandlers {
@@ -243,6 +255,7 @@ export class PeerNetwork {
 
   #onReachability(isFound: boolean, missingAddon?: string): void {
     const { events, lifecycle } = this.#deps;
+    if (this.#dhtSwitch.mode !== 'on') return;
     this.#natTraversal = isFound ? 'on' : 'blocked';
     events().onStatusChange();
     if (isFound) return;

@@ -77,6 +77,6 @@ export class OnlinePeers {
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */
   afterTurn({ status }: Ready): void {
     if (status !== null) this.#neededVoters = status.established ? [] : status.voterSets.flat();
-    this.#network.connections?.resetBackoff(this.#neededVoters);
+    this.#network.connections?.resetBackoff(this.#neededVoters, 'needed');
   }
 }

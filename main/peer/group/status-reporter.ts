@@ -1,5 +1,10 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
-import { firstDeviceOf, personKeyFrom, type ReplicaStatus } from '../../../shared/model.ts';
+import {
+  firstDeviceOf,
+  type MemberDevice,
+  personKeyFrom,
+  type ReplicaStatus,
+} from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
@@ -64,7 +69,7 @@ export class StatusReporter {
       ...(former && { formerGroupIds: former.map(({ id }) => hexOf(id)) }),
       members: status.members
         .filter((member) => memberDescriber.isListed(member))
-        .map((member) => memberDescriber.describe(member, status)),
+        .map((member) => memberDescriber.describe(withOwnAddress(member, network), status)),
       ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
       groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
@@ -88,4 +93,9 @@ export class StatusReporter {
     if (status !== undefined) lifecycle.emit({ kind: 'status', status: this.extend(status) });
     return status !== undefined;
   }
+}
+
+/** The replica knows this peer by the last voter set, which changes only with a quorum. */
+function withOwnAddress(member: MemberDevice, { member: self }: PeerNetwork): MemberDevice {
+  return member.key === self.key ? { ...member, address: self.address } : member;
 }

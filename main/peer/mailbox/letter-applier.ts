@@ -10,12 +10,13 @@ import {
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
 import { sizeOf } from '../../../shared/mailbox/select-records.ts';
-import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerInfo, PeerKey, Seq } from '../../../shared/model.ts';
 import type { MailInput } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
+import { withDhtAddressOf } from '../../util/addresses.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -30,6 +31,9 @@ import { now } from './now.ts';
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
 const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
 
+/** The sender of a letter that is younger than this is probably online. It allows for clocks that differ. */
+const FRESH_LETTER_MS = 5 * 60_000;
+
 export interface LetterApplierDeps extends Pick<
   ServiceParts,
   | 'accessEnforcer'
@@ -39,6 +43,7 @@ export interface LetterApplierDeps extends Pick<
   | 'testimony'
   | 'forkAnnouncements'
   | 'group'
+  | 'network'
   | 'runner'
   | 'store'
 > {
@@ -51,6 +56,7 @@ export interface LetterApplierDeps extends Pick<
    */
   readonly onLetter: (letter: Letter, isNewest: boolean, postedAt: number) => void;
   readonly onExclusionNotice: (notice: Letter, postedAt: number) => void;
+  readonly onFreshLetter: () => void;
 }
 
 export class LetterApplier {
@@ -218,7 +224,21 @@ export class LetterApplier {
     const isNewest = mailStore.machine.onLetter(letter, events, finalSeq, now());
     if (segment !== null) this.#advanceCoveredTo(segment, finalSeq);
     if (isNewest) this.#trackOwnWord(received, comparisons);
+    if (isNewest) this.#lookFor(received.sender, postedAt);
     onLetter(letter, isNewest, postedAt);
+  }
+
+  /** Takes the sender's own DHT address, and no other: a letter does not show in which network those hold. */
+  #lookFor({ address, key }: PeerInfo, postedAt: number): void {
+    const { network, onFreshLetter, runner } = this.#deps;
+    const known = runner.knownPeers.get(key)?.member;
+    if (known === undefined) return;
+    const merged = withDhtAddressOf(known.address, address);
+    if (merged !== known.address)
+      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'address', key, address: merged } });
+    if (Math.abs(wallNow() - postedAt) > FRESH_LETTER_MS) return;
+    network.connections?.resetBackoff([known.id]);
+    onFreshLetter();
   }
 
   /** Only what a signer says of its own log shows which history goes on. A forwarded checkpoint may be of one that it has lost. */
@@ -263,6 +283,7 @@ export class LetterApplier {
     const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false));
     // Store the records of a welcome without the history as detached: they must keep their order, even where a predecessor is missing.
     if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
+    else if (this.#deps.directories.mail.isEmpty) void detachedMessages.addUnlessLogged(partial);
     if (whole.length > 0) this.#feedReplica({ kind: 'messages', messages: this.#ordered(whole) });
   }
 

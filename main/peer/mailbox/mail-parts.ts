@@ -15,6 +15,7 @@ import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
 import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
+import { isReturning } from './joining/returning.ts';
 import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
 import { MailFeed } from './mail-feed.ts';
@@ -37,6 +38,8 @@ export interface RunningMailboxDeps
     Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'>,
     Pick<MailedLogDeps, 'commitLimit'> {
   readonly greetings: Greetings;
+  /** A member has just posted a letter, so its app is probably open. */
+  readonly onFreshLetter: () => void;
   /** The invite link with which this peer was started. */
   readonly parsedLink: ParsedInviteLink | null;
   /** Binds this peer to the group of a welcome, and starts its replica. */
@@ -229,8 +232,10 @@ export function joinerOf(
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 
-function joinStageOf({ group, parsedLink }: RunningMailboxDeps): JoinStage | null {
+function joinStageOf(deps: RunningMailboxDeps): JoinStage | null {
+  const { group, parsedLink } = deps;
   const { knownGroup, ownAdmission: admission } = group;
-  if (knownGroup === null) return parsedLink && { kind: 'invited', parsedLink };
+  if (knownGroup === null || isReturning(deps))
+    return parsedLink && { kind: 'invited', parsedLink };
   return admission && { kind: 'admitted', admission, group: knownGroup };
 }

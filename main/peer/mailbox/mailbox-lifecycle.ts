@@ -16,6 +16,7 @@ import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import { guardedRelays } from './guarded-relays.ts';
+import { isReturning } from './joining/returning.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
@@ -92,19 +93,22 @@ export class MailboxLifecycle {
     return (
       this.#deps.mailboxOptions !== null &&
       this.#mailStore?.data.isOut !== true &&
+      this.#deps.options.staysOut?.() !== true &&
       !this.#deps.lifecycle.isReadOnly
     );
   }
 
   get shouldRun(): boolean {
     const isJoining =
-      (this.#mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
+      (this.#mailStore?.data.joining ?? null) !== null &&
+      (this.#deps.runner.commitIndex === 0 || isReturning(this.#deps));
     return this.isParticipating && (this.isOn || isJoining);
   }
 
   async open(): Promise<void> {
     const { group, parsedLink, mailboxOptions, store } = this.#deps;
-    const inviteRelays = group.knownGroup === null ? (parsedLink?.relays ?? []) : [];
+    const needsWelcome = group.knownGroup === null || isReturning(this.#deps);
+    const inviteRelays = needsWelcome ? (parsedLink?.relays ?? []) : [];
     const mayBeJoining =
       group.knownGroup !== null &&
       store.stored.group !== null &&
@@ -112,7 +116,7 @@ export class MailboxLifecycle {
     const isWanted =
       mailboxOptions !== null &&
       (inviteRelays.length > 0 || (mailboxOptions.choose ?? []).length > 0 || mayBeJoining);
-    const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
+    const mailStore = this.isOn || isWanted ? await this.loadMailStore() : null;
     if (mailStore === null) return;
     if (parsedLink !== null && inviteRelays.length > 0) {
       mailStore.beginJoin(parsedLink.bearerInvite.invite.key, inviteRelays);
@@ -171,7 +175,7 @@ export class MailboxLifecycle {
     this.#deps.runner.schedule();
   }
 
-  async #loadMailStore(): Promise<MailStore | null> {
+  async loadMailStore(): Promise<MailStore | null> {
     const { folder, group, logger } = this.#deps;
     const { id } = group;
     if (this.#mailStore !== null || id === null) return this.#mailStore;
@@ -243,8 +247,8 @@ export class MailboxLifecycle {
   }
 
   async setOptedOut(isOut: boolean): Promise<void> {
-    const mailStore = await this.#loadMailStore();
-    if (mailStore === null || mailStore.data.isOut === isOut) return;
+    const mailStore = await this.loadMailStore();
+    if (mailStore === null) return;
     mailStore.updateSettings({ isOut });
     await mailStore.save();
     await this.#startOrStop();
@@ -262,7 +266,7 @@ export class MailboxLifecycle {
   }
 
   async #switchNow(): Promise<void> {
-    const mailStore = this.isOn ? await this.#loadMailStore() : this.#mailStore;
+    const mailStore = this.isOn ? await this.loadMailStore() : this.#mailStore;
     if (mailStore === null || this.#isClosed) return;
     this.#context.servers.applyOptions(mailStore);
     if (!this.isParticipating) await this.#withdrawKeys();
@@ -306,14 +310,14 @@ export class MailboxLifecycle {
 
   /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */
   async #withdrawKeys(): Promise<void> {
-    const { directories, group, outbox, runner } = this.#deps;
-    if (
-      this.#hasWithdrawn ||
-      runner.replica === null ||
-      !this.isOn ||
-      directories.mail.deviceOf(group.self) === null
-    )
-      return;
+    const { directories, group, lifecycle, outbox, runner } = this.#deps;
+    if (this.#hasWithdrawn || runner.replica === null || !this.isOn) return;
+    // Without any record, the admins would take this device for one that has missed their decision.
+    const owesAnswer =
+      !lifecycle.isReadOnly &&
+      !directories.mail.hasKeys(group.self) &&
+      directories.reach.choice(group.roster)?.isAnywhere === true;
+    if (!owesAnswer && directories.mail.deviceOf(group.self) === null) return;
     this.#hasWithdrawn = true;
     if (!(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null)))) return;
     if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);

@@ -7,16 +7,26 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import {
+  decodeMailKeys,
+  encodeMailKeys,
+  mailKeysSignedBytes,
+} from '../../../shared/record/mailbox.ts';
+import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
+import { verifySignature } from '../keys/identity.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import { type MailboxDeps, MailboxLifecycle } from './mailbox-lifecycle.ts';
 import { MailTopology } from './mail-topology.ts';
 import { mailboxStatusOf } from './mailbox-status.ts';
 import { ServerCommands } from './server-commands.ts';
+
+/** See `MailboxStatus.numberedAt`. */
+const NUMBERED_LATELY_MS = 10 * 60_000;
 
 export class Mailbox implements StatusExtension {
   readonly servers: ServerCommands;
@@ -41,7 +51,10 @@ export class Mailbox implements StatusExtension {
   }
 
   extend(status: PeerStatus): PeerStatus {
-    return this.#status === null ? status : { ...status, mailbox: this.#status };
+    if (this.#status === null) return status;
+    const numberedAt = this.#running?.numberedAt ?? 0;
+    const isLately = !status.established && wallNow() - numberedAt < NUMBERED_LATELY_MS;
+    return { ...status, mailbox: isLately ? { ...this.#status, numberedAt } : this.#status };
   }
 
   /** Null while the mailbox does not run. */
@@ -52,6 +65,46 @@ export class Mailbox implements StatusExtension {
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
     return this.#mailboxLifecycle.isOn;
+  }
+
+  /** See `MailboxLifecycle.isParticipating`. */
+  get isParticipating(): boolean {
+    return this.#mailboxLifecycle.isParticipating;
+  }
+
+  /** False until the settings are loaded. */
+  get isOptedOut(): boolean {
+    return this.#mailboxLifecycle.mailStore?.data.isOut === true;
+  }
+
+  get hasSettings(): boolean {
+    return this.#mailboxLifecycle.mailStore !== null;
+  }
+
+  async loadSettings(): Promise<void> {
+    await this.#mailboxLifecycle.loadMailStore();
+  }
+
+  /** This device's signed mail keys, for a member that it can't reach in this group: see {@link introduce}. */
+  async ownKeys(): Promise<Uint8Array> {
+    const { mailIdentityOf, signedMailKeys } = await import('../sealing/mail-identity.ts');
+    const { identity, network } = this.#deps;
+    return encodeMailKeys(signedMailKeys(mailIdentityOf(identity), network.member));
+  }
+
+  /** Whether these are the first mail keys of a member, as that member has signed them. */
+  areNewKeys(encoded: Uint8Array): boolean {
+    const { directories, group } = this.#deps;
+    const keys = decodeMailKeys(encoded)?.keys ?? null;
+    if (keys === null) return false;
+    const { key } = keys.member;
+    if (!group.roster.isCurrentMember(key) || directories.mail.hasKeys(key)) return false;
+    return verifySignature(key, mailKeysSignedBytes(keys), keys.signature);
+  }
+
+  /** Publishes another member's {@link ownKeys}, if they are new. */
+  async introduce(encoded: Uint8Array): Promise<void> {
+    if (this.areNewKeys(encoded)) await this.#deps.outbox.sendWithoutEvent(MAILBOX_KEY, encoded);
   }
 
   /** Whether every device can get this file of the user from the file servers. False while the mailbox is off. */

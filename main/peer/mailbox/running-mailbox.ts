@@ -4,7 +4,7 @@
  */
 import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { Alarm, monotonicNow } from '../../util/clock.ts';
+import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import type { MailJoiner } from './joining/mail-joiner.ts';
 import {
@@ -32,6 +32,7 @@ export class RunningMailbox {
   /** The user's read marks of pending messages as last seen, in JSON, to detect a change. */
   #pendingReads: string | undefined;
   #reachesRelay = false;
+  #numberedAt = 0;
 
   constructor(deps: RunningMailboxDeps, context: MailContext) {
     this.#deps = deps;
@@ -66,6 +67,11 @@ export class RunningMailbox {
       this.#isBacklogApplied &&
       feed.relays.some((url) => feed.availabilityOf(url).state === 'synced')
     );
+  }
+
+  /** When letters last made entries final, milliseconds since 1970. */
+  get numberedAt(): number {
+    return this.#numberedAt;
   }
 
   /** Null unless this peer is joining. */
@@ -196,7 +202,13 @@ export class RunningMailbox {
     }
     this.#collectUntil = null;
     await this.#parts.groupSync.recoverOwnRecords(this.#abort.signal);
+    const { commitIndex } = this.#deps.runner;
+    const hasLetters = this.#parts.inbox.hasUnapplied;
     await this.#parts.inbox.applyBatch();
+    if (hasLetters && this.#deps.runner.commitIndex > commitIndex) {
+      this.#numberedAt = wallNow();
+      this.#deps.status.invalidate();
+    }
     await this.#parts.introductions.apply();
     await this.#parts.mailedLog.checkStored();
     if (this.#abort.signal.aborted) return;

@@ -19,7 +19,10 @@ import type { RunningMailboxDeps } from './mail-parts.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
-type ServerCommandsDeps = Pick<RunningMailboxDeps, 'group' | 'mailboxOptions' | 'outbox'>;
+type ServerCommandsDeps = Pick<
+  RunningMailboxDeps,
+  'directories' | 'group' | 'mailboxOptions' | 'outbox'
+>;
 
 export class ServerCommands {
   readonly #deps: ServerCommandsDeps;
@@ -33,6 +36,12 @@ export class ServerCommands {
   /** The choice that is in effect, also while the mailbox does not run. */
   get relays(): readonly string[] {
     return this.#topology.relays;
+  }
+
+  /** When that choice was made, milliseconds since 1970; 0 if there is none. */
+  get chosenAt(): number {
+    const { directories, group } = this.#deps;
+    return Math.max(0, ...directories.mail.choices(group.roster).map(({ sentAt }) => sentAt));
   }
 
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */

@@ -16,7 +16,7 @@ import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type PeerId, type PeerKey } from '../../../shared/protocol/types.ts';
 import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import type { IndirectConnection } from '../../../shared/status/peer.ts';
+import type { IndirectConnection, Whereabouts } from '../../../shared/status/peer.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
@@ -244,7 +244,10 @@ export class ConnectionManager {
 
   #onDhtReachability(isFound: boolean, missing?: string): void {
     this.#deps.logger.info('found-elsewhere', { isFound, missing });
-    if (this.#closing === null) this.#deps.handlers.onDhtReachability(isFound, missing);
+    if (this.#closing !== null) return;
+    // Of two peers that start together, the one that is announced last finds the other.
+    if (isFound) this.#outbound.resetAllBackoffs();
+    this.#deps.handlers.onDhtReachability(isFound, missing);
   }
 
   /**
@@ -304,8 +307,13 @@ export class ConnectionManager {
   }
 
   /** Resets the long backoff for these peers, which are known to be up or are needed. */
-  resetBackoff(ids: readonly PeerId[]): void {
-    this.#outbound.resetBackoff(ids);
+  resetBackoff(ids: readonly PeerId[], why: 'up' | 'needed' = 'up'): void {
+    this.#outbound.resetBackoff(ids, why);
+  }
+
+  /** See {@link Transport.locate}. */
+  locate(addresses: readonly Address[]): Whereabouts | null {
+    return this.#transport.locate?.(addresses) ?? null;
   }
 
   /** An extra address, `[ID:]HOST:PORT`, dialled until it is connected. This peer's own addresses are ignored. */

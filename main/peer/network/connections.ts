@@ -9,6 +9,7 @@ import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
+import type { Address } from '../../util/addresses.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
@@ -145,6 +146,8 @@ export interface ConnectionHandlers {
 export type FeatureFrameHandler = (from: PeerId, content: Uint8Array, key: PeerKey) => boolean;
 
 export interface ConnectionManagerDeps {
+  /** See `DiallerOwner.isSparing`; never by default. */
+  readonly isSparing?: (addresses: readonly Address[]) => boolean;
   readonly guard: Guard;
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
   /** Identifies this process; a 32-bit number that differs at every start. */

@@ -16,14 +16,16 @@ import {
 import {
   DIAL_TURN_MS,
   DIALS_AT_ONCE,
+  REDIAL_FIRST_MS,
+  REDIAL_INDIRECT_FIRST_MS,
+  REDIAL_INDIRECT_MAX_MS,
+  REDIAL_MAX_MS,
   REDIAL_OFFLINE_EACH_MS,
   REDIAL_OFFLINE_MAX_MS,
   REDIAL_OFFLINE_SHARE,
-  REDIAL_INDIRECT_FIRST_MS,
-  REDIAL_INDIRECT_MAX_MS,
-  REDIAL_FIRST_MS,
-  REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
+  REDIAL_SPARING_AFTER_MS,
+  REDIAL_SPARING_EACH_MS,
 } from './limits.ts';
 import type { PeerInfo } from '../../../shared/model.ts';
 
@@ -44,6 +46,8 @@ interface DialState {
   awayMs: number;
   /** The current delay is the long backoff for an offline peer. */
   isInLongBackoff: boolean;
+  /** See {@link DiallerOwner.isSparing}; as of the last attempt. */
+  isSparing: boolean;
   /** An attempt is under way. */
   busy: boolean;
   timer: Timer | null;
@@ -60,6 +64,8 @@ export interface DiallerOwner {
   readonly open: (target: DialTarget, address: Address) => void;
   /** How late the network may make a reply of this peer, milliseconds. */
   readonly patienceMs: (id: PeerId) => number;
+  /** Whether attempts at these addresses soon become rare. */
+  readonly isSparing: (addresses: readonly Address[]) => boolean;
   /** The leader is dialled out of turn. */
   readonly leader: () => PeerId | null;
   /** A number in [0, 1) for the jitter. */
@@ -134,9 +140,10 @@ export class Dialler {
     this.#schedule(state, waitMs);
   }
 
-  /** These peers are up or needed: cancels their long backoff, and resets how long they count as offline. */
-  resetBackoff(ids: readonly PeerId[]): void {
-    for (const state of ids.flatMap((id) => this.#statesOf(id))) this.#resetBackoff(state);
+  /** Cancels the long backoff of these peers, and resets how long they count as offline. Being needed ends no sparing. */
+  resetBackoff(ids: readonly PeerId[], why: 'up' | 'needed' = 'up'): void {
+    for (const state of ids.flatMap((id) => this.#statesOf(id)))
+      if (why === 'up' || !state.isSparing) this.#resetBackoff(state);
   }
 
   /** {@link resetBackoff} for all peers and seeds. */
@@ -211,13 +218,16 @@ export class Dialler {
   }
 
   /**
-   * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the DHT attempts count.
+   * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the DHT attempts count,
+   * until they have become rare.
    * False for a seed.
    */
   isLastAddress(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const hasDhtAddress = this.#statesOf(id).some((state) => state.addresses.some(isDhtAddress));
+    const hasDhtAddress = this.#statesOf(id).some(
+      (state) => state.addresses.some(isDhtAddress) && !isRare(state),
+    );
     const isLastRoute = addresses.some(isDhtAddress) || !hasDhtAddress;
     return isLastRoute && (attempts + 1) % addresses.length === 0;
   }
@@ -249,6 +259,7 @@ export class Dialler {
     const [first, longest] = state.addresses.some(isDhtAddress)
       ? [REDIAL_INDIRECT_FIRST_MS, REDIAL_INDIRECT_MAX_MS]
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
+    state.isSparing = this.#owner.isSparing(state.addresses);
     const offlineMs = this.#offlineDelayMs(state);
     state.isInLongBackoff = offlineMs > longest;
     const ceilingMs = state.isInLongBackoff ? offlineMs : backoffMs(rounds, first, longest);
@@ -264,6 +275,7 @@ export class Dialler {
     const offlineCount = [...this.#peers.keys()].filter(
       (id) => !this.#owner.isConnectedOrRedialling(id),
     ).length;
+    if (isRare(state)) return Math.max(3, offlineCount) * REDIAL_SPARING_EACH_MS;
     const longest = Math.min(
       REDIAL_OFFLINE_MAX_MS,
       Math.max(1, offlineCount) * REDIAL_OFFLINE_EACH_MS,
@@ -346,9 +358,14 @@ function newDialState(id: PeerId | null): DialState {
     attempts: 0,
     awayMs: 0,
     isInLongBackoff: false,
+    isSparing: false,
     busy: false,
     timer: null,
   };
+}
+
+function isRare({ awayMs, isSparing }: DialState): boolean {
+  return isSparing && awayMs > REDIAL_SPARING_AFTER_MS;
 }
 
 function hasAddresses({ addresses }: DialState): boolean {

@@ -199,6 +199,9 @@ export const PUNCH_MS = 15_000;
 /** How often a peer checks that it is announced in the DHT. */
 export const DHT_POLL_MS = 3_000;
 
+/** How often the nodes that hold an announcement are pinged. Routers forget a silent UDP mapping after 30 s at the earliest. */
+export const DHT_KEEP_ALIVE_MS = 12_000;
+
 /**
  * Pause between two attempts to punch through a NAT that randomises ports, milliseconds. Each attempt opens hundreds of
  * mappings in this peer's own NAT. A second peer that joins meanwhile waits this long.
@@ -306,6 +309,15 @@ export const REDIAL_OFFLINE_MAX_MS = 5 * 60_000;
  */
 export const REDIAL_INDIRECT_FIRST_MS = 300;
 export const REDIAL_INDIRECT_MAX_MS = 20_000;
+
+/**
+ * Where mail reaches an absent peer, costly or hopeless attempts go on for this long after the start, a change of network, a lost
+ * connection or a fresh letter. A peer that comes online dials the others itself.
+ */
+export const REDIAL_SPARING_AFTER_MS = 8_000;
+
+/** Then the delay is this many milliseconds per offline peer, and at least three times as many. */
+export const REDIAL_SPARING_EACH_MS = 10 * 60_000;
 
 /** The delay after a refusal that only a user can resolve. */
 export const REDIAL_REFUSED_MS = 10_000;

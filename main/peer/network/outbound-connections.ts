@@ -110,6 +110,7 @@ export class OutboundConnections {
         isConnectedOrRedialling: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
         open: (target, address) => guard(() => this.#dial({ target, address, redial: null })),
         patienceMs: owner.deps.patienceMs,
+        isSparing: (addresses) => owner.deps.isSparing?.(addresses) === true,
         leader: owner.deps.leader,
         random: Math.random,
       },
@@ -152,8 +153,12 @@ export class OutboundConnections {
     if (this.#owner.listening() !== null) this.#dialSeed(seed.value);
   }
 
-  resetBackoff(ids: readonly PeerId[]): void {
-    this.#dialler.resetBackoff(ids);
+  resetBackoff(ids: readonly PeerId[], why: 'up' | 'needed'): void {
+    this.#dialler.resetBackoff(ids, why);
+  }
+
+  resetAllBackoffs(): void {
+    this.#dialler.resetAllBackoffs();
   }
 
   /** The network has changed: other peers may be reachable now, and seed addresses may lead to other machines. */

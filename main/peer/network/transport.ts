@@ -3,6 +3,7 @@
  * tamper-proof between their two endpoints. connection/handshake.ts authenticates the endpoints, using the channel's `binding`.
  */
 import type { PeerId } from '../../../shared/model.ts';
+import type { Whereabouts } from '../../../shared/status/peer.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { ByteStream, SystemError } from './byte-stream.ts';
@@ -95,6 +96,8 @@ export interface Transport<Stream extends ByteStream = ByteStream> {
    * and the peer follows the leader through the member that answers there.
    */
   readonly gateway?: Address;
+  /** Where the best addresses of other peers lie. Absent, or null, if this transport listens on no network interface. */
+  readonly locate?: (addresses: readonly Address[]) => Whereabouts | null;
   /** Call it once. */
   readonly listen: (
     at: Address,

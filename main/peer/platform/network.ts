@@ -3,6 +3,7 @@ import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts
 import type { Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { DhtSwitch } from '../network/combined-transport.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { Transport } from '../network/transport.ts';
 import type { OpenTunnel } from '../network/tunnel.ts';
@@ -16,6 +17,7 @@ export interface DhtOptions {
   readonly bootstrap: readonly string[] | null;
   /** The group's id; null until this peer knows it. */
   readonly groupId: () => Uint8Array | null;
+  readonly dhtSwitch: DhtSwitch;
 }
 
 export interface InviteRequestOptions {
@@ -30,7 +32,7 @@ export interface InviteRequestOptions {
 
 export interface Network {
   /**
-   * The transport of one peer; with `dht` it also reaches peers behind NATs. It opens nothing before `listen` or `dial`, and
+   * The transport of one peer; while `dht` is switched on it also reaches peers behind NATs. It opens nothing before `listen` or `dial`, and
    * watches for changes of the network itself (`TransportOwner.onAddressChanged`).
    */
   readonly createTransport: (dht?: DhtOptions) => Transport;

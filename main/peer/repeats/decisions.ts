@@ -33,6 +33,7 @@ const SCOPES = new Map<unknown, Scope>([
     types.ADMIN_GROUP_INFO,
     types.MEMBER_PICTURE,
     types.FILE_SERVERS,
+    types.REACH,
   ].map((type) => [type, 'control'] as const),
   ...[
     types.EDIT,

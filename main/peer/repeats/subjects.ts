@@ -15,6 +15,7 @@ export function subjectsOf(payload: Payload, author: PersonKey): readonly string
     case 'group-name':
     case 'mailbox':
     case 'file-servers':
+    case 'reach':
     case 'browsers':
       return [kind];
     case 'member-name':

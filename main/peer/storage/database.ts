@@ -31,7 +31,7 @@ import type {
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { RangeReader } from './range-reader.ts';
-import { stateChecksumOf, type StateRow } from './state-row.ts';
+import { stateChecksumOf, type StateRow, STORED_NAT_TRAVERSAL } from './state-row.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import { loadLastSeq, loadStored, type PackedStoredState } from './stored-state.ts';
 import {
@@ -280,7 +280,7 @@ export class LogDatabase {
       name: decodeUtf8(encodeUtf8(metadata.name)),
       host: decodeUtf8(encodeUtf8(metadata.host)),
       port: metadata.port,
-      anywhere: Number(metadata.usesNatTraversal),
+      anywhere: STORED_NAT_TRAVERSAL.indexOf(metadata.usesNatTraversal),
       created_at: metadata.createdAt,
       stale: metadata.stale ?? null,
     });

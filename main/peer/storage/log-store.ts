@@ -34,8 +34,11 @@ export interface FolderMetadata {
   readonly host: string;
   /** The port that was bound last. */
   readonly port: number;
-  /** Whether the peer uses HyperDHT, which makes it reachable from other networks. */
-  readonly usesNatTraversal: boolean;
+  /**
+   * Whether the peer uses HyperDHT, which makes it reachable from other networks. With false, an invite link or the group's admin
+   * can switch it on; with `never`, only the user.
+   */
+  readonly usesNatTraversal: boolean | 'never';
   /** Milliseconds since 1970. */
   readonly createdAt: number;
   /** Missing or null unless the folder is known to be stale. */

@@ -74,3 +74,6 @@ export function isUntouched(state: StateRow): boolean {
   const { mark, promised_number: promised, last_own, group_id, self_id } = state;
   return mark === 0 && promised === 0 && last_own === null && group_id === null && self_id === null;
 }
+
+/** The values of the column `anywhere`, by index. Older versions read all but 1 as off. */
+export const STORED_NAT_TRAVERSAL = [false, true, 'never'] as const;

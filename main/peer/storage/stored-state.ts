@@ -20,7 +20,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { LOG_COLUMNS, type LogRow, unreadable, validLogRow } from './log-row.ts';
 import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
-import type { StateRow } from './state-row.ts';
+import { type StateRow, STORED_NAT_TRAVERSAL } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
@@ -72,7 +72,7 @@ function metadataOf(state: StateRow, selfId: number): FolderMetadata {
     name: must(state.name, 'state.name is set'),
     host: must(state.host, 'state.host is set'),
     port: must(state.port, 'state.port is set'),
-    usesNatTraversal: state.anywhere === 1,
+    usesNatTraversal: STORED_NAT_TRAVERSAL[state.anywhere ?? 0] ?? 'never',
     createdAt: must(state.created_at, 'state.created_at is set'),
     ...(state.stale !== null && { stale: state.stale }),
   };

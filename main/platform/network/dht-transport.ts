@@ -1,7 +1,7 @@
 /**
  * The transport over HyperDHT, for peers behind NATs that TCP can't reach: both ends hole-punch, or a member relays the
  * encrypted bytes. Each peer is found by its own DHT key, which reveals nothing about its group. Streams are encrypted
- * with the Noise protocol, and the channel binding is derived from its handshake hash. The library is loaded lazily.
+ * with the Noise protocol, and the channel binding is derived from its handshake hash.
  */
 import type { Server as RelayServer } from 'blind-relay';
 import type HyperDHT from 'hyperdht';
@@ -9,6 +9,7 @@ import type { KeyPair, Server, Stream } from 'hyperdht';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { dhtIdentityOf } from '../../peer/network/combined-transport.ts';
 import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../util/addresses.ts';
 import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {
@@ -21,34 +22,40 @@ import type {
 } from '../../peer/network/transport.ts';
 import type { DhtOptions } from '../../peer/platform/network.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
+import type { DhtLease, DhtNodes } from './dht-nodes.ts';
 import { DhtStream } from './dht-stream.ts';
-import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
+import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS } from '../../peer/network/limits.ts';
 
-/** The DHT client, and the relay that this peer offers to other members. */
+/** This peer's view of the shared DHT node, and the relay that it offers to other members. */
 interface Node {
   readonly dht: HyperDHT;
   readonly relay: RelayServer;
 }
 
+const CLOSING: DialFailure = { kind: 'silent', why: 'this peer closes' };
+
 /** Loads and opens nothing before `listen` or `dial`. */
 export class DhtTransport implements Transport {
-  readonly #options: DhtOptions;
+  readonly #options: Omit<DhtOptions, 'dhtSwitch'>;
+  readonly #nodes: DhtNodes;
   /** The DHT key pair, under whose public key this peer is announced. */
   readonly #dhtIdentity: Identity;
   readonly #dialling = new Set<Stream>();
   readonly #open = new Set<Stream>();
   /** Open streams to relays, with each relay's key. */
   readonly #relays = new Map<Stream, Uint8Array>();
+  /** The streams of members for which this peer relays. */
+  readonly #relayed = new Set<Stream>();
+  #lease: DhtLease | null = null;
   #node: Promise<Node> | null = null;
   #server: Server | null = null;
   #pollTimer: NodeJS.Timeout | undefined;
   #isClosing = false;
 
-  constructor(options: DhtOptions) {
+  constructor(options: Omit<DhtOptions, 'dhtSwitch'>, nodes: DhtNodes) {
     this.#options = options;
-    this.#dhtIdentity = identityFromPrivateKey(
-      hmac(options.privateKey, Buffer.from('lockstep place')),
-    );
+    this.#nodes = nodes;
+    this.#dhtIdentity = dhtIdentityOf(options.privateKey);
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
@@ -69,6 +76,8 @@ export class DhtTransport implements Transport {
     this.#server = dht.createServer({ reusableSocket: true }, (stream) => {
       stream.on('error', () => undefined);
       if (this.#isRelayRequest(stream)) {
+        this.#relayed.add(stream);
+        stream.once('close', () => this.#relayed.delete(stream));
         // The two relayed peers detect a broken stream themselves.
         relay.accept(stream, { id: stream.remotePublicKey }).on('error', () => undefined);
       } else {
@@ -116,10 +125,11 @@ export class DhtTransport implements Transport {
       const relay = dhtKeyOf(address);
       return relay === null || relay === key ? [] : [Buffer.from(relay, 'hex')];
     });
+    if (this.#isClosing) return err(CLOSING);
     // A failure to load the library is not logged here, because `listen` reports it.
     const node = await this.#loadOnce().catch(() => null);
     if (node === null) return err({ kind: 'silent', why: 'a part of Lockstep is missing' });
-    if (this.#isClosing) return err({ kind: 'silent', why: 'this peer closes' });
+    if (this.#isClosing) return err(CLOSING);
     const { dht } = node;
     const stream = dht.connect(Buffer.from(key, 'hex'), {
       keyPair: keyPairOf(this.#dhtIdentity),
@@ -172,18 +182,20 @@ export class DhtTransport implements Transport {
   }
 
   async close(): Promise<void> {
+    if (this.#isClosing) return;
     this.#isClosing = true;
     clearTimeout(this.#pollTimer);
     const node = await this.#node?.catch(() => undefined);
-    if (node === undefined) return;
-    const { dht } = node;
+    if (node === undefined) return this.#lease?.release();
     for (const stream of this.#dialling) stream.destroy();
     const streamsClosed = [...this.#open].map(
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
     // Closing the server withdraws the announcement, if there is time.
     await waitAtMost(Promise.all([this.#server?.close(), ...streamsClosed]), CLOSE_MS);
-    await dht.destroy({ force: true });
+    for (const stream of [...this.#open, ...this.#relays.keys(), ...this.#relayed])
+      stream.destroy();
+    await this.#lease?.release();
   }
 
   /** Rejects if the library's native addons are missing or blocked. */
@@ -193,31 +205,24 @@ export class DhtTransport implements Transport {
   }
 
   async #load(): Promise<Node> {
-    const [{ default: Dht }, { Server }] = await Promise.all([
-      import('hyperdht'),
-      import('blind-relay'),
-    ]);
-    const { bootstrap } = this.#options;
-    const isLocal = bootstrap?.every((node) => node.startsWith('127.')) === true;
-    const dht = new Dht({
-      ...(bootstrap !== null && { bootstrap }),
-      ...(isLocal && { host: '127.0.0.1' }),
-      // A client only: this peer does not serve as a node of the public DHT.
-      ephemeral: true,
-      randomPunchInterval: RANDOM_PUNCH_MS,
-    });
-    const connect = dht.connect.bind(dht);
+    this.#lease = this.#nodes.lease(this.#options.bootstrap);
+    const [shared, { Server }] = await Promise.all([this.#lease.node, import('blind-relay')]);
     // The library dials relays itself, without options. Those dials need the group's relay keys, by which a relay
     // recognises a member, and should reuse a route that is already punched.
-    dht.connect = (key, options) => {
+    const connect: HyperDHT['connect'] = (key, options) => {
       const keyPair = this.#groupRelayKeys() ?? keyPairOf(this.#dhtIdentity);
-      const stream = connect(key, { reusableSocket: canReuseRoute(dht, key), keyPair, ...options });
+      const reusableSocket = canReuseRoute(dht, key);
+      const stream = shared.connect.call(dht, key, { reusableSocket, keyPair, ...options });
       if (options === undefined) {
         this.#relays.set(stream, key);
         stream.once('close', () => this.#relays.delete(stream));
       }
       return stream;
     };
+    // Servers and dials keep the node that made them, so the library's own dials come back to this peer's `connect`.
+    const dht: HyperDHT = new Proxy(shared, {
+      get: (node, name): unknown => (name === 'connect' ? connect : Reflect.get(node, name)),
+    });
     const createStream = (options: object): unknown =>
       dht.createRawStream({ ...options, framed: true });
     return { dht, relay: new Server({ createStream }) };

@@ -72,7 +72,12 @@ declare module 'hyperdht' {
       };
       readonly lookup: (socket: unknown) => unknown;
     };
-    connect: (key: Uint8Array, options?: ConnectOptions) => Stream;
+    connect(key: Uint8Array, options?: ConnectOptions): Stream;
+    /** Rejects if the node does not answer. */
+    ping: (
+      to: { readonly host: string; readonly port: number },
+      options?: object,
+    ) => Promise<unknown>;
     createServer(
       options: { readonly reusableSocket: boolean },
       onConnection: (stream: Stream) => void,

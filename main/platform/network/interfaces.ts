@@ -25,6 +25,12 @@ const TUNNEL_MAC =
  */
 const UNROUTABLE = /^(?:169\.254|192\.0\.0)\./;
 
+export type Interfaces = NodeJS.Dict<NetworkInterfaceInfo[]>;
+
+export function listInterfaces(): Interfaces {
+  return os.networkInterfaces();
+}
+
 /** All of this computer's addresses that another one could dial, IPv4 first. */
 export function machineHosts(interfaces = os.networkInterfaces()): string[] {
   const usable = Object.values(interfaces).flatMap((addresses = []) => addresses.filter(isUsable));

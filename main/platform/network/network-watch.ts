@@ -3,7 +3,13 @@
  * no notification for them, so one timer polls the interfaces for all groups of this process.
  */
 import { defaultRouteSource } from './default-route.ts';
-import { advertisedHosts, hasSeveralNetworks, machineHosts } from './interfaces.ts';
+import {
+  advertisedHosts,
+  hasSeveralNetworks,
+  type Interfaces,
+  listInterfaces,
+  machineHosts,
+} from './interfaces.ts';
 import { NETWORK_POLL_MS } from '../../peer/network/limits.ts';
 import { SharedTimer } from '../../peer/network/shared-timer.ts';
 
@@ -19,6 +25,8 @@ interface WatchOptions {
 const listeners = new Map<Listener, WatchOptions>();
 const pollTimer = new SharedTimer(NETWORK_POLL_MS);
 let stopPolling = (): void => undefined;
+/** As of the last poll. Listing them is synchronous, and takes milliseconds on Windows. */
+let interfaces: Interfaces = {};
 let hosts: readonly string[] = [];
 let isOffline = false;
 /** The default route's source addresses, newest first. Earlier ones tell which network a VPN has taken the route from. */
@@ -28,13 +36,19 @@ let reportedOrder = '';
 
 /** The addresses to show and to advertise, the best first. Call {@link readRoute} once, then watch with `followsRoute`. */
 export function currentHosts(): string[] {
-  return advertisedHosts(routeSources);
+  return advertisedHosts(routeSources, latestInterfaces());
+}
+
+/** This machine's interfaces, at most one poll old. */
+export function latestInterfaces(): Interfaces {
+  return listeners.size === 0 ? listInterfaces() : interfaces;
 }
 
 /** Looks the default route up, if there is a choice of networks. */
 export async function readRoute(): Promise<void> {
-  const source = hasSeveralNetworks() ? await defaultRouteSource() : machineHosts()[0];
-  const present = machineHosts();
+  interfaces = listInterfaces();
+  const present = machineHosts(interfaces);
+  const source = hasSeveralNetworks(interfaces) ? await defaultRouteSource() : present[0];
   routeSources = [...new Set([source ?? '', ...routeSources])].filter((host) =>
     present.includes(host),
   );
@@ -43,7 +57,8 @@ export async function readRoute(): Promise<void> {
 /** Calls `listener` with this machine's addresses whenever they change. Returns a function that unsubscribes. */
 export function watchNetwork(listener: Listener, options: WatchOptions = {}): () => void {
   if (listeners.size === 0) {
-    hosts = machineHosts();
+    interfaces = listInterfaces();
+    hosts = machineHosts(interfaces);
     stopPolling = pollTimer.add(() => void poll());
   }
   if (options.followsRoute === true && !isRouteFollowed()) reportedOrder = currentHosts().join();
@@ -60,7 +75,8 @@ function isRouteFollowed(): boolean {
 
 async function poll(): Promise<void> {
   if (isRouteFollowed()) await readRoute();
-  const now = machineHosts();
+  else interfaces = listInterfaces();
+  const now = machineHosts(interfaces);
   const wasOffline = isOffline;
   isOffline = now.length === 0;
   // Going offline is not reported: the same network may be back in a moment.

@@ -1,6 +1,7 @@
 /** Classifies IP addresses by the network that they are in. */
 import { BlockList, isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import type { Whereabouts } from '../../../shared/status/peer.ts';
+import { type Interfaces, listInterfaces, machineHosts } from './interfaces.ts';
 
 /** Private, link-local and VPN (shared) address ranges. */
 const PRIVATE = [
@@ -31,8 +32,16 @@ export function originOf(remoteAddress: string): {
   return { host, isLocal: isPrivateHost(host) || isInOwnSubnet(host) };
 }
 
-function ownNetworks(): BlockList {
-  const addresses = Object.values(networkInterfaces()).flatMap((infos) => infos ?? []);
+/** See `Whereabouts`. `hosts` has the best address of each other peer. */
+export function whereaboutsOf(hosts: readonly string[], interfaces: Interfaces): Whereabouts {
+  if (machineHosts(interfaces).length === 0) return 'no-network';
+  const own = ownNetworks(interfaces);
+  const isElsewhere = (host: string): boolean => isPrivateHost(host) && !isIn(own, host);
+  return hosts.length > 0 && hosts.every(isElsewhere) ? 'other-network' : 'unknown';
+}
+
+function ownNetworks(interfaces: Interfaces = listInterfaces()): BlockList {
+  const addresses = Object.values(interfaces).flatMap((infos) => infos ?? []);
   return subnets(addresses.flatMap(({ cidr }) => (cidr === null ? [] : [cidr])));
 }
 

@@ -12,14 +12,16 @@ import {
   type TLSSocket,
 } from 'node:tls';
 import { type Duplex, getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
+import type { Whereabouts } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   type Address,
+  advertisedAddress,
   dhtKeyOf,
   formatAddress,
   isEveryInterface,
   isLocalAddress,
-  advertisedAddress,
+  isLoopbackHost,
 } from '../../util/addresses.ts';
 import {
   BINDING_BYTES,
@@ -40,9 +42,9 @@ import {
 } from '../../peer/network/limits.ts';
 import { type OverdueHandler, StepTimer } from '../../peer/network/step-timer.ts';
 import { TcpListener } from './listener.ts';
-import { currentHosts, readRoute, watchNetwork } from './network-watch.ts';
+import { currentHosts, latestInterfaces, readRoute, watchNetwork } from './network-watch.ts';
 import { answerInviteRequest, INVITE_REQUEST_PROTOCOL } from './invite-request.ts';
-import { originOf } from './subnets.ts';
+import { originOf, whereaboutsOf } from './subnets.ts';
 import { connectTcp } from './tcp-connect.ts';
 
 /** The only version that peers accept. */
@@ -64,6 +66,7 @@ export class TlsTransport implements Transport<Duplex> {
   readonly #inviteRequests = new Set<Socket>();
   #listener: TcpListener | null = null;
   #isClosed = false;
+  #acceptsOthers = false;
   #unwatch = (): void => undefined;
 
   /** `connectMs`: when a TCP connect is overdue. */
@@ -82,6 +85,7 @@ export class TlsTransport implements Transport<Duplex> {
     const listening = await listener.listen(at);
     if (!listening.ok) return listening;
     const bound = { host: at.host, port: listening.value };
+    this.#acceptsOthers = !isLoopbackHost(at);
     const currentAddress = (): string =>
       advertisedAddress(
         bound,
@@ -93,6 +97,11 @@ export class TlsTransport implements Transport<Duplex> {
     };
     if (!this.#isClosed) this.#unwatch = watchNetwork(onChange, { followsRoute });
     return ok({ ...bound, address: currentAddress() });
+  }
+
+  locate(addresses: readonly Address[]): Whereabouts | null {
+    const hosts = addresses.map(({ host }) => host);
+    return this.#acceptsOthers ? whereaboutsOf(hosts, latestInterfaces()) : null;
   }
 
   /**

@@ -2,6 +2,7 @@
 import {
   Armchair,
   Flag,
+  Globe,
   LogIn,
   LogOut,
   Mailbox,
@@ -41,6 +42,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { SeatNoticeLink } from '../lists/seat-notice-link.tsx';
 import { MessageLine } from '../message/message-line.tsx';
+import { StayOutLink } from '../reach/stay-out-link.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from '../message/row-number.tsx';
 import { useSeqGap } from '../message/use-seq-gap.ts';
@@ -244,6 +246,7 @@ const SYSTEM_ICONS = {
   appointment: ShieldCheck,
   'seat-notice': Armchair,
   mailbox: Mailbox,
+  reach: Globe,
   'group-name': PenLine,
   'group-info': PenLine,
   'member-name': PenLine,
@@ -293,6 +296,7 @@ function SystemLine(props: {
         {words}
         {pinned !== null && <ShowPinned messageId={pinned} />}
         {content.kind === 'seat-notice' && <SeatNoticeLink notice={content} />}
+        {content.kind === 'reach' && content.isAnywhere && <StayOutLink />}
       </span>
     </div>
   );

@@ -7,13 +7,13 @@ import {
   Download,
   Ellipsis,
   EllipsisVertical,
+  Globe,
   Images,
   Info,
   LogOut,
-  Mailbox,
   PenLine,
-  ShieldCheck,
   Settings2,
+  ShieldCheck,
   Upload,
   UserPen,
 } from 'lucide-react';
@@ -32,6 +32,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isMailboxAvailable } from '../mailbox/use-mailbox.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { OwnNameDialog } from '../people/own-name-dialog.tsx';
+import { hasReachSetting } from '../reach/use-reach.ts';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
 import '../../ui/menu/menu.css';
@@ -147,17 +148,13 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
 function MemberItems() {
   const { openDialog } = useActions();
   const status = useChat((state) => state.status);
-  const offersMailbox = useChat(isMailboxAvailable);
+  const offersMailbox = useChat((state) => isMailboxAvailable(state) || hasReachSetting(state));
   if (status === null || removerName(status) !== null) return null;
   const { offline, online } = listedMembersOf(status);
   return (
     <>
       {(offersMailbox || status.mailbox !== undefined) && (
-        <MenuItem
-          Icon={Mailbox}
-          label={t.mailbox.settings}
-          onClick={() => openDialog({ kind: 'mailbox' })}
-        />
+        <MenuItem Icon={Globe} label={t.reach.menu} onClick={() => openDialog({ kind: 'reach' })} />
       )}
       {online.length + offline.length > 1 && (
         <MenuItem

@@ -1,34 +1,34 @@
-/** The invite dialog: asks where the invitees are, then shows the ways that work from there, one at a time. */
-import { Check, Copy } from 'lucide-react';
+/** The invite dialog: the people whom the user knows, the invitation, the address, and where they work. */
+import { Check, Copy, QrCode as QrCodeIcon } from 'lucide-react';
 import { useEffect, useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
-import type { InviteTerms, PeerId } from '../../../shared/model.ts';
-import { hasTypedIds } from '../../../shared/names.ts';
+import type { GroupPhase, PeerProfile } from '../../../shared/ipc/contract.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import type { PeerId } from '../../../shared/model.ts';
 import { personsOf, personKeyOf } from '../../../shared/persons.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { invitationWith, isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import { AddPeopleSlot, SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { ClubServerChoices } from '../mailbox/club-server-choices.tsx';
-import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
+import { canSwitchMailboxOn, isOnClubServer } from '../mailbox/use-mailbox.ts';
+import { ReachLine } from '../reach/reach-line.tsx';
+import { reachOf, useReachCommand } from '../reach/use-reach.ts';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { FullGroupHint } from './full-group-hint.tsx';
 import { OfflineJoinOptions } from './offline-join-options.tsx';
-import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
-import { type InviteWay, InviteWays } from './invite-ways.tsx';
-import { JoinByAddress, useJoinCode } from './join-code.tsx';
-import { LocationQuestion } from './location-question.tsx';
+import { AddressToType, JoinCodeSection, useJoinCode } from './join-code.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
-import { LanQrCode, NoPhoneInviteNote, SiteQrCode } from './phone-invite.tsx';
+import { PhoneInvite } from './phone-invite.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
-import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type InviteWithLink, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
 
@@ -37,49 +37,62 @@ export function InviteDialog(props: {
   readonly onClose: () => void;
 }) {
   const { self } = props.phase;
-  const { choose, reach, hasMailbox, isAsked, isBusy, mailbox, offersClubServers, problem } =
-    useInviteLocation(self);
-  const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
-  const [way, setWay] = useState<InviteWay>('link');
-  const answer = (where: InviteReach | null, first: InviteWay = 'link'): void => {
-    setWay(first);
-    choose(where);
-  };
-  const isOnDht = useChat(({ status }) => status !== null && status.natTraversal !== 'off');
-  const code = useJoinCode(isBusy ? null : `${self.host} ${isOnDht} ${problem}`);
-  const address = <JoinByAddress {...code} />;
-  const invitation = (
-    <Invitation
-      address={address}
-      reach={reach}
-      self={self}
-      way={way}
-      onWay={setWay}
-      onHere={() => answer('here', 'phones')}
-    />
+  const { listenOnAllInterfaces, openDialog } = useActions();
+  const invites = useInvites();
+  const reach = useReachCommand();
+  const listening = useCommand();
+  const code = useJoinCode(listening.isBusy ? null : self.host);
+  const isMailboxOn = useChat(({ status }) => usesMailbox(status));
+  const isOnlyHere =
+    useChat(({ status }) => status !== null && reachOf(status) === 'local') &&
+    addressScopeOf([self.host]) === 'computer';
+  const offersClubServers = useChat(canSwitchMailboxOn) && !reach.isBusy;
+  const isClub = useChat(isOnClubServer);
+  // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
+  const clockWarning = useChat(({ warning }) =>
+    warning?.code === 'CLOCK' ? warning.message : null,
   );
-  // Until the user has said where the invitees are, a loopback-only listener can invite only peers on this computer.
-  const isLocal = reach === null && addressScopeOf([self.host]) === 'computer';
-  const isMailboxOn = useChat(({ status }) => status?.mailbox?.state === 'on');
+  const { own } = invites;
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <FullGroupHint />
-      {(!isLocal || isMailboxOn) && <AddPeopleSlot />}
+      {(!isOnlyHere || isMailboxOn) && <AddPeopleSlot />}
       <SentInvitationsSlot />
-      {isAsked && <LocationQuestion answer={reach} hasMailbox={hasMailbox} onAnswer={answer} />}
-      {offersClubServers && <ClubServerChoices />}
-      {problem !== null && <p role="alert">{problem}</p>}
-      {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
-      {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
-      {!isBusy && reach !== null && invitation}
-      {!isBusy && !isLocal && reach === null && address}
-      {!isBusy && isLocal && (
-        <details className="invites" open={isTypedGroup}>
-          <summary>{t.invite.thisComputer}</summary>
-          <div className="invite-more invite-local">{invitation}</div>
-        </details>
+      {clockWarning !== null && (
+        <p className="dialog-note" role="alert">
+          {clockWarning}
+        </p>
       )}
+      {/* A link that is copied while the relays are being chosen would lack them. */}
+      {own !== null && (
+        <Invitation of={invites} invite={own} self={self} isHeldBack={reach.isBusy} />
+      )}
+      {!isClub && <AddressToType />}
+      <div className="invite-reach">
+        {isOnlyHere ? (
+          <div className="reach-line">
+            <p role="status">{listening.problem ?? t.invite.local}</p>
+            <Button
+              aria-disabled={listening.isBusy}
+              onClick={() => void listening.run(listenOnAllInterfaces)}
+            >
+              {t.invite.letIn}
+            </Button>
+          </div>
+        ) : (
+          <ReachLine command={reach} />
+        )}
+        {offersClubServers && <ClubServerChoices />}
+      </div>
+      <InviteOptions of={invites} first={own !== null && <LinkField link={own.link} />}>
+        {isClub && <AddressToType />}
+        <JoinCodeSection {...code} />
+        <DiscoverableToggle />
+        <div className="invite-others">
+          <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>
+        </div>
+      </InviteOptions>
     </Dialog>
   );
 }
@@ -103,95 +116,77 @@ export function Newcomers() {
   );
 }
 
-/** The current invite, its actions, and the other open invites. */
+/** The current invite: to copy, or as a QR code. */
 function Invitation(props: {
-  readonly address: ReactNode;
-  readonly reach: InviteReach | null;
+  readonly of: ReturnType<typeof useInvites>;
+  readonly invite: InviteWithLink;
   readonly self: PeerProfile;
-  readonly way: InviteWay;
-  readonly onWay: (way: InviteWay) => void;
-  readonly onHere: () => void;
+  readonly isHeldBack: boolean;
 }) {
-  const { address, onHere, onWay, reach, self, way } = props;
-  const { openDialog } = useActions();
-  const invites = useInvites();
-  const { markCopied, make, own } = invites;
-  const [isCopied, setCopied] = useState(false);
-  const natTraversal = useChat((state) => state.status?.natTraversal ?? 'off');
-  // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
-  const clockWarning = useChat(({ warning }) =>
-    warning?.code === 'CLOCK' ? warning.message : null,
-  );
-  const isUsable =
-    own !== null &&
-    (reach !== 'elsewhere' ||
-      isMailLink(own.link) ||
-      isReachableFromInternet(seedsIn(own.link), self.id, natTraversal));
-  const link = (
-    <>
-      {reach === 'elsewhere' && own !== null && (
-        <NoPhoneInviteNote link={own.link} onHere={onHere} />
-      )}
-      {isUsable && <PreviewPrompt link={own.link} />}
-      {isUsable && (
-        <ShareableInvite
-          reach={reach}
-          invite={own}
-          self={self}
-          onChange={make}
-          onCopy={() => {
-            markCopied();
-            setCopied(true);
-          }}
-        />
-      )}
-      {reach === 'elsewhere' && own !== null && <SiteQrCode link={own.link} />}
-      {isUsable && isMailLink(own.link) && (
-        <OfflineJoinOptions link={own.link} isInviteCopied={isCopied} />
-      )}
-      {own !== null && !isUsable && (
-        <InternetUnreachableWarning isBlocked={natTraversal === 'blocked'} />
-      )}
-      <InviteOptions of={invites} reach={reach} first={isUsable && <LinkField link={own.link} />}>
-        <div className="invite-others">
-          <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>
-        </div>
-      </InviteOptions>
-    </>
-  );
-  const phones = <PhoneWay of={invites} isShown={way === 'phones'} />;
-  const panels = { link, phones, address, nearby: <DiscoverableToggle /> };
+  const { invite, isHeldBack, of: invites, self } = props;
+  const { link } = invite;
+  const { copyText } = useActions();
+  const download = useChat(({ app }) => app.download ?? null);
+  const natTraversal = useChat(({ status }) => status?.natTraversal ?? 'off');
+  const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
+  const [showsCode, setShowsCode] = useState(false);
+  useEffect(() => setCopied('no'), [link]);
+  const isByMail = isMailLink(link);
+  const isOnlyHere = !isByMail && addressScopeOf(seedsIn(link)) === 'computer';
+  const isOffline = isOnlyHere && addressScopeOf([self.host]) !== 'computer';
+  const isUnfound =
+    !isByMail &&
+    natTraversal !== 'off' &&
+    !isReachableFromInternet(seedsIn(link), self.id, natTraversal);
+
+  async function copy(): Promise<void> {
+    if (isHeldBack) return;
+    invites.markCopied();
+    setCopied((await copyText({ text: invitationWith(link, download) })) ? 'yes' : 'failed');
+  }
+
   return (
     <>
-      {clockWarning !== null && (
-        <p className="dialog-note" role="alert">
-          {clockWarning}
+      <div className="invite-link invite-action">
+        <div className="invite-buttons">
+          <Button
+            look={!isOnlyHere && copied !== 'yes' ? 'primary' : 'plain'}
+            aria-disabled={isHeldBack}
+            onClick={() => void copy()}
+          >
+            {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+            {t.invite.copy}
+          </Button>
+          {!isOnlyHere && (
+            <Button aria-expanded={showsCode} onClick={() => setShowsCode(!showsCode)}>
+              <QrCodeIcon size={16} aria-hidden />
+              {t.invite.qrCode}
+            </Button>
+          )}
+        </div>
+        <p className="invite-copied" role="status">
+          {copied === 'yes' && (isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied)}
+          {copied === 'failed' && t.invite.notCopied}
+        </p>
+      </div>
+      {showsCode && !isOnlyHere && !isHeldBack && <PhoneInvite link={link} />}
+      {isOffline && <p className="dialog-note">{t.invite.offline}</p>}
+      {isUnfound && !isHeldBack && (
+        <p className="dialog-note" role="status">
+          {t.invite.reachability[natTraversal]}
         </p>
       )}
-      <InviteWays reach={reach} way={way} onWay={onWay} panels={panels} />
-    </>
-  );
-}
-
-/** The current invite as a QR code. The code is mounted even while hidden, because that starts the page server. */
-function PhoneWay(props: {
-  readonly of: ReturnType<typeof useInvites>;
-  readonly isShown: boolean;
-}) {
-  const { isShown, of: invites } = props;
-  const { make, own, problem } = invites;
-  if (own === null) return isShown && <InviteOptions of={invites} reach="here" />;
-  if (addressScopeOf(seedsIn(own.link)) === 'computer')
-    return isShown && <p className="dialog-note">{t.invite.offline}</p>;
-  return (
-    <>
-      <LanQrCode link={own.link} />
-      {isShown && (
-        <>
-          <TermsLine invite={own} onChange={make} />
-          {problem !== null && <p role="alert">{problem}</p>}
-          <InviteAccessHint invite={own} />
-        </>
+      <TermsLine invite={invite} onChange={invites.make} />
+      <InviteAccessHint invite={invite} />
+      <PreviewPrompt link={link} />
+      {isByMail && <OfflineJoinOptions link={link} isInviteCopied={copied === 'yes'} />}
+      {!isByMail && !isOnlyHere && (
+        <p className="field-hint">
+          <Hosts link={link} self={self.id} />
+        </p>
+      )}
+      {!isByMail && natTraversal !== 'off' && !isHeldBack && (
+        <StartAtLoginToggle label={t.invite.stayOnline} />
       )}
     </>
   );
@@ -200,15 +195,14 @@ function PhoneWay(props: {
 /** The progress or failure of creating an invite, and the collapsed options. `first` and `children` are further options. */
 export function InviteOptions(props: {
   readonly of: ReturnType<typeof useInvites>;
-  readonly reach: InviteReach | null;
   readonly first?: ReactNode;
   readonly children?: ReactNode;
 }) {
-  const { children, first, reach } = props;
+  const { children, first } = props;
   const { invites, isMaking, make, own, problem, revoke } = props.of;
   return (
     <>
-      {own === null && isMaking && <InviteInProgress reach={reach} />}
+      {own === null && isMaking && <ProgressLine words={t.invite.making} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
         <Button look="primary" onClick={() => void make(defaultInviteTerms())}>
@@ -222,44 +216,12 @@ export function InviteOptions(props: {
           {own !== null && own.until !== 0 && isMailLink(own.link) && (
             <p className="field-hint">{t.mailbox.invite.grace}</p>
           )}
+          {children}
           {invites !== null && invites.length > 0 && (
             <OpenInvites invites={invites} onRevoke={revoke} />
           )}
-          {children}
         </div>
       </details>
-    </>
-  );
-}
-
-/** An invite that works from the invitees' location. */
-function ShareableInvite(props: {
-  readonly reach: InviteReach | null;
-  readonly invite: InviteWithLink;
-  readonly self: PeerProfile;
-  readonly onChange: (terms: InviteTerms) => Promise<void>;
-  readonly onCopy: () => void;
-}) {
-  const { invite, reach, onChange, onCopy, self } = props;
-  const { link } = invite;
-  const isByMail = isMailLink(link);
-  const listensOnNetwork = addressScopeOf([self.host]) !== 'computer';
-  const isLocal = !isByMail && addressScopeOf(seedsIn(link)) === 'computer';
-  return (
-    <>
-      {isLocal && (
-        <p className="dialog-note">{listensOnNetwork ? t.invite.offline : t.invite.local}</p>
-      )}
-      <TermsLine invite={invite} onChange={onChange} />
-      <CopyButton invite={invite} worksRemotely={!isLocal} onCopy={onCopy} />
-      {!isByMail && (
-        <div className="invite-hosts">
-          <p>
-            <Hosts link={link} self={self.id} />
-          </p>
-          {reach === 'elsewhere' && <StartAtLoginToggle label={t.invite.stayOnline} />}
-        </div>
-      )}
     </>
   );
 }
@@ -272,42 +234,6 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
   return others.length === 0
     ? t.invite.onlyYou(isLanOnlyLink(link))
     : t.invite.hosts(others, isLanOnlyLink(link));
-}
-
-function CopyButton(props: {
-  readonly invite: InviteWithLink;
-  /** The link works from another computer. */
-  readonly worksRemotely: boolean;
-  readonly onCopy: () => void;
-}) {
-  const { invite, onCopy, worksRemotely } = props;
-  const { link } = invite;
-  const { copyText } = useActions();
-  const download = useChat(({ app }) => app.download ?? null);
-  const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
-  useEffect(() => setCopied('no'), [link]);
-
-  async function copy(): Promise<void> {
-    onCopy();
-    setCopied((await copyText({ text: invitationWith(link, download) })) ? 'yes' : 'failed');
-  }
-
-  return (
-    <div className="invite-link invite-action">
-      <Button
-        look={worksRemotely && copied !== 'yes' ? 'primary' : 'plain'}
-        onClick={() => void copy()}
-      >
-        {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
-        {t.invite.copy}
-      </Button>
-      <p className="invite-copied" role="status">
-        {copied === 'yes' && (isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied)}
-        {copied === 'failed' && t.invite.notCopied}
-      </p>
-      <InviteAccessHint invite={invite} />
-    </div>
-  );
 }
 
 /** The raw link. It is long and opaque, so it is shown only among the other options. */

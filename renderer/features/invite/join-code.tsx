@@ -1,5 +1,5 @@
-/** The invite dialog's section for joining by address: this peer's address and a one-time code. */
-import { useCallback, useEffect, useId, useRef, useState } from 'react';
+/** The invite dialog's parts for joining by address: this peer's address and a one-time code. */
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ResponseTo } from '../../../shared/ipc/requests.ts';
@@ -33,40 +33,34 @@ export function useJoinCode(listener: string | null) {
   return { made, make };
 }
 
-export function JoinByAddress({ made, make }: ReturnType<typeof useJoinCode>) {
-  const title = useId();
+export function JoinCodeSection({ made, make }: ReturnType<typeof useJoinCode>) {
   return (
-    <section className="join-code" aria-labelledby={title}>
-      <h3 className="section-title" id={title}>
-        {t.code.title}
-      </h3>
+    <div className="join-code">
       {made === null && <p className="field-hint">{t.code.making}</p>}
       {made?.ok === false && <p role="alert">{made.error.message}</p>}
-      {made?.ok === true && <AddressDisplay />}
       {made?.ok === true && (
         <CodeDisplay key={made.value.key} code={made.value} onAnother={() => void make()} />
       )}
-    </section>
+    </div>
   );
 }
 
-function AddressDisplay() {
+export function AddressToType() {
   const takesRequests = useChat(({ app }) => app.settings.inviteRequests);
   const status = useChat((state) => state.status);
   const [address, ...others] = status === null ? [] : ownAddresses(status);
   if (address === undefined) return null;
   return (
-    <>
+    <div className="join-code">
       <dl className="to-read join-address">
-        <dt>{t.code.address}</dt>
+        <dt>{takesRequests ? t.code.asking(addressScopeOf([address])) : t.code.address}</dt>
         <dd className="mono">
           {address}
           <CopyAddressButton address={address} />
         </dd>
       </dl>
-      {takesRequests && <p>{t.code.asking(addressScopeOf([address]))}</p>}
       <OtherAddresses addresses={others} />
-    </>
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * The invite dialog of the browser peer. A browser accepts no inbound connections, so it does not ask where the invitees are. It
+ * The invite dialog of the browser peer. A browser accepts no inbound connections, so it has no address to type. It
  * shares the URL of the site's invitation page, or of this page, with the invite in the fragment.
  */
 import { use } from 'react';
@@ -9,6 +9,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { invitationWith, isLanOnlyLink, isMailLink, isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { AddPeopleSlot, SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import {
@@ -20,7 +21,6 @@ import {
 import { FullGroupHint } from './full-group-hint.tsx';
 import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
-import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
@@ -44,7 +44,7 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
 function MailboxFirst() {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const explained = useChat(explainMailbox);
-  if (isBusy) return <InviteInProgress reach={null} />;
+  if (isBusy) return <ProgressLine words={t.invite.making} />;
   return (
     <div className="page-invite">
       <p>{explained}</p>
@@ -76,7 +76,7 @@ function Invitations() {
           </details>
         </div>
       )}
-      <InviteOptions of={invites} reach={null} />
+      <InviteOptions of={invites} />
     </>
   );
 }

@@ -6,15 +6,41 @@ import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import { isMailLink, isSiteLink } from '../../text/invite-link.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { addressScopeOf, isDhtAddress } from '../../text/address-scope.ts';
+import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
+import { isOnClubServer } from '../mailbox/use-mailbox.ts';
 import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
 
+/** The site's code if phones elsewhere can use it; otherwise, or on request, the one for this Wi-Fi. */
+export function PhoneInvite({ link }: { readonly link: string }) {
+  const [prefersLan, setPrefersLan] = useState(false);
+  const hasLan = addressScopeOf(seedsIn(link).filter((seed) => !isDhtAddress(seed))) !== 'computer';
+  const isClub = useChat(isOnClubServer);
+  if (isSiteLink(link) && isMailLink(link) && !prefersLan)
+    return (
+      <>
+        <PhoneCode url={link} />
+        {hasLan && !isClub && (
+          <Button look="link" onClick={() => setPrefersLan(true)}>
+            {t.phones.inviteHere}
+          </Button>
+        )}
+      </>
+    );
+  return (
+    <>
+      {hasLan && <LanQrCode link={link} />}
+      {isMailLink(link) && !isSiteLink(link) && <NoSiteNote />}
+    </>
+  );
+}
+
 /** The QR code for phones on the same LAN. Mounting it starts the web server that serves the browser peer. */
-export function LanQrCode({ link }: { readonly link: string }) {
+function LanQrCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const [page, setPage] = useState<Result<string, PeerError> | null>(null);
   // `link` changes whenever this computer's address does, and the URL of the served page then changes too.
@@ -24,42 +50,17 @@ export function LanQrCode({ link }: { readonly link: string }) {
   return <PhoneCode url={`${page.value}#${link}`} warning={t.phones.trust} />;
 }
 
-/** The QR code for phones outside the LAN, which need the static site and the mailbox. */
-export function SiteQrCode({ link }: { readonly link: string }) {
-  return (
-    isSiteLink(link) &&
-    isMailLink(link) && (
-      <details className="invites">
-        <summary>{t.phones.showCode}</summary>
-        <PhoneCode url={link} />
-      </details>
-    )
-  );
-}
-
-/** Says that the site or the mailbox is missing, and offers alternatives. */
-export function NoPhoneInviteNote({
-  link,
-  onHere,
-}: {
-  readonly link: string;
-  readonly onHere: () => void;
-}) {
+function NoSiteNote() {
   const [isEntering, setEntering] = useState(false);
-  const hasSite = isSiteLink(link);
-  if (hasSite && isMailLink(link)) return null;
   return (
     <div className="dialog-note phone-limit">
-      <p>{hasSite ? t.phones.withoutMailbox : t.phones.withoutSite}</p>
+      <p>{t.phones.withoutSite}</p>
       <div className="invite-others">
-        <Button onClick={onHere}>{t.phones.inviteHere}</Button>
-        {!hasSite && (
-          <Button aria-expanded={isEntering} onClick={() => setEntering(!isEntering)}>
-            {t.phones.enterSite}
-          </Button>
-        )}
+        <Button aria-expanded={isEntering} onClick={() => setEntering(!isEntering)}>
+          {t.phones.enterSite}
+        </Button>
       </div>
-      {!hasSite && isEntering && <SiteField />}
+      {isEntering && <SiteField />}
     </div>
   );
 }

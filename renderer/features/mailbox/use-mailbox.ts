@@ -7,9 +7,8 @@ import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 import { relayName } from '../../../shared/mailbox/relay-text.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions } from '../../store/store-context.tsx';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** False if the app was started without the mailbox. */
 export function isMailboxAvailable({ app }: ChatState): boolean {
@@ -47,11 +46,6 @@ export function explainMailbox({ app, status }: ChatState): string {
       ? app.capabilities.hasFileServers
       : (mailbox.fileServers ?? []).length > 0;
   return hasFiles ? t.mailbox.explainedWithFiles : t.mailbox.explained;
-}
-
-export function adminNames(status: PeerStatus): readonly string[] {
-  const { offline, online } = peopleOf(status);
-  return [...online, ...offline].filter((person) => person.isAdmin).map(({ name }) => name);
 }
 
 /** The command that switches the mailbox on. That takes seconds, because it probes relays. */

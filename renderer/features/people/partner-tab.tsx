@@ -1,18 +1,15 @@
 /** What a direct chat shows instead of the members: the other person. */
 import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { GroupPortrait } from '../group-info/avatars.tsx';
-import { InternetJoinToggle } from '../group-info/internet-join-toggle.tsx';
 
 export function PartnerTab({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const group = useChat(({ app }) => selectedGroup(app));
-  const { listens } = useCapabilities();
   if (group === undefined || health === null) return null;
   const partner = health.state.kind === 'stopped' ? null : partnerOf(health.status);
   return (
@@ -21,12 +18,6 @@ export function PartnerTab({ health }: { readonly health: GroupHealth | null }) 
       <Button onClick={() => openDialog({ kind: 'gallery' })}>{t.gallery.title}</Button>
       {partner !== null && partner.departed !== true && (
         <Button onClick={() => openDialog({ kind: 'safety-number' })}>{t.people.compare}</Button>
-      )}
-      {listens && partner !== null && (
-        <details className="folded">
-          <summary>{t.common.details}</summary>
-          <InternetJoinToggle />
-        </details>
       )}
     </GroupPortrait>
   );

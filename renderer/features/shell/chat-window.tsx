@@ -19,8 +19,8 @@ import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
 import { InviteRequestPlace } from '../invite/invite-requests.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
-import { MailboxPrompt } from '../mailbox/mailbox-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
+import { ReachQuestion } from '../reach/reach-question.tsx';
 import { RecoveryPrompt } from '../recovery/recovery-banners.tsx';
 import { SoleAdminPrompt } from '../recovery/sole-admin-prompt.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
@@ -100,7 +100,7 @@ export function ChatWindow(props: {
           {!isRemoved && status?.isPartnerReplaced !== true && (
             <>
               <AlwaysOnPrompt health={health} />
-              <MailboxPrompt key={phase.origin} />
+              <ReachQuestion key={phase.origin} />
               <FileServerPrompt key={`files ${phase.origin}`} />
               <ClubNamePrompt key={`name ${phase.origin}`} />
               <AlwaysOnForPhonesPrompt />

@@ -12,11 +12,11 @@ import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
 import { ListDialog } from '../lists/list-dialog.tsx';
 import { ListForm } from '../lists/list-form.tsx';
-import { MailboxDialog } from '../mailbox/mailbox-dialog.tsx';
 import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
 import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
+import { ReachDialog } from '../reach/reach-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
@@ -56,7 +56,7 @@ const SIMPLE_DIALOGS = {
   'safety-number': SafetyNumberDialog,
   diagnostics: DiagnosticsDialog,
   fork: ForkDialog,
-  mailbox: MailboxDialog,
+  reach: ReachDialog,
   palette: CommandPalette,
   shortcuts: ShortcutsDialog,
   topic: NewTopicDialog,

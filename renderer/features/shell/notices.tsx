@@ -29,6 +29,7 @@ import { LostDeviceNotice } from '../lost-devices/lost-device-notice.tsx';
 import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
+import { UninformedNotice } from '../reach/uninformed.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
 import { ClubServerNotice } from '../mailbox/club-server-notice.tsx';
 
@@ -74,6 +75,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       <LostDeviceNotice />
       <ChatInvitationNotice />
       <TurnedAwayNotice />
+      <UninformedNotice />
       <ListNoticeBanner />
     </>
   );

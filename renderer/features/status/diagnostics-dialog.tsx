@@ -5,7 +5,7 @@ import { findingDetails, describeFinding } from '../../../shared/diagnostics/fin
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { RelayProbes } from '../mailbox/relay-probes.tsx';
@@ -91,7 +91,8 @@ function FindingRemedy({
   readonly finding: Finding;
   readonly onDone: () => void;
 }) {
-  const { listenOnAllInterfaces, setNatTraversal } = useActions();
+  const { listenOnAllInterfaces, openDialog } = useActions();
+  const isOpen = useChat(({ phase }) => phase.kind === 'open');
   switch (finding.kind) {
     case 'only-here':
       return (
@@ -99,14 +100,7 @@ function FindingRemedy({
       );
     case 'elsewhere-off':
       return (
-        <>
-          <p className="field-hint">{t.invite.natTraversalHint}</p>
-          <Remedy
-            label={t.diagnostics.letElsewhere}
-            apply={() => setNatTraversal({ isOn: true })}
-            onDone={onDone}
-          />
-        </>
+        isOpen && <Button onClick={() => openDialog({ kind: 'reach' })}>{t.reach.menu}</Button>
       );
     case 'not-called':
     case 'nobody-to-call':

@@ -1,6 +1,7 @@
 /** The status panel. Visible on every tab, or in touch mode only on “Under the hood”. */
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -13,10 +14,12 @@ import {
   roleTextOf,
 } from '../../store/role.ts';
 import { isLearner, nameWithId } from '../../store/selectors.ts';
-import { useChat } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { CopyAddressButton } from '../invite/copy-address-button.tsx';
 import { OtherAddresses } from '../invite/other-addresses.tsx';
 import { HealthBox } from '../people/health-box.tsx';
+import { hasReachSetting, reachOf } from '../reach/use-reach.ts';
 import { StatusRow } from './status-row.tsx';
 
 export function OwnStatus({ health }: { readonly health: GroupHealth }) {
@@ -42,6 +45,7 @@ export function OwnStatus({ health }: { readonly health: GroupHealth }) {
             <CopyAddressButton address={address} />
           </StatusRow>
         )}
+        <ReachRow status={status} />
       </dl>
       <OtherAddresses addresses={otherAddresses} />
       <News health={health} />
@@ -50,15 +54,30 @@ export function OwnStatus({ health }: { readonly health: GroupHealth }) {
   );
 }
 
-/** The last change of the leader, and below it what is happening now. */
+function ReachRow({ status }: { readonly status: PeerStatus }) {
+  const { openDialog } = useActions();
+  if (!useChat(hasReachSetting)) return null;
+  return (
+    <StatusRow name={t.reach.works}>
+      <Button look="link" title={t.reach.change} onClick={() => openDialog({ kind: 'reach' })}>
+        {t.reach.short[reachOf(status)]}
+      </Button>
+    </StatusRow>
+  );
+}
+
+/** The last change of the leader, and below it what neither the headline nor the composer says. */
 function News({ health }: { readonly health: GroupHealth }) {
   const { state, status } = health;
   const change = useChat(({ conversation }) => conversation.leaderChange);
   const now = useMinute();
   if (state.kind === 'stopped') return <HealthBox health={health} />;
+  const detail = health.detail === health.composerHint ? '' : health.detail;
   return (
-    <HealthBox health={health} note={state.isSlow ? t.status.slow : ''}>
-      <p aria-live="polite">{describeLeaderChange(status, change, now) || t.status.explained}</p>
+    <HealthBox health={{ ...health, detail }} note={state.isSlow ? t.status.slow : ''}>
+      <p aria-live="polite">
+        {state.kind !== 'mailed' && describeLeaderChange(status, change, now)}
+      </p>
     </HealthBox>
   );
 }

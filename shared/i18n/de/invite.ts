@@ -11,28 +11,13 @@ export const invite = {
     title: 'Leute einladen',
     create: 'Einladung erstellen',
     making: 'Die Einladung wird erstellt …',
-    where: 'Wo sind die anderen?',
-    change: 'Ändern',
-    how: 'Wie die anderen beitreten',
-    ways: { link: 'Link', phones: 'QR-Code', address: 'Adresse', nearby: 'In der Nähe' },
-    visibleNearby: 'In der Nähe sichtbar',
-    places: {
-      here: {
-        name: 'Hier bei mir',
-        hint: 'Nur für Leute, die jetzt gerade im selben WLAN oder Netz sind.',
-      },
-      elsewhere: {
-        name: 'Woanders',
-        hint: 'Geht übers Internet. Ein öffentliches Netz hilft euch, einander zu finden. Es sieht deine Internetadresse, aber nie deine Nachrichten.',
-      },
-    },
+    qrCode: 'QR-Code',
     offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
-    thisComputer: 'An diesem Computer, zum Ausprobieren',
     local: 'Diese Einladung gilt nur auf diesem Computer.',
     letIn: 'Andere Computer hereinlassen',
-    natTraversal: 'Beitritt auch von außerhalb erlauben',
+    natTraversal: 'Mit Mitgliedern in anderen Netzen verbinden',
     natTraversalHint:
-      'Andere Computer im Internet helfen ihnen, deinen zu finden. Sie sehen seine Internetadresse, aber nichts von dem, was du schreibst. Auch die Gruppe sieht die Adresse.',
+      'Computer eines öffentlichen Netzes, HyperDHT, helfen Mitgliedern, deinen zu finden. Sie sehen seine Internetadresse, aber nichts von dem, was du schreibst. Auch die Gruppe sieht die Adresse.',
     reachability: {
       off: '',
       seeking: 'Dein Computer wird im Internet auffindbar gemacht …',
@@ -117,8 +102,7 @@ export const invite = {
     scan: 'Einfach scannen, nichts installieren.',
     withoutSite:
       'Handys können nur in diesem WLAN beitreten. Von woanders brauchen sie eine Lockstep-Website, und diese App hat keine.',
-    withoutMailbox: 'Handys können nur in diesem WLAN beitreten, solange der Briefkasten aus ist.',
-    inviteHere: 'Handys hier einladen',
+    inviteHere: 'Code für dieses WLAN zeigen',
     enterSite: 'Website eingeben',
     trust:
       'Die Seite kommt unverschlüsselt von diesem Computer: Du oder jemand, der dieses Netz manipuliert, könnte mitlesen und im Namen der Person schreiben.',
@@ -147,11 +131,10 @@ export const invite = {
   },
 
   code: {
-    title: 'Für „Über eine Adresse beitreten“',
+    asking: (reach) =>
+      `${{ computer: 'An diesem Computer können sie', network: 'In diesem Netz können sie', everywhere: 'Sie können' }[reach]} diese Adresse eintippen, und du lässt sie herein`,
     address: 'Adresse',
-    asking: (reach: 'computer' | 'network' | 'everywhere') =>
-      `Die anderen tippen${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]} diese Adresse ein; du lässt sie mit einem Klick herein.`,
-    code: 'Code, um ohne Anfrage beizutreten',
+    code: 'Code, um über die Adresse ohne Nachfrage hereinzukommen',
     making: 'Der Code wird erstellt …',
     terms: (minutes: number) =>
       `Für eine Person, noch ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'}.`,
@@ -164,7 +147,7 @@ export const invite = {
     title: 'Gruppen in deiner Nähe',
     search: 'In diesem Netz nach Gruppen suchen',
     nobody:
-      'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss auf „Einladen“ und „Hier bei mir“ klicken.',
+      'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss das unter „Einladen“ und „Weitere Möglichkeiten“ einschalten.',
     ask: 'Beitritt anfragen',
     elsewhere:
       'Nachrichten sind unterwegs verschlüsselt. Hat die Gruppe Leute anderswo, findet Lockstep sie über HyperDHT, ein öffentliches Netz von Computern. Diese Leute und Computer sehen deine Internetadresse.',
@@ -246,9 +229,8 @@ export const invite = {
       'Ein Administrator dieses Computers kann sie mit diesem Befehl in einem Terminal hereinlassen (Windows: PowerShell, „Als Administrator ausführen“).',
     noAdministrator:
       'Ohne Administrator: Starte die Gruppe auf einem anderen Computer, und tritt ihr von hier aus bei.',
-    letElsewhere: 'Leute von außerhalb hereinlassen',
     elsewhereOff:
-      'Einige von euch sind in verschiedenen Netzen. Schaltet beide in der Gruppeninfo „Beitritt auch von außerhalb erlauben“ ein, oder nehmt dasselbe WLAN oder VPN.',
+      'Einige von euch sind in verschiedenen Netzen. Nehmt dasselbe WLAN oder VPN, oder ein Admin lässt die Gruppe von überall funktionieren und schickt den anderen einen Link.',
     answers: {
       answers: (who: string) => `${who} antwortet. Gleich seid ihr verbunden.`,
       'not-running': (who: string) =>

@@ -68,16 +68,12 @@ export const mailbox = {
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
       'Ein Server kann etwas verlieren. Das kommt an, wenn Mitglieder gleichzeitig online sind.',
-    offer: 'Mit dem Briefkasten müsst ihr nicht gleichzeitig online sein.',
     switchOn: 'Briefkasten einschalten',
     switchOff: 'Für alle ausschalten',
     chooseAgain: 'Server neu auswählen',
-    settings: 'Briefkasten einstellen …',
     probing: 'Die Server für den Briefkasten werden geprüft …',
     nonePasses:
       'Von hier aus geht gerade kein Server für den Briefkasten. Bis dahin kommen Nachrichten nur an, wenn ihr gleichzeitig online seid.',
-    askAdmin: (admins: readonly string[]) =>
-      `${admins.length === 0 ? 'Ein Admin' : or(admins)} kann den Briefkasten einschalten. Dann müsst ihr nicht gleichzeitig online sein.`,
     onlyAdmins: (admins: readonly string[]) =>
       `Nur ${admins.length === 0 ? 'ein Admin' : or(admins)} kann das für die Gruppe ändern.`,
     stayOut: 'Meine App macht nicht mit',

@@ -215,14 +215,14 @@ export const onboarding = {
     copyNote: (by: string) => `Erinnerung${by === '' ? '' : ` für ${by}`} kopieren`,
     sendNote: (by: string) => `Schick ${by || 'ihnen'} das per Mail oder Chat:`,
     toSend: (group: string, isNear: boolean) =>
-      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?${isNear ? ' Falls ich nicht in deinem WLAN bin, brauche ich eine neue Einladung: Klick auf „Einladen“, und wähl „Woanders“.' : ''}`,
+      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?${isNear ? ' Falls ich nicht in deinem WLAN bin, brauche ich eine neue Einladung: Klick auf „Einladen“ und dann auf „Von überall nutzen“.' : ''}`,
     tooFar: {
       paste: 'Füge hier die neue Einladung ein',
       body: (by: string) =>
         `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Bitte um eine neue, und füge sie unten ein.`,
       copy: 'Nachricht dafür kopieren',
       toSend:
-        'Deine Einladung gilt nur in deinem WLAN. Schickst du mir eine neue? Klick in Lockstep auf „Einladen“, und wähl „Woanders“.',
+        'Deine Einladung gilt nur in deinem WLAN. Schickst du mir eine neue? Klick in Lockstep auf „Einladen“ und dann auf „Von überall nutzen“.',
     },
     mayClose: {
       title: 'Du kannst dieses Fenster schließen',

@@ -32,7 +32,15 @@ export const status = {
     tookOver: (who: string, from: string, when: string) => `${who} hat ${from} abgelöst, ${when}`,
     changedDevice: (who: string, when: string) =>
       `Ein anderes Gerät von ${who} hat übernommen, ${when}`,
-    explained: 'Wer leitet, ordnet die Nachrichten.',
+    byMail: {
+      messages: 'Nachrichten kommen per Post',
+      numbers: 'Nummern kommen per Post',
+      lastAt: (time) => `Die letzten kamen um ${time}.`,
+      follow: (names) => `Die Nummern folgen, sobald ${names || 'ein Quorum'} verbunden ist.`,
+      followAll: (names) => `Die Nummern folgen, sobald mehr von ihnen verbunden sind: ${names}.`,
+      role: 'Nicht verbunden',
+      quorum: 'Nicht hier',
+    },
     slow: 'Das Netz ist langsam.',
     id: (id: number) => `ID ${id}`,
     online: 'online',

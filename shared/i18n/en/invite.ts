@@ -10,28 +10,13 @@ export const invite = {
     title: 'Invite people',
     create: 'Create invitation',
     making: 'Making an invitation…',
-    where: 'Where are the others?',
-    change: 'Change',
-    how: 'How they join',
-    ways: { link: 'Link', phones: 'QR code', address: 'Address', nearby: 'Nearby' },
-    visibleNearby: 'Visible nearby',
-    places: {
-      here: {
-        name: 'Here with me',
-        hint: 'Only for people on the same Wi-Fi or network, right now.',
-      },
-      elsewhere: {
-        name: 'Somewhere else',
-        hint: 'Works over the internet. A public network helps you find each other. It sees your internet address, but never your messages.',
-      },
-    },
+    qrCode: 'QR code',
     offline: 'It works on this computer only, because this computer is not connected to a network.',
-    thisComputer: 'On this computer, to try it out',
     local: 'This invitation works on this computer only.',
     letIn: 'Let other computers in',
-    natTraversal: 'People elsewhere can join',
+    natTraversal: 'Connect to members in other networks',
     natTraversalHint:
-      'Other computers on the internet help them to find yours. They see its internet address, but nothing that you write. Members see it, too.',
+      'Computers of a public network, HyperDHT, help members to find yours. They see its internet address, but nothing that you write. Members see it, too.',
     reachability: {
       off: '',
       seeking: 'Making your computer findable on the internet…',
@@ -119,8 +104,7 @@ export const invite = {
     scan: 'Scan it. Nothing to install.',
     withoutSite:
       'Phones can join in this Wi-Fi only. From elsewhere they need a Lockstep website, and this app has none.',
-    withoutMailbox: 'Phones can join in this Wi-Fi only, while the mailbox is off.',
-    inviteHere: 'Invite phones here',
+    inviteHere: 'Show the code for this Wi-Fi',
     enterSite: 'Enter a website',
     trust:
       'The page comes from this computer, unencrypted: you, or anybody who tampers with this network, could read along and write in that person’s name.',
@@ -151,11 +135,10 @@ export const invite = {
 
   /** For inviting a person over the phone, without a link. */
   code: {
-    title: 'For “Join by address”',
-    address: 'Address',
     asking: (reach: 'computer' | 'network' | 'everywhere') =>
-      `They type this address${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}; you let them in with one click.`,
-    code: 'Code, to get in without asking',
+      `${{ computer: 'On this computer they', network: 'In this network they', everywhere: 'They' }[reach]} can type this address, and you let them in`,
+    address: 'Address',
+    code: 'Code, to get in by address without asking',
     making: 'Making a code…',
     terms: (minutes: number) =>
       `For one person, for ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`,
@@ -169,7 +152,7 @@ export const invite = {
     title: 'Groups near you',
     search: 'Look for groups in this network',
     nobody:
-      'No group is visible here yet. Somebody in it has to press “Invite” and “Here with me”.',
+      'No group is visible here yet. Somebody in it has to switch that on, under “Invite” and “More options”.',
     ask: 'Ask to join',
     /** The app cannot know in advance whether the group admits peers from other networks. */
     elsewhere:
@@ -252,9 +235,8 @@ export const invite = {
       'An administrator of this computer can let them in with this command in a terminal (Windows: PowerShell, “Run as administrator”).',
     noAdministrator:
       'Without an administrator, start the group on another computer, and join it from here.',
-    letElsewhere: 'Let people elsewhere in',
     elsewhereOff:
-      'Some of you are in different networks. Both of you switch on “People elsewhere can join” in “Group info”, or use the same Wi-Fi or VPN.',
+      'Some of you are in different networks. Use the same Wi-Fi or VPN, or have an admin make the group work from anywhere and send the others a link.',
     answers: {
       answers: (who: string) => `${who} answers. You will be connected in a moment.`,
       'not-running': (who: string) =>

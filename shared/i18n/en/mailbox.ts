@@ -63,16 +63,12 @@ export const mailbox = {
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise: 'A server may lose what it is given. That arrives when members are online together.',
-    offer: 'With the mailbox, you need not be online together.',
     switchOn: 'Switch the mailbox on',
     switchOff: 'Switch it off for everybody',
     chooseAgain: 'Choose servers again',
-    settings: 'Mailbox settings…',
     probing: 'Trying the mailbox’s servers…',
     nonePasses:
       'No mailbox server works from here right now. Until one does, messages arrive only while people are online together.',
-    askAdmin: (admins: readonly string[]) =>
-      `${admins.length === 0 ? 'An admin' : or(admins)} can switch the mailbox on, so that you need not be online together.`,
     onlyAdmins: (admins: readonly string[]) =>
       `Only ${admins.length === 0 ? 'an admin' : or(admins)} can change this for the group.`,
     stayOut: 'Keep my app out of it',

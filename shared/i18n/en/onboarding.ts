@@ -205,7 +205,7 @@ export const onboarding = {
     sendNote: (by: string) => `Send ${by || 'them'} this by email or chat:`,
     /** `isNear`: the invitation works in one network only. */
     toSend: (group: string, isNear: boolean) =>
-      `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?${isNear ? ' If I am not on your Wi-Fi, I need a new invitation: press “Invite” and choose “Somewhere else”.' : ''}`,
+      `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?${isNear ? ' If I am not on your Wi-Fi, I need a new invitation: press “Invite” and then “Work from anywhere”.' : ''}`,
     /** Here the invitation's address reaches a different host, so the inviter is in another network. */
     tooFar: {
       paste: 'Paste the new invitation here',
@@ -213,7 +213,7 @@ export const onboarding = {
         `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. Ask for a new one, and paste it below.`,
       copy: 'Copy a request for a new one',
       toSend:
-        'Your invitation works only on your Wi-Fi. Could you send me a new one? In Lockstep, press “Invite” and choose “Somewhere else”.',
+        'Your invitation works only on your Wi-Fi. Could you send me a new one? In Lockstep, press “Invite” and then “Work from anywhere”.',
     },
     mayClose: {
       title: 'You can close this window',

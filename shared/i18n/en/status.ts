@@ -30,8 +30,17 @@ export const status = {
     voters: (there: number, all: number) => `${there} of ${all}`,
     tookOver: (who: string, from: string, when: string) => `${who} took over from ${from}, ${when}`,
     changedDevice: (who: string, when: string) => `${who}’s other device took over, ${when}`,
-    /** In place of the last change, while none is known. */
-    explained: 'A leader numbers the messages.',
+    /** For a device that is connected to no quorum, and gets mail. */
+    byMail: {
+      messages: 'Messages arrive by mail',
+      numbers: 'Numbers arrive by mail',
+      lastAt: (time: string) => `The last ones came at ${time}.`,
+      /** `names` is empty if they are unknown. */
+      follow: (names: string) => `Numbers follow when ${names || 'a quorum'} is connected.`,
+      followAll: (names: string) => `Numbers follow when more of these are connected: ${names}.`,
+      role: 'Not connected',
+      quorum: 'Not here',
+    },
     slow: 'The network is slow.',
     id: (id: number) => `id ${id}`,
     online: 'online',

@@ -1,12 +1,12 @@
 /** Which peers this one dials, and the exchange of names and addresses on a new connection. */
-import { markAddressesDirty } from '../output.ts';
+import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { KnownPeer } from '../ready.ts';
 import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
 import { wasVoter } from '../trust.ts';
 import { EPOCH_ZERO, type PeerId } from '../types.ts';
 import { saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner } from './learners.ts';
-import type { PeerInfo } from '../../model.ts';
+import type { PeerInfo, PeerKey } from '../../model.ts';
 
 /**
  * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
@@ -93,6 +93,15 @@ export function onAddresses(s: ReplicaState, members: readonly PeerInfo[]): void
     markAddressesDirty(s);
     if (known === undefined) room--;
   }
+}
+
+/** A known peer's word on its own address. Like that in a HELLO, it holds until the next voter set with that peer. */
+export function onOwnAddress(s: ReplicaState, key: PeerKey, address: string): void {
+  const known = s.knownPeers.get(key);
+  if (known === undefined || key === s.self.key || known.member.address === address) return;
+  saveKnownPeer(s, { ...known, member: { ...known.member, address } });
+  markAddressesDirty(s);
+  markStatusDirty(s);
 }
 
 /** This non-voter is known only by name, from another peer's ADDRESSES. */

@@ -34,6 +34,7 @@ export function withWebRtc(
       return listening;
     },
     dial: (to, ...rest) => transport.dial(to, ...rest),
+    locate: (addresses) => transport.locate?.(addresses) ?? null,
     close: async () => void (await Promise.all([webRtc.close(), transport.close()])),
   };
 }

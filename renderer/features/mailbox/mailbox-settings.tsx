@@ -3,20 +3,20 @@ import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
+import { adminNames } from '../../store/alone.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { ClubServerChoices } from './club-server-choices.tsx';
 import { MailboxSummary } from './mailbox-summary.tsx';
 import {
-  adminNames,
   explainMailbox,
   isMailboxAvailable,
   isOnClubServer,
@@ -24,20 +24,19 @@ import {
 } from './use-mailbox.ts';
 import './mailbox.css';
 
-export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
+export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
   const { chooseRelays, switchMailboxOff } = useActions();
-  const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
   const explained = useChat(explainMailbox);
   const reachesOthers = useCapabilities().relays === 'any';
-  if (status === null) return null;
   const { mailbox } = status;
   const mayChoose = mayChooseServers(status) && canSendToGroup(status);
   // Choosing relays probes them, which an app that has opted out must not do.
   const mayProbe = isAvailable && mailbox?.state !== 'opted-out';
   return (
-    <Dialog title={t.mailbox.title} onClose={onClose}>
+    <>
       <div className="mailbox-standing" role="status">
+        <h3 className="section-title">{t.mailbox.title}</h3>
         <MailboxSummary status={status} />
         {mailbox !== undefined && mailbox.unposted > 0 && (
           <p>{t.mailbox.unposted(mailbox.unposted)}</p>
@@ -74,7 +73,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       {mayChoose && mayProbe && <ClubServerChoices />}
       {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
       {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
-    </Dialog>
+    </>
   );
 }
 

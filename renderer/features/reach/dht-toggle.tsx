@@ -1,11 +1,11 @@
-/** Switch for joining over the internet, with a note on what it reveals about this computer. */
+/** This device's switch for the DHT alone, with a note on what it reveals. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
-export function InternetJoinToggle() {
+export function DhtToggle() {
   const { setNatTraversal } = useActions();
   const reachability = useChat((state) => state.status?.natTraversal ?? 'off');
   const { isBusy, problem, run } = useCommand();

@@ -1,0 +1,67 @@
+/** Where the group works, each member's way out, and under “Advanced” the DHT and the mailbox one by one. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useCommand } from '../../hooks/use-command.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { MailboxSettings } from '../mailbox/mailbox-settings.tsx';
+import { explainMailbox, isOnClubServer } from '../mailbox/use-mailbox.ts';
+import { DhtToggle } from './dht-toggle.tsx';
+import { ReachLine } from './reach-line.tsx';
+import { Uninformed } from './uninformed.tsx';
+import { mayChooseReach, reachOf, useReachCommand } from './use-reach.ts';
+
+export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
+  const status = useChat((state) => state.status);
+  const mayChoose = useChat(mayChooseReach);
+  const explained = useChat(explainMailbox);
+  const { listens } = useCapabilities();
+  const [yes, no] = [useReachCommand(), useReachCommand()];
+  if (status === null) return null;
+  const isLocal = reachOf(status) === 'local';
+  const isClub = isOnClubServer({ status });
+  return (
+    <Dialog title={t.reach.title} onClose={onClose}>
+      <ReachLine command={yes} />
+      {!isLocal && <p>{isClub ? `${explained} ${t.mailbox.club.sees}` : t.reach.reveals}</p>}
+      <Uninformed />
+      {/* A browser would be left with no way to the others. */}
+      {listens && (!isLocal || status.staysOut === true) && (
+        <StayOutToggle isOut={status.staysOut === true} />
+      )}
+      {mayChoose && listens && !isLocal && (
+        <div className="reach-line">
+          <p className="field-hint">{no.problem ?? t.reach.noHint}</p>
+          <Button aria-disabled={no.isBusy} onClick={() => no.choose(false)}>
+            {t.reach.no}
+          </Button>
+        </div>
+      )}
+      <details className="reach-advanced">
+        <summary>{t.reach.advanced}</summary>
+        <div>
+          {listens && status.direct === undefined && <DhtToggle />}
+          <MailboxSettings status={status} />
+        </div>
+      </details>
+    </Dialog>
+  );
+}
+
+function StayOutToggle({ isOut }: { readonly isOut: boolean }) {
+  const { setStaysOut } = useActions();
+  const { problem, run } = useCommand();
+  return (
+    <>
+      <ToggleField
+        label={t.reach.stayOut}
+        hint={t.reach.stayOutHint}
+        checked={isOut}
+        onChange={(checked) => void run(() => setStaysOut({ isOut: checked }))}
+      />
+      {problem !== null && <p role="alert">{problem}</p>}
+    </>
+  );
+}
