@@ -4,6 +4,7 @@ import { assertNever } from '../shared/util/assert.ts';
 import { language as activeLanguage } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
+import { StillSending } from './features/mailbox/still-sending.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
@@ -90,6 +91,7 @@ function Layout() {
           <Screen sides={sides} />
         </ErrorBoundary>
       </div>
+      <StillSending />
       <DialogOutlet />
       <DeviceDialogs />
       <BackupDialogs />

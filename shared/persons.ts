@@ -70,6 +70,14 @@ export function isLockedOut(person: PersonKey, { members }: Pick<PeerStatus, 'me
   return devices.length > 0 && devices.every(({ retired }) => retired === true);
 }
 
+/** Whether the user has removed this person, or retired one of their devices, and no relay or other device knows of that yet. */
+export function isExclusionUnsent(
+  person: PersonKey,
+  status: Pick<PeerStatus, 'members' | 'unsentExclusions'> | null,
+): boolean {
+  return status?.unsentExclusions?.some((key) => personOf(key, status.members) === person) === true;
+}
+
 /** One entry for each person, with the person's key. Its id and address are those of one current device, if there is any. */
 export function personsOf(members: readonly MemberDevice[]): readonly MemberPerson[] {
   return indexOf(members).persons;

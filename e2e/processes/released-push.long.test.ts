@@ -4,7 +4,7 @@ import { namesAt, quit, urlsOf, World } from '../../main/peer/mailbox/scenarios/
 import { ringsAt, subscriptionOf } from '../../main/peer/push/testing/phones.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { startForwarder } from '../../web/forwarder/testing/start-forwarder.ts';
-import { forwardingTransport } from '../../web/peer/worker/forwarding-transport.ts';
+import { forwardingTransport } from '../../web/peer/page/forwarding-transport.ts';
 import { mailOnlyTransport } from '../../web/peer/worker/mail-only-transport.ts';
 import { Cluster } from './cluster.ts';
 import { mailboxOf, reads } from './fixtures/mailbox.ts';

@@ -259,6 +259,7 @@ export class HeadlessPeer {
         return;
       case 'ephemeral':
       case 'file-holders':
+      case 'debt':
       case 'read-by-mail':
       case 'restored':
       case 'stored-by':

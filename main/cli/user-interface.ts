@@ -23,6 +23,7 @@ export type ShownEvent = Exclude<
       | 'ephemeral'
       | 'file-holders'
       | 'final'
+      | 'debt'
       | 'read-by-mail'
       | 'restored'
       | 'repair-due'

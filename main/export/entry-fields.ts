@@ -1,5 +1,4 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
-import { TextDecoder } from 'node:util';
 import type { Attachment } from '../../shared/files/attachment.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';

@@ -2,10 +2,11 @@
  * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
  * failure shows only on that group's card.
  */
+import { files } from '#platform/files';
 import { t } from '../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
-import { soleVoterOf } from '../../shared/succession.ts';
+import { type Debt, weightiestOf } from '../../shared/status/debt.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { StopMode } from '../peer/assembly/peer.ts';
 import { isLoopbackHost } from '../util/addresses.ts';
@@ -16,6 +17,8 @@ import { GroupSession, type GroupSessionDeps } from './session/group-session.ts'
 import { compareInGroupList } from './session/group-list-preferences.ts';
 import type { UnreplicatedCounts } from './session/unreplicated.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
+
+type LeaveMode = Exclude<StopMode, 'graceful'>;
 
 /** Receives the events of all groups. */
 export interface GroupListener {
@@ -47,12 +50,19 @@ const OPEN_SLOT_MS = 2_000;
 /** Timeout for {@link GroupListener.beforeShutdown}. */
 const SHUTDOWN_WAIT_MS = 1_000;
 
+/** A request to leave waits this long for the departure to reach a relay or a member. The rest happens unseen. */
+const LEAVE_ANSWER_MS = 5_000;
+
 export class GroupManager {
   readonly #deps: GroupManagerDeps;
   readonly #listed = new Map<GroupRef, GroupSession>();
   /** Groups that are being added to the list or removed from it. */
   readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
+  /** Called once, at the next change. */
+  readonly #onChange = new Set<() => void>();
+  /** The groups that the user has left, until their data is deleted. */
+  readonly #leaving = new Map<GroupSession, Promise<void>>();
   #isShutDown = false;
 
   constructor(deps: GroupManagerDeps) {
@@ -94,6 +104,12 @@ export class GroupManager {
     return this.list()
       .map(({ unreplicated }) => unreplicated)
       .filter(({ files, messages, unwelcomed = 0 }) => files + messages + unwelcomed > 0);
+  }
+
+  /** What has yet to leave this device, in all groups together, also those that the user has left. */
+  get debt(): Debt | null {
+    const debts = [...this.#listed.values()].map(({ debt }) => debt);
+    return this.#leaving.size > 0 ? 'actions' : weightiestOf(debts);
   }
 
   /** Whether any pending join has no request in a mailbox. Such a join makes progress only while the app runs. */
@@ -186,28 +202,61 @@ export class GroupManager {
   }
 
   /** Removes a group from the list and stops its peer. */
-  async removeAndStop(session: GroupSession, mode?: StopMode): Promise<void> {
+  async removeAndStop(session: GroupSession): Promise<void> {
+    this.#unlist(session);
+    await session.opener.stopPeer();
+    this.#unlisted.delete(session);
+  }
+
+  #unlist(session: GroupSession): void {
     this.#deps.settingsStore.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
-    await session.opener.stopPeer(mode);
-    this.#unlisted.delete(session);
   }
 
-  /** Leaves the group permanently and deletes all its local data. */
+  /** Stores that the user leaves this group. After a kill, `UserServices` then finishes that. */
+  async markLeaving({ ref }: GroupSession, mode: LeaveMode = 'depart-as-person'): Promise<void> {
+    const { settingsStore } = this.#deps;
+    if (settingsStore.group(ref)?.leaving === undefined)
+      settingsStore.updateGroupNow(ref, { leaving: mode, notificationLevel: 'off' });
+    await files.documents.whenDurable();
+  }
+
+  /** Leaves the group permanently. It vanishes from the list at once, and its data once the departure has left this device. */
   async leavePermanently(
     session: GroupSession,
-    mode: Exclude<StopMode, 'graceful'> = 'depart-as-person',
+    mode: LeaveMode = 'depart-as-person',
   ): Promise<void> {
+    const leaving =
+      this.#leaving.get(session) ??
+      this.#leave(session, mode).finally(() => {
+        this.#leaving.delete(session);
+        this.notifyChanged();
+      });
+    this.#leaving.set(session, leaving);
+    await waitAtMost(leaving, LEAVE_ANSWER_MS);
+  }
+
+  /** Resolves once the group has no debt, its peer has ended, or the app quits. */
+  async #whenSettled(session: GroupSession): Promise<void> {
+    while (!this.#isShutDown && session.debt !== null)
+      await new Promise<void>((resolve) => this.#onChange.add(resolve));
+  }
+
+  async #leave(session: GroupSession, mode: LeaveMode): Promise<void> {
     const { forgetInvite, settingsStore, logger } = this.#deps;
-    const { lastStatus, ref } = session;
-    // The group stays listed during a handover, or the user would close the page before it is posted.
-    if (lastStatus?.mailbox !== undefined && soleVoterOf(lastStatus) === lastStatus.key) {
-      await session.opener.stopPeer(mode);
-      if (this.get(ref) === null) return;
-    }
-    await this.removeAndStop(session, mode);
+    const { opener, ref } = session;
+    await this.markLeaving(session, mode);
+    this.#unlist(session);
+    await opener.betweenRestarts(async () =>
+      (await session.openGroup?.peerHandle.whenRunning())?.depart(mode),
+    );
+    await this.#whenSettled(session);
+    // The next start goes on.
+    if (this.#isShutDown) return;
+    await opener.stopPeer(mode);
+    this.#unlisted.delete(session);
     const origin = settingsStore.group(ref)?.origin;
     const markedFolder = await markFolderForDeletion(settingsStore.folderOf(ref));
     settingsStore.forgetGroup(ref);
@@ -229,12 +278,15 @@ export class GroupManager {
 
   /** See {@link GroupListener.onStateChanged}. */
   notifyChanged(): void {
+    for (const resolve of this.#onChange) resolve();
+    this.#onChange.clear();
     if (!this.#isShutDown) for (const listener of this.#listeners) listener.onStateChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
   async shutDown(): Promise<void> {
     this.#isShutDown = true;
+    this.notifyChanged();
     this.#deps.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await waitAtMost(Promise.all(writing), SHUTDOWN_WAIT_MS);

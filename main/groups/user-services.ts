@@ -20,6 +20,7 @@ import { LazyPeopleService } from './people/lazy-people-service.ts';
 import type { PeopleServiceDeps } from './people/people-context.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
+import type { GroupSettings } from './settings/settings-schema.ts';
 import { forward, type LazyHandlers, LazyService } from './user/lazy-service.ts';
 import type { DraftListener } from './draft-manager/draft-manager.ts';
 import { OpenWindows } from './user/windows.ts';
@@ -52,8 +53,13 @@ export class UserServices implements GroupListener, DraftListener {
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
 
+  readonly #unfinishedLeaves: Map<GroupRef, GroupSettings['leaving']>;
+
   constructor(deps: UserServicesDeps) {
     const { logger, manager, pages, settingsStore } = deps;
+    this.#unfinishedLeaves = new Map(
+      settingsStore.groups().map(({ leaving, ref }) => [ref, leaving]),
+    );
     const devices = new LazyDeviceService({
       ...deps,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
@@ -89,14 +95,17 @@ export class UserServices implements GroupListener, DraftListener {
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
   }
 
-  view(): Pick<AppView, 'devices' | 'direct' | 'people' | 'recovery' | 'servedGroups'> {
+  view(): Pick<AppView, 'devices' | 'direct' | 'owed' | 'people' | 'recovery' | 'servedGroups'> {
     const direct = this.#direct.view();
     const people = this.people.view();
     const recovery = this.#recovery.loaded?.view;
     const refs = this.#manager.list().map(({ ref }) => ref);
     const servedGroups = refs.filter((ref) => this.#pages?.isServing(ref) === true);
+    const isBusy = [this.#direct.loaded, this.people.loaded].some((service) => service?.isBusy);
+    const owed = isBusy ? 'actions' : this.#manager.debt;
     return {
       devices: this.devices.view(),
+      ...(owed && { owed }),
       ...(direct && { direct }),
       ...(people && { people }),
       ...(recovery && { recovery }),
@@ -111,6 +120,7 @@ export class UserServices implements GroupListener, DraftListener {
   async leaveGroup({ group }: Args<'leaveGroup'>): Promise<null> {
     const session = this.#manager.get(group);
     if (session === null) return null;
+    await this.#manager.markLeaving(session);
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
     const toPartner = this.#direct.announceLeaving(session);
     await waitAtMost(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
@@ -139,9 +149,22 @@ export class UserServices implements GroupListener, DraftListener {
     const summary = summaryOf(event.payload);
     if (summary === before) return;
     this.#summaries.set(peer, summary);
+    if (before === undefined) void this.#finishLeaving(ref);
     void this.#reconcileRecovery();
     void this.#direct.onMembersChanged(peer, event.payload, before === undefined);
     void this.people.onMembersChanged(peer, before === undefined);
+  }
+
+  /** Goes on with a departure that the app's end has interrupted. */
+  async #finishLeaving(ref: GroupRef): Promise<void> {
+    const mode = this.#unfinishedLeaves.get(ref);
+    const session = this.#manager.get(ref);
+    if (mode === undefined || session === null) return;
+    this.#unfinishedLeaves.delete(ref);
+    // The notes go through the other groups too.
+    await Promise.all(this.#manager.list().map(({ opener }) => opener.whenStarted()));
+    if (mode === 'depart') await this.#manager.leavePermanently(session, mode);
+    else await this.leaveGroup({ group: ref });
   }
 
   async #reconcileRecovery(): Promise<void> {

@@ -3,6 +3,7 @@ import type { MessageId, PeerError, PeerId, PeerKey, PersonKey, Seq } from '../.
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { DecodedMessage } from '../../shared/record/payload.ts';
+import type { Debt } from '../../shared/status/debt.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
@@ -62,6 +63,8 @@ export type PeerEvent =
   | ({ readonly kind: 'file-holders' } & FileState)
   | { readonly kind: 'error'; readonly error: PeerError }
   /** The peer has stopped, after a graceful leave or a fatal error. */
+  /** See `Peer.debt`. */
+  | { readonly kind: 'debt'; readonly debt: Debt | null }
   | { readonly kind: 'closed' };
 
 export type AnnouncedFork = Extract<PeerEvent, { kind: 'fork-announced' }>;

@@ -118,6 +118,8 @@ export interface PeerOptions {
    * one does not start.
    */
   readonly staysOpenIfExcluded?: boolean;
+  /** Asked at each start. If true, the host is about to finish a departure, so the peer does not take it back. */
+  readonly isLeaving?: () => boolean;
   /** Asked at each start, also after a sleep. If true, the peer contacts nobody, as after `Peer.becomeReadOnly`. */
   readonly startsReadOnly?: () => boolean;
   /**

@@ -34,6 +34,11 @@ export class JsonDocument<Data> {
     }
   }
 
+  /** Like {@link save}, and waits for a browser's late write. An intent must last before any of its effects does. */
+  async saveDurably(): Promise<boolean> {
+    return this.save() && (await files.documents.whenDurable());
+  }
+
   /** Writes synchronously, unless nothing has changed. False if that fails, or would replace a file that could not be read. */
   save(): boolean {
     const { folder, logger, name } = this.#deps;

@@ -16,6 +16,7 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { NotificationLevel } from '../mute.ts';
+import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
 import type { GuestGreeting, InvitePreview, MailDelivery } from '../status/mailbox.ts';
 import type { FileState, PeerStatus } from '../status/peer.ts';
@@ -243,6 +244,8 @@ export interface AppView {
   readonly direct?: DirectView;
   /** Absent if there is no invitation to a group, received or sent, and no warning. */
   readonly people?: PeopleView;
+  /** Present while anything that the user has done, in any group, has yet to leave this device. */
+  readonly owed?: Debt;
   /** The groups whose page this computer serves to phones. Absent if there is none. */
   readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */

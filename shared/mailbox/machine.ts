@@ -4,6 +4,7 @@
  * simulator is such a host too.
  */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
 import { THROTTLE_MS } from '../push/push-scheduler.ts';
 import {
   type PushSection,
@@ -13,6 +14,8 @@ import {
   subscriptionsWithin,
 } from '../push/section.ts';
 import { ringsWhileOpen } from '../push/services.ts';
+import { hasTrait } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import { shortKeyOf } from '../short-key.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
 import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
@@ -76,6 +79,8 @@ export interface DeliveryStatus {
   readonly unposted: number;
   /** See `MailboxStatus.reposting`. */
   readonly reposting: number;
+  /** Those of `unposted` that neither a relay nor another device has. */
+  readonly unsent: readonly MessageId[];
   /** See `MailboxStatus.unwelcomed`. */
   readonly unwelcomed: number;
 }
@@ -173,6 +178,12 @@ export class MailMachine {
 
   #progressOf(device: MailDeviceInfo): DeviceProgress {
     return ensureProgressFor(this.#state, this.#group, device);
+  }
+
+  /** One of this device's records is on its disk. `now` is monotonic. */
+  onDurable(message: Message, now: number): void {
+    this.deliveries.trackDurable(message);
+    if (!hasTrait(recordTypeOf(message.body), 'bookkeeping')) this.pacing.trackWritten(now);
   }
 
   /** Call it for each event that a relay serves, whether or not this device can decrypt the event. */
@@ -591,6 +602,9 @@ export class MailMachine {
       unwelcomed: new Set(unwelcomed.filter(({ publishedBy }) => publishedBy === self)).size,
       deliveries: this.deliveries.report(others, needs),
       unposted: unposted.length,
+      unsent: unposted
+        .filter((record) => record.deliveredTo.length === 0 && !needs.wasStored(record))
+        .map(({ id }) => id),
       reposting: unposted.filter((record) => record.deliveredTo.length > 0).length,
     };
   }

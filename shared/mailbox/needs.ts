@@ -58,6 +58,8 @@ interface AbsentRecipient {
   readonly sealedDeposits: ReadonlySet<Deposit>;
   /** The deposits that the device would get if it read its relays now. */
   readonly fetchableDeposits: ReadonlySet<Deposit>;
+  /** `fetchableDeposits` for the user's ticks: see {@link wasMetAtSwitchOn}. */
+  readonly leftDeposits: ReadonlySet<Deposit>;
   /** The deposits that need no repost: `fetchableDeposits`, plus live welcomes and this peer's live letters. */
   readonly sufficientDeposits: ReadonlySet<Deposit>;
   /** This peer has heard from the device within {@link REPOST_WINDOW_MS}. */
@@ -92,6 +94,27 @@ function knowsSender(
     sender.member.key === reader.member.key ||
     (hasLog && (sender.seq ?? Infinity) <= progress.coveredTo) ||
     progress.knownSenders.includes(shortKeyOf(sender.member.key))
+  );
+}
+
+/** Two devices that publish their own mail keys within this time of each other were online together. */
+const TOGETHER_MS = 60_000;
+
+/**
+ * Whether `reader` has most likely stored the keys of `sender`, although no heartbeat or letter has said so: a kill may have come between
+ * the two. If it has not, its first letter brings an introduction, and then it fetches what was left for it.
+ */
+function wasMetAtSwitchOn(
+  reader: MailDeviceInfo,
+  progress: DeviceProgress,
+  sender: MailDeviceInfo,
+): boolean {
+  return (
+    progress.letterAt === 0 &&
+    [reader, sender].every(
+      ({ member, publishedBy, seq }) => publishedBy === member.key && seq !== null,
+    ) &&
+    Math.abs(reader.publishedAt - sender.publishedAt) < TOGETHER_MS
   );
 }
 
@@ -161,6 +184,11 @@ export class PostingNeeds {
           fetchableDeposits.has(deposit) || deposit.isWelcome || deposit.from === this.#self,
       ),
     );
+    const self = this.#group.devices.find(({ member }) => member.key === this.#group.self);
+    const leftDeposits =
+      self !== undefined && wasMetAtSwitchOn(device, progress, self)
+        ? sufficientDeposits
+        : fetchableDeposits;
     const wasHeardLately = progress.heardAt > 0 && wall - progress.heardAt < REPOST_WINDOW_MS;
     const wasActiveLately = wasHeardLately || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
@@ -170,6 +198,7 @@ export class PostingNeeds {
       recipient,
       sealedDeposits: new Set(sealedDeposits),
       fetchableDeposits,
+      leftDeposits,
       sufficientDeposits,
       wasHeardLately,
       wasActiveLately,
@@ -336,12 +365,19 @@ export class PostingNeeds {
     });
   }
 
+  /** Whether a relay has served this record of the user, and has not lost it since. */
+  wasStored({ id, seq }: OwnRecord): boolean {
+    return this.#state.deposits.some(
+      (deposit) => deposit.relay !== null && (deposit.ids.includes(id) || hasSeq(deposit, seq)),
+    );
+  }
+
   /** See `MailDelivery.isStranded`. */
   isStranded(record: OwnRecord): boolean {
     const deposits = this.#byId.get(record.id) ?? [];
     const waiting = this.#absent.filter(({ recipient }) => !record.deliveredTo.includes(recipient));
-    const canFetch = ({ fetchableDeposits }: AbsentRecipient): boolean =>
-      deposits.some((deposit) => fetchableDeposits.has(deposit));
+    const canFetch = ({ leftDeposits }: AbsentRecipient): boolean =>
+      deposits.some((deposit) => leftDeposits.has(deposit));
     return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
   }
 
@@ -356,8 +392,8 @@ export class PostingNeeds {
     const copiesNeeded = (relays: readonly string[]): number =>
       relays.length === 1 && areClubRelays(relays) ? 1 : COPIES;
     const keys = new Set(this.#group.absent.map(({ member }) => member.key));
-    for (const { device, fetchableDeposits, relays } of this.#absent)
-      if (this.#addressesOf(deposits, fetchableDeposits).length < copiesNeeded(relays))
+    for (const { device, leftDeposits, relays } of this.#absent)
+      if (this.#addressesOf(deposits, leftDeposits).length < copiesNeeded(relays))
         keys.delete(device.member.key);
     return [...keys];
   }

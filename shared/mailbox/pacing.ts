@@ -2,7 +2,7 @@
 import { backoffMs } from '../util/backoff.ts';
 import { HOUR_MS } from '../util/durations.ts';
 
-/** Records that are written within this time share a letter. */
+/** Changes within this time share a letter, unless the user has written something. */
 const BATCH_MS = 1_500;
 /** The least time between two letters with records, unless the first letter was full. */
 const PAUSE_MS = 3_000;
@@ -37,6 +37,7 @@ export class Pacing {
   readonly #retries = new Map<MailTask, { at: number; readonly failures: number }>();
   #lowLatencyUntil = -Infinity;
   #pausedUntil = -Infinity;
+  #writtenAt = -Infinity;
   #receipts = { count: 0, nextAt: -Infinity, wasHidden: false };
   #receiptBy = Infinity;
 
@@ -44,7 +45,9 @@ export class Pacing {
   planAt(now: number): number {
     if (this.isPageHidden) return now;
     if (now < this.#lowLatencyUntil) return now + LOW_LATENCY_BATCH_MS;
-    return Math.max(now + BATCH_MS, this.#pausedUntil);
+    // The user may put the phone away right after a tap.
+    const batchMs = now < this.#writtenAt + BATCH_MS ? LOW_LATENCY_BATCH_MS : BATCH_MS;
+    return Math.max(now + batchMs, this.#pausedUntil);
   }
 
   /**
@@ -80,6 +83,11 @@ export class Pacing {
   /** Call it as a receipt is signed, not once it is posted: mail that arrives in between needs another one. */
   trackReceiptSigned(): void {
     this.#receiptBy = Infinity;
+  }
+
+  /** The user has written a record. */
+  trackWritten(now: number): void {
+    this.#writtenAt = now;
   }
 
   trackText(now: number): void {

@@ -147,7 +147,12 @@ const OWN_RECORD = v.object({
 });
 
 /** A stored `ClaimState`. */
-const CLAIM_STATE = v.object({ claimed: counts, since: count });
+const CLAIM_STATE = v.object({
+  claimed: counts,
+  since: count,
+  owed: v.optional(listOf(id)),
+  announced: v.optional(counts),
+});
 
 /** A stored {@link SignedSubscription}. */
 const SUBSCRIPTION = v.object({

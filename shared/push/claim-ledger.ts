@@ -12,6 +12,10 @@ export interface ClaimState {
   claimed: readonly number[];
   /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
   since: number;
+  /** The messages that this peer has claimed, until the push services have answered for all of them. The next start sends these again. */
+  owed?: readonly MessageId[] | undefined;
+  /** The newest alerts without a claim, such as admissions, whose push has been answered; by a hash of their name. */
+  announced?: readonly number[] | undefined;
 }
 
 /** Older messages trigger no push notification, since their claims may have been forgotten. */
@@ -51,6 +55,19 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
       .slice(-TEXTS_MAX);
   }
 
+  /** The tracked texts among these. */
+  textsOf(ids: readonly MessageId[]): readonly Text[] {
+    return this.#texts.filter(({ id }) => ids.includes(id));
+  }
+
+  get owed(): readonly MessageId[] {
+    return this.#state.owed ?? [];
+  }
+
+  set owed(ids: readonly MessageId[]) {
+    this.#state.owed = [...new Set(ids)].slice(-TEXTS_MAX);
+  }
+
   /** Returns whether a text is newly claimed. */
   apply({ claimed, released }: Pick<PushClaim, 'claimed' | 'released'>): boolean {
     const added = claimed.filter((id) => !this.#claimed.has(id));
@@ -59,6 +76,14 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
     this.#state.claimed = [...this.#claimed, ...added].slice(-CLAIMS_MAX);
     this.#claimed = new Set(this.#state.claimed);
     return added.length > 0;
+  }
+
+  /** Undoes this peer's claim in a letter that no other peer will read. */
+  takeBack(texts: readonly Text[]): void {
+    const released = texts.map(({ id }) => shortIdOf(id));
+    this.apply({ claimed: [], released });
+    for (const id of released) this.toRelease.delete(id);
+    this.#texts = [...new Set([...this.#texts, ...texts])];
   }
 
   /**

@@ -1,7 +1,8 @@
 /**
  * Decides which peer sends a push notification to which phone, and when, as a state machine without I/O. **A peer sends the
- * pushes for the messages that its letter is the first to claim,** once a relay has stored that letter. The letter that first posts a
- * message claims it. If its sender can't send pushes, the next peer that can claims the message in a letter of its own.
+ * pushes for the messages that its letter is the first to claim,** as that letter leaves. The letter that first posts a
+ * message claims it. If its sender can't send pushes, the next peer that can claims the message in a letter of its own. A claimed message
+ * is *owed* until the push services have answered, so a peer that is killed before that sends its pushes at its next start.
  */
 import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
@@ -172,15 +173,54 @@ export class PushScheduler {
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
 
+  /** Taken with {@link takeDue}, and not yet answered. */
+  readonly #inFlight = new Set<DuePush>();
+  /** The owed texts of an earlier run, until {@link resume}. */
+  #unresumed: readonly MessageId[];
+
   /** Changes `state` in place, which the host persists. */
   constructor(state: ClaimState, subscribers: () => readonly PushSubscriber[]) {
     this.#ledger = new ClaimLedger(state);
     this.#subscribers = subscribers;
+    this.#unresumed = this.#ledger.owed;
   }
 
   /** While true, the host polls {@link takeDue}. */
   get isWaiting(): boolean {
     return this.#batches.size > 0;
+  }
+
+  /** Whether a push is under way that no tick stands for: one that is not about a text, or that has failed. */
+  get isOwing(): boolean {
+    return [...this.#batches.values(), ...this.#inFlight].some(
+      ({ alerts, failures }) => failures > 0 || alerts[0]?.kind !== 'text',
+    );
+  }
+
+  get unresumed(): readonly MessageId[] {
+    return this.#unresumed;
+  }
+
+  /** Call before {@link applyClaim} for this device's own letter of an earlier run. A claim that the stored state lacks is still owed. */
+  trackOwnClaim({ claimed }: PushClaim): void {
+    const lost = this.#ledger.unclaimed.filter(({ id }) => claimed.includes(shortIdOf(id)));
+    this.#unresumed = [...this.#unresumed, ...lost.map(({ id }) => id)];
+    this.#settle();
+  }
+
+  /** Queues what an earlier run owes, for the devices that lack it. Call once its texts are added, and the mail with the receipts is read. */
+  resume(now: Now): void {
+    const texts = this.#ledger.textsOf(this.#unresumed);
+    this.#unresumed = [];
+    for (const { key } of texts.length === 0 ? [] : this.#pushedBy('claimant'))
+      this.#enqueue(key, texts, now, {});
+    this.#settle();
+  }
+
+  #settle(): void {
+    const alerts = [...this.#batches.values(), ...this.#inFlight].flatMap((each) => each.alerts);
+    const ids = alerts.flatMap((alert) => (alert.kind === 'text' ? alert.id : []));
+    this.#ledger.owed = [...this.#unresumed, ...ids.filter((id) => this.#ledger.isClaimed(id))];
   }
 
   /** Registers the texts of a letter that was read or is about to be posted. Pass each text only once, and before that letter's claim. */
@@ -237,18 +277,22 @@ export class PushScheduler {
 
   /**
    * Makes the claim for a letter that carries `records`. `scope` says which unclaimed texts it takes: none, those in the letter, or all.
-   * Call `onStored` once a relay has the letter. If two peers claim a text concurrently, both push.
+   * Call `onLeaving` as the letter leaves, and `onRefused` if no relay has stored it. If two peers claim a text concurrently, both push.
    */
   claim(
     records: readonly MessageId[],
     scope: 'none' | 'carried' | 'all',
     now: Now,
-  ): { readonly claim: PushClaim; readonly onStored: (storedAt: Now) => void } {
+  ): {
+    readonly claim: PushClaim;
+    readonly onLeaving: (storedAt: Now) => void;
+    readonly onRefused: () => void;
+  } {
     const texts = this.#ledger.unclaimed.filter(
       ({ id }) => scope === 'all' || (scope === 'carried' && records.includes(id)),
     );
     const subscribers = this.#pushedBy('claimant');
-    // Throttling is decided now, not in `onStored`, so that two concurrent letters can't throttle each other.
+    // Throttling is decided now, not in `onLeaving`, so that two concurrent letters can't throttle each other.
     const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
     const isPushedNow = (subscriber: PushSubscriber): boolean =>
       !subscriber.isConnected &&
@@ -260,7 +304,7 @@ export class PushScheduler {
     const released = scope === 'none' ? [] : [...this.#ledger.toRelease];
     const pushed = subscribers.filter(isPushedNow);
     const pushedTo = pushed.map(({ key }) => shortKeyOf(key));
-    const onStored = (storedAt: Now): void => {
+    const onLeaving = (storedAt: Now): void => {
       this.#ledger.apply({ claimed, released: [] });
       for (const id of released) this.#ledger.toRelease.delete(id);
       for (const subscriber of subscribers)
@@ -271,11 +315,30 @@ export class PushScheduler {
       if (texts.length > 0)
         this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, queuedFor }];
       this.#enqueueForLateSubscribers(storedAt);
+      this.#settle();
+    };
+    const onRefused = (): void => {
+      for (const id of released) this.#ledger.toRelease.add(id);
+      this.#takeBack(texts.filter((text) => !this.#sent.has(text)));
     };
     return {
       claim: { at: now.wall, claimed: [...repeated, ...claimed], released, pushedTo },
-      onStored,
+      onLeaving,
+      onRefused,
     };
+  }
+
+  /** The line is probably down for the pushes too. The next letter with these texts claims them afresh. */
+  #takeBack(texts: readonly TextAlert[]): void {
+    const isKept = (alert: PushAlert): boolean => !texts.some((text) => text === alert);
+    for (const [key, batch] of this.#batches) {
+      const alerts = batch.alerts.filter(isKept);
+      if (alerts.length === 0) this.#batches.delete(key);
+      else this.#batches.set(key, { ...batch, alerts });
+    }
+    this.#ownClaims = this.#ownClaims.map((own) => ({ ...own, texts: own.texts.filter(isKept) }));
+    this.#ledger.takeBack(texts);
+    this.#settle();
   }
 
   /** Queues an alert that no other peer knows of, and that therefore needs no claim in a letter. */
@@ -333,26 +396,39 @@ export class PushScheduler {
         this.#pushedAt.set(shortKeyOf(device), now.wall - (now.monotonic - lastAt));
       pushes.push({ subscriber, shown: mention ?? newest, alerts, failures });
     }
+    for (const push of pushes) this.#inFlight.add(push);
+    this.#settle();
     return pushes;
   }
 
   /** Marks a push as accepted by its push service. For the pushes of one request, call this before any {@link onFailed}. */
-  onSent({ alerts }: DuePush): void {
-    for (const alert of alerts) this.#sent.add(alert);
+  onSent(push: DuePush): void {
+    for (const alert of push.alerts) this.#sent.add(alert);
+    this.#inFlight.delete(push);
+    this.#settle();
   }
 
   /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
-  onSubscriptionGone({ alerts, subscriber }: DuePush, now: Now): void {
+  onSubscriptionGone(push: DuePush, now: Now): void {
+    const { alerts, subscriber } = push;
+    this.#inFlight.delete(push);
     for (const { queuedFor, texts } of this.#ownClaims)
       if (texts.some((text) => alerts.includes(text))) queuedFor.delete(subscriber.key);
     this.#enqueueForLateSubscribers(now);
+    this.#settle();
   }
 
   /**
    * Schedules a retry. After the second failure, or if this peer is stopping, claimed messages that have not been pushed to any device are
    * released instead, so that another peer can claim them.
    */
-  onFailed({ alerts, failures, subscriber }: DuePush, now: Now, isStopping: boolean): void {
+  onFailed(push: DuePush, now: Now, isStopping: boolean): void {
+    this.#inFlight.delete(push);
+    this.#retry(push, now, isStopping);
+    this.#settle();
+  }
+
+  #retry({ alerts, failures, subscriber }: DuePush, now: Now, isStopping: boolean): void {
     this.#pushedAt.delete(shortKeyOf(subscriber.key));
     const givesUp = subscriber.pushedBy === 'claimant' && (failures > 0 || isStopping);
     const isReleased = (alert: PushAlert): alert is TextAlert =>

@@ -84,6 +84,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   readonly natTraversal: NatTraversalState;
+  /** The devices that the user has removed or retired, while no relay and no other device knows of that. */
+  readonly unsentExclusions?: readonly PeerKey[];
   /** Absent until an admin has decided. */
   readonly reach?: ReachStatus;
   /** The user keeps this device out of the mailbox and the DHT. */

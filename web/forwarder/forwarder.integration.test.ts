@@ -1,5 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { forwardingTransport } from '../peer/worker/forwarding-transport.ts';
+import { forwardingTransport } from '../peer/page/forwarding-transport.ts';
 import { forward } from './forwarder.ts';
 import { pushTo, startServer, testForwarder } from './testing/acceptance.ts';
 import { startForwarder } from './testing/start-forwarder.ts';

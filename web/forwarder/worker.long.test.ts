@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { needs } from '../../main/platform/testing/needs.ts';
 import { buildForwarder, DEPLOY_COMMAND } from '../../scripts/lib/build-forwarder.mjs';
 import { workerdExecutable } from '../../scripts/set-up/workerd.mjs';
-import { forwardingTransport } from '../peer/worker/forwarding-transport.ts';
+import { forwardingTransport } from '../peer/page/forwarding-transport.ts';
 import { pushTo, startServer, testForwarder } from './testing/acceptance.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-forwarder-'));

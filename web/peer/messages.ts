@@ -6,6 +6,7 @@ import type {
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { Args, RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
+import type { PushReply, SealedPush } from '../../shared/push/transport.ts';
 import type { NotificationMessage, PushTargetMessage } from './push-messages.ts';
 
 /** Group memberships that a Safari tab of an earlier release encoded into the Home Screen icon's URL. `until`: milliseconds since 1970. */
@@ -84,6 +85,7 @@ export type PageMessage =
   | { readonly kind: 'start'; readonly pageInfo: PageInfo }
   | { readonly kind: 'call'; readonly id: number; readonly call: WorkerCall }
   | { readonly kind: 'webrtc'; readonly event: WebRtcEvent }
+  | { readonly kind: 'pushed'; readonly id: number; readonly reply: PushReply }
   /** The page is on screen again, or the device has a network again. */
   | { readonly kind: 'returned' }
   | { readonly kind: 'invite'; readonly link: string }
@@ -104,6 +106,8 @@ export type WorkerMessage =
   | { readonly kind: 'files-closed' }
   | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }
   | { readonly kind: 'webrtc'; readonly command: WebRtcCommand }
+  /** The page sends these to the forwarder: its requests outlive a closed tab, and a worker's do not. */
+  | { readonly kind: 'push'; readonly id: number; readonly pushes: readonly SealedPush[] }
   | { readonly kind: 'event'; readonly event: RendererEvent }
   | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failure'; readonly id: number; readonly message: string }

@@ -21,9 +21,11 @@ import {
 } from '../user/through-carrier.ts';
 import type { ReceivedInvitation } from './chat-finder.ts';
 
+/** Idempotent: see {@link foundThrough}. */
 export async function createDirectChat(
   deps: CarrierDeps,
   { carrier, person }: Contact,
+  ref: GroupRef,
 ): Promise<Result<GroupRef, PeerError>> {
   const terms = {
     group: bytesOfHex(carrier.origin),
@@ -31,8 +33,8 @@ export async function createDirectChat(
     name: personNameOf(person, carrier.status),
   };
   const begin = async ({ peer }: ActiveMembership): Promise<boolean> =>
-    (await peer.direct.begin(terms)).ok;
-  const chat = await foundThrough(deps, carrier, { groupName: null, begin });
+    peer.direct.terms !== null || (await peer.direct.begin(terms)).ok;
+  const chat = await foundThrough(deps, carrier, { ref, groupName: null, begin });
   return chat.ok ? ok(chat.value.session.ref) : chat;
 }
 

@@ -2,10 +2,11 @@
  * Web Push for a direct chat that only one of its two people has joined. A browser peer whose tab is closed can neither receive an
  * invitation nor admit the addressee, so it gets a push notification through its subscription in the group that both people are in.
  */
-import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStageOf } from './chat-finder.ts';
+import type { SentChatInvitation } from './direct-store.ts';
 import { InvitationThrottle } from './invitation-throttle.ts';
 
 export class DirectPushes {
@@ -16,18 +17,22 @@ export class DirectPushes {
     this.#settingsStore = settingsStore;
   }
 
+  /** Whether the throttle lets a further invitation ring on this device. */
+  mayRing(device: PeerKey): boolean {
+    return this.#throttle.tryTake(device);
+  }
+
+  /** Call it at each reconciliation: the peer rings each device once. */
   notifyInvited(
     chat: ActiveMembership,
     carrier: ActiveMembership,
-    devices: readonly PeerKey[],
-    note: MessageId,
+    { rings }: SentChatInvitation,
   ): void {
     const isDue = (): boolean => {
       const now = activeMembershipOf(chat.session);
       return now !== null && chatStageOf(now) === 'inviting';
     };
-    for (const device of devices) {
-      if (!this.#throttle.tryTake(device)) continue;
+    for (const { device, note } of rings ?? []) {
       carrier.peer.pushSender.notifyDirect(device, {
         news: { kind: 'invited', chat: chat.origin },
         note,
@@ -57,7 +62,6 @@ export class DirectPushes {
       const step =
         text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
       if (step.kind === pushed || !isDue()) continue;
-      invitation.pushed = step.kind;
       carrier.peer.pushSender.notifyDirect(author, { news: { ...step, chat }, isDue });
     }
   }

@@ -93,6 +93,7 @@ export class DirectService {
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => this.#directStore.save(),
+      onBusyChanged: () => deps.manager.notifyChanged(),
       logger: deps.logger,
     });
     const stored = Object.values(this.#directStore.data.inboxes).flatMap(
@@ -103,6 +104,11 @@ export class DirectService {
 
   get view(): DirectView {
     return this.#view;
+  }
+
+  /** See `Reconciler.isBusy`. */
+  get isBusy(): boolean {
+    return this.#reconciler.isBusy;
   }
 
   /** Whether a merge of two chats is unfinished, for example because the user has a draft in the losing chat. */
@@ -222,22 +228,52 @@ export class DirectService {
     const obstacle = directObstacle(carrier.status, person, host);
     if (obstacle !== null)
       return notReady(t.direct.obstacles[obstacle](personNameOf(person, carrier.status)));
-    return createDirectChat(this.#deps, contact);
+    const { data } = this.#directStore;
+    const ref = this.#deps.settingsStore.newRef();
+    data.foundings = [...(data.foundings ?? []), { ref, group: carrier.origin, person }];
+    await this.#directStore.saveDurably();
+    return this.#found(contact, ref);
+  }
+
+  async #found(contact: Contact, ref: GroupRef): Promise<Result<GroupRef, PeerError>> {
+    const { data } = this.#directStore;
+    const founded = await createDirectChat(this.#deps, contact, ref);
+    if (!this.#deps.manager.isShutDown)
+      data.foundings = data.foundings?.filter((one) => one.ref !== ref);
+    return founded;
+  }
+
+  async #finishFoundings(): Promise<void> {
+    for (const { group, person, ref } of this.#directStore.data.foundings ?? []) {
+      const carrier = this.#finder().groups.find(({ origin }) => origin === group);
+      if (carrier !== undefined) await this.#found({ carrier, person }, ref);
+    }
   }
 
   async #accept(received: ReceivedInvitation): Promise<Result<GroupRef, PeerError>> {
-    const joined = await joinChat(this.#deps, received);
-    if (joined.ok) {
-      received.invitation.isAccepted = true;
-      this.#inbox.answer(received.carrier, received.invitation, 'closed');
-    }
+    const { carrier, invitation } = received;
+    invitation.isAccepted = true;
+    await this.#directStore.saveDurably();
+    const begun = this.#finder().sessionWithOrigin(invitation.chat);
+    const joined = begun === null ? await joinChat(this.#deps, received) : ok(begun.ref);
+    if (joined.ok) this.#inbox.answer(carrier, invitation, 'closed');
+    else if (!this.#deps.manager.isShutDown) delete invitation.isAccepted;
     return joined;
+  }
+
+  /** An invitation that was accepted and is still open has been cut off between the tap and its join. */
+  async #finishAcceptances(): Promise<void> {
+    for (const received of this.#finder().received)
+      if (received.invitation.isAccepted === true && received.invitation.state === 'open')
+        await this.#accept(received);
   }
 
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
     this.#closeReplacedChats(this.#finder());
     await this.#inbox.notes.listen(this.#finder().groups);
+    await this.#finishFoundings();
+    await this.#finishAcceptances();
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {
@@ -338,9 +374,11 @@ export class DirectService {
       const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
       if (note !== null) {
         sent.told.push(...to);
-        this.#pushes.notifyInvited(chat, carrier, to, note);
+        const rings = to.filter((device) => this.#pushes.mayRing(device));
+        sent.rings = [...(sent.rings ?? []), ...rings.map((device) => ({ device, note }))];
       }
     }
+    this.#pushes.notifyInvited(chat, carrier, sent);
     await sendFirstTexts(chat, carrier, sent);
     const aheadIds = sent.unsent;
     if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;

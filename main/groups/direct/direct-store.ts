@@ -1,8 +1,9 @@
 /** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
-import { key } from '../../../shared/ipc/schemas.ts';
+import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { DIRECT_FILE } from './direct-file.ts';
 import { alias, block, chatId } from './direct-note.ts';
 import * as v from 'valibot';
 
@@ -18,7 +19,7 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
-  /** The kind of the last push that this device requested for the sender's browser; see direct-pushes.ts. */
+  /** Written by earlier versions: the kind of the last push to the sender's browser. See direct-pushes.ts. */
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),
@@ -43,6 +44,8 @@ const sentInvitation = v.object({
   person: key,
   /** The addressee's devices that have been sent the invitation. */
   told: v.array(key),
+  /** Those of `told` that are to ring, each with its note. */
+  rings: v.optional(v.array(v.object({ device: key, note: v.string() }))),
   /** Chats that the addressee started concurrently and that lost the tie-break. Each new rival triggers one resend of the invitation. */
   rivals: v.array(chatId),
   /** The note with the first texts, and the hash of its content and recipients. */
@@ -55,6 +58,8 @@ const schema = v.object({
   /** By the id of the group that has carried the notes. */
   inboxes: v.record(chatId, inbox),
   offers: v.record(chatId, sentInvitation),
+  /** The chats that the user has begun, until their first records are written. `group` is the carrier's origin. */
+  foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
   /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
@@ -76,7 +81,7 @@ export class DirectStore extends JsonDocument<DirectState> {
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger });
+    super({ folder, name: DIRECT_FILE, schema, empty, failSafe, damage, logger });
   }
 
   /** By the chat's origin. The released file format names them `offers`. */

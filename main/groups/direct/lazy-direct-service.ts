@@ -4,7 +4,9 @@ import { DIRECT_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { documentExists } from '../user/document-exists.ts';
 import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
+import { DIRECT_FILE } from './direct-file.ts';
 import type { DirectService, DirectServiceDeps } from './direct-service.ts';
 
 interface LazyDirectServiceDeps extends DirectServiceDeps {
@@ -61,7 +63,8 @@ export class LazyDirectService {
       .joins()
       .some(({ ref }) => manager.get(ref)?.directChat.isDirect);
     if (this.loaded === null && !isJoining) await afterFirstScreen();
-    if (!isNeeded && !manager.isShutDown) await peer.notes.whenAnyStored();
+    if (!isNeeded && !manager.isShutDown && !documentExists(settingsStore, DIRECT_FILE))
+      await peer.notes.whenAnyStored();
     if (!manager.isShutDown) (await this.#service.tryLoad(logger))?.reconcile();
   }
 }

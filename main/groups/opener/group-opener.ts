@@ -272,6 +272,7 @@ export class GroupOpener implements OpenerState {
         logger,
         readMark,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
+        isLeaving: () => this.#context.groupSettings?.leaving !== undefined,
         followsReach: true,
         staysOut: () => this.#staysOut(attempt.params),
         startsReadOnly: this.#deps.startsReadOnly,

@@ -18,7 +18,6 @@ import {
   selfMemberOf,
 } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
@@ -30,9 +29,10 @@ import {
   placeOf,
   recordedNameOf,
 } from './address-book.ts';
-import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
-import type { PeopleInbox } from './people-store.ts';
+import { isStillMember, type PeopleContext } from './people-context.ts';
+import type { PeopleInbox, Task } from './people-store.ts';
 import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
+import { beginTasks, otherAdminsOf } from './tasks.ts';
 
 /** How many devices one device can report in one group. Further reports are dropped. */
 const REPORTS_PER_AUTHOR_MAX = 16;
@@ -76,40 +76,42 @@ function standingViewOf(contact: Contact): StandingView {
   };
 }
 
-function otherAdminsOf({ carrier: { status }, person }: Contact): readonly PersonKey[] {
-  return personsOf(status.members)
-    .filter((member) => member.admin === true && isCurrentMember(member))
-    .map(({ key }) => key)
-    .filter((key) => key !== person && key !== personKeyOf(status));
+/** Begins `task` for each of these people. The error names the groups that are closed or have refused. */
+async function inEachGroup(
+  context: PeopleContext,
+  people: Args<'removePeople'>['people'],
+  taskFor: (contact: Contact) => Task | null,
+  further: readonly Task[] = [],
+): Promise<Outcome> {
+  const tasks = people.map((place) => {
+    const contact = context.book.find(place);
+    return contact && taskFor(contact);
+  });
+  const refused = [
+    ...people.flatMap(({ group }, at) =>
+      tasks[at] === null ? (context.manager.get(group)?.card().name ?? []) : [],
+    ),
+    ...(await beginTasks(context, [...further, ...tasks.filter((task) => task !== null)])),
+  ];
+  return refused.length === 0 ? ok(null) : notReady(t.contacts.refusedIn(refused));
 }
 
-/** Runs `act` for each of these people at once. The error names the groups that are closed or have refused. */
-async function inEachGroup(
-  { book, manager }: PeopleContext,
-  people: Args<'removePeople'>['people'],
-  act: (contact: Contact) => Promise<boolean>,
-): Promise<Outcome> {
-  const refused = await Promise.all(
-    people.map(async (place) => {
-      const contact = book.find(place);
-      return contact !== null && (await act(contact))
-        ? []
-        : (manager.get(place.group)?.card().name ?? []);
-    }),
-  );
-  return refused.flat().length === 0 ? ok(null) : notReady(t.contacts.refusedIn(refused.flat()));
+function storedPlaceOf({ carrier, person }: Contact): {
+  readonly group: string;
+  readonly person: PersonKey;
+} {
+  return { group: carrier.origin, person };
 }
 
 export function removePeople(
   context: PeopleContext,
   { people, revokesInvites }: Args<'removePeople'>,
 ): Promise<Outcome> {
-  return inEachGroup(
-    context,
-    people,
-    async ({ carrier, person: who }) =>
-      (await carrier.peer.membership.removeMember({ who, revokesInvites })).ok,
-  );
+  return inEachGroup(context, people, (contact) => ({
+    kind: 'removal',
+    ...storedPlaceOf(contact),
+    revokesInvites,
+  }));
 }
 
 export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Promise<Outcome> {
@@ -118,6 +120,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
   if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
+  const reports: Task[] = [];
   if (lost.some(mayRemove)) {
     const everywhere = new Set(lost.flatMap((contact) => book.everHad(contact)));
     const contacts = [...everywhere].filter((one) => one !== heir);
@@ -126,31 +129,21 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     // She has seen these, and needs no warning of them.
     const unticked = contacts.filter((one) => !lost.includes(one)).flatMap(deviceKeysOf);
     store.data.dismissed = [...new Set([...store.data.dismissed, ...unticked.map(ownReportIdOf)])];
-    await Promise.all(contacts.map(tellAdmins));
+    for (const contact of contacts)
+      if (!mayRemove(contact)) reports.push({ kind: 'report', ...storedPlaceOf(contact) });
   }
-  return inEachGroup(context, args.people, async (contact) => {
+  const taskFor = (contact: Contact): Task | null => {
     const { carrier, person } = contact;
-    const { membership, persons } = carrier.peer;
-    if (!mayRemove(contact)) return false;
-    const { isAdmin } = persons.standingOf(person);
+    if (!mayRemove(contact)) return null;
+    const { isAdmin } = carrier.peer.persons.standingOf(person);
     const name = recordedNameOf(carrier, person) ?? '';
     const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
-    // Stored first, so that the reconciliation finishes what a crash interrupts.
-    const job = { group: carrier.origin, person, until: wallNow() + LIFETIME_MS };
-    store.data.lockOuts.push(job);
-    const sent =
-      heir !== null && originalIn(carrier, lost) === contact
-        ? addInvitation(context, carrier, heir, earlier)
-        : null;
-    store.save();
-    const retired = await persons.lockOut(person);
-    if (retired.ok) return true;
-    if (retired.error.code === 'VERSION')
-      earlier.isRemoved = (await membership.removeMember({ who: person })).ok;
-    store.data.lockOuts = store.data.lockOuts.filter((other) => other !== job);
-    if (sent !== null && !earlier.isRemoved) sent.isWithdrawn = true;
-    return earlier.isRemoved;
-  });
+    store.data.lockOuts.push({ ...storedPlaceOf(contact), until: wallNow() + LIFETIME_MS });
+    const isOriginal = heir !== null && originalIn(carrier, lost) === contact;
+    const invitation = isOriginal ? addInvitation(context, carrier, heir, earlier).id : undefined;
+    return { kind: 'lock-out', ...storedPlaceOf(contact), invitation };
+  };
+  return inEachGroup(context, args.people, taskFor, reports);
 }
 
 /** A thief may have joined a group again. The person who comes back is the one whom the admin has picked, or else the oldest. */
@@ -175,15 +168,6 @@ export async function enforceLockOuts(context: PeopleContext): Promise<void> {
     const persons = book.groupWith(group)?.peer.persons;
     if (persons?.mayRemove(person) === true) await persons.lockOut(person);
   }
-}
-
-/** In a group where the user can't act, its admins get the user's word, and decide for themselves. */
-async function tellAdmins(contact: Contact): Promise<void> {
-  const { carrier } = contact;
-  const devices = deviceKeysOf(contact).slice(0, NOTE_RECIPIENTS_MAX);
-  const to = otherAdminsOf(contact).flatMap((admin) => deviceKeysOf({ carrier, person: admin }));
-  if (mayRemove(contact) || devices.length === 0 || to.length === 0) return;
-  await sendNote(carrier, { kind: 'lost', devices }, to);
 }
 
 export function applyLostReport(

@@ -16,7 +16,7 @@ import {
 } from '../user/active-membership.ts';
 import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import { type Contact, foundThrough } from '../user/through-carrier.ts';
+import type { Contact } from '../user/through-carrier.ts';
 import { AddressBook, type LinkedContacts, personViewOf } from './address-book.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
@@ -42,6 +42,7 @@ import {
   accept,
   applyInvitation,
   closeSettled,
+  finishAcceptances,
   markAnswered,
   offersOf,
   offerViewOf,
@@ -50,6 +51,7 @@ import {
   writeClaims,
 } from './received-invitations.ts';
 import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
+import { beginTasks, finishTasks } from './tasks.ts';
 
 /** The queue starts the next task after this long, because a group's disk may hang. */
 const TASK_TIMEOUT_MS = 10_000;
@@ -77,6 +79,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       reconcile: () => this.#reconcileNow(),
       save: () => store.save(),
       taskTimeoutMs: TASK_TIMEOUT_MS,
+      onBusyChanged: () => deps.manager.notifyChanged(),
       logger,
     });
     this.#notes = new NoteBus({
@@ -94,6 +97,11 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   get view(): PeopleView {
     return this.#view;
+  }
+
+  /** See `Reconciler.isBusy`. */
+  get isBusy(): boolean {
+    return this.#reconciler.isBusy;
   }
 
   /** Call when a group has been opened or removed, or its members or the blocks have changed. */
@@ -152,17 +160,24 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (!contacts.ok) return contacts;
       const carrier = bestCarrierFor(contacts.value);
       if (carrier === undefined) return notReady(t.errors.notPossible);
-      const founded = await foundThrough(context, carrier, { groupName, name });
-      if (!founded.ok) return founded;
-      context.windows.show(founded.value.session.ref);
-      return this.#invite(founded.value, contacts.value);
+      const ref = context.settingsStore.newRef();
+      const invited = contacts.value.map(({ carrier: { origin }, person }) => ({
+        group: origin,
+        person,
+      }));
+      const founding = { ref, groupName, name, group: carrier.origin, people: invited };
+      const refused = await beginTasks(context, [{ kind: 'founding', ...founding }]);
+      if (refused.length > 0) return notReady(t.errors.notOpen);
+      context.windows.show(ref);
+      await advanceInvitations(this.#context(), this.#pushes);
+      return ok(null);
     });
   }
 
   async #invite(target: ActiveMembership, contacts: readonly Contact[]): Promise<Outcome> {
     const context = this.#context();
     for (const contact of contacts) addInvitation(context, target, contact);
-    if (!this.#store.save()) return notReady(t.contacts.notSaved);
+    if (!(await this.#store.saveDurably())) return notReady(t.contacts.notSaved);
     await advanceInvitations(context, this.#pushes);
     return ok(null);
   }
@@ -172,6 +187,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       const sent = this.#store.data.sent.find((one) => one.id === id);
       if (sent === undefined) return notReady(t.direct.isGone);
       sent.isWithdrawn = true;
+      await this.#store.saveDurably();
       await advanceInvitations(context, this.#pushes);
       return ok(null);
     });
@@ -264,6 +280,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     const inboxes = Object.values(this.#store.data.inboxes);
     if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
       await direct.load();
+    await finishTasks(this.#context());
+    await finishAcceptances(this.#context(), this.profile.name);
     const context = this.#context();
     closeSettled(context);
     await Promise.all([

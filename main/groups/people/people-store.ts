@@ -12,6 +12,8 @@ const received = v.object({
   author: key,
   /** Neither answered nor withdrawn. */
   isOpen: v.boolean(),
+  /** The user has tapped, and the join has yet to be stored. */
+  isAccepted: v.optional(v.boolean()),
 });
 
 const inbox = v.object({
@@ -35,6 +37,8 @@ const sent = v.object({
   person: key,
   until: v.number(),
   inviteKey: v.optional(key),
+  /** Those of `told` that are to ring, each with its note. */
+  rings: v.optional(v.array(v.object({ device: key, note: v.string() }))),
   /** The addressee's devices that have been sent the note. */
   told: v.array(key),
   earlier: v.optional(
@@ -49,7 +53,33 @@ const sent = v.object({
   isWithdrawn: v.optional(v.boolean()),
 });
 
+/** A person in the group with this origin. */
+const place = v.object({ group: hexId, person: key });
+
+/** One step of what the user has asked for. A tap stores all its steps in one write, and each is deleted once it is taken. */
+const task = v.variant('kind', [
+  /** `invitation`: the id of the heir's. */
+  v.object({ kind: v.literal('lock-out'), ...place.entries, invitation: v.optional(hexId) }),
+  v.object({
+    kind: v.literal('removal'),
+    ...place.entries,
+    revokesInvites: v.optional(v.boolean()),
+  }),
+  /** Tells the admins of a group in which the user can't act. */
+  v.object({ kind: v.literal('report'), ...place.entries }),
+  /** `group` is the carrier. */
+  v.object({
+    kind: v.literal('founding'),
+    group: hexId,
+    ref: group,
+    groupName: v.string(),
+    name: v.optional(v.string()),
+    people: v.array(place),
+  }),
+]);
+
 const schema = v.object({
+  tasks: v.optional(v.array(task), () => []),
   /** The private half of the device id. */
   secret: v.optional(key),
   /** By the origin of the group that has carried the notes. */
@@ -66,6 +96,7 @@ const schema = v.object({
 type PeopleState = v.InferOutput<typeof schema>;
 export type PeopleInbox = v.InferOutput<typeof inbox>;
 export type StoredInvitation = v.InferOutput<typeof received>;
+export type Task = v.InferOutput<typeof task>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends JsonDocument<PeopleState> {
@@ -74,6 +105,7 @@ export class PeopleStore extends JsonDocument<PeopleState> {
       inboxes: {},
       sent: [],
       claims: [],
+      tasks: [],
       lockOuts: [],
       dismissed: [],
     });

@@ -198,6 +198,8 @@ export async function accept(
   profileName: string | undefined,
 ): Promise<Result<GroupRef, PeerError>> {
   const outcomes: Result<GroupRef, PeerError>[] = [];
+  for (const invitation of invitations) invitation.isAccepted = true;
+  await context.store.saveDurably();
   for (const invitation of invitations) {
     const { earlier, link = '' } = invitation;
     const session = sessionOf(context, invitation);
@@ -209,6 +211,7 @@ export async function accept(
           ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
           : notReady(t.direct.isGone);
     outcomes.push(joined);
+    if (!context.manager.isShutDown) delete invitation.isAccepted;
     if (!joined.ok) continue;
     if (earlier !== undefined)
       context.store.data.claims.push({ ...earlier, group: joined.value, until: invitation.until });
@@ -216,6 +219,18 @@ export async function accept(
     context.store.save();
   }
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
+}
+
+/** Goes on with the invitations that the user had accepted when the app was closed. */
+export async function finishAcceptances(
+  context: PeopleContext,
+  profileName: string | undefined,
+): Promise<void> {
+  for (const { invitations, sender } of offersOf(context)) {
+    const [first, ...others] = invitations.filter(({ isAccepted }) => isAccepted === true);
+    if (first !== undefined)
+      await accept(context, { sender, invitations: [first, ...others] }, profileName);
+  }
 }
 
 /** Takes the earlier name, and claims the earlier seats, in each group as soon as its log shows that the earlier person has that name. */

@@ -5,7 +5,12 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
-import { isCurrentMember, isFormerMember, type MemberPerson } from '../../../shared/model.ts';
+import {
+  isCurrentMember,
+  isFormerMember,
+  type MemberPerson,
+  type PersonKey,
+} from '../../../shared/model.ts';
 import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
@@ -27,7 +32,10 @@ type Earlier = NonNullable<SentInvitation['earlier']>;
 export function addInvitation(
   { store }: PeopleContext,
   { origin: group }: Pick<ActiveMembership, 'origin'>,
-  { carrier, person }: Contact,
+  {
+    carrier,
+    person,
+  }: { readonly carrier: Pick<ActiveMembership, 'origin'>; readonly person: PersonKey },
   earlier?: Earlier,
 ): SentInvitation {
   for (const older of store.data.sent)
@@ -124,6 +132,7 @@ async function advance(
   const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
   if (!isVoid && !isDone && !isOverdue) {
     await tell(context, sent, { target, addressee, member }, pushes);
+    ring(context, sent, carrier);
     return false;
   }
   // An addressee who has answered needs no word.
@@ -205,7 +214,7 @@ async function tell(
   const link = member === undefined ? await linkFor(sent, target) : undefined;
   if (link === null) return;
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
-  if (!store.save()) return;
+  if (!(await store.saveDurably())) return;
   const note = await sendNote(
     carrier,
     {
@@ -220,8 +229,15 @@ async function tell(
   );
   if (note === null) return;
   sent.told.push(...to);
+  const rings = to.filter((key) => pushes.tryTake(key)).map((device) => ({ device, note }));
+  sent.rings = [...(sent.rings ?? []), ...rings];
+}
+
+/** The peer rings each device once. */
+function ring({ store }: PeopleContext, sent: SentInvitation, carrier: ActiveMembership): void {
+  const { group, rings = [] } = sent;
   const isDue = (): boolean => sent.isWithdrawn !== true && store.data.sent.includes(sent);
-  for (const device of to.filter((key) => pushes.tryTake(key)))
+  for (const { device, note } of rings)
     carrier.peer.pushSender.notifyDirect(device, {
       news: { kind: 'added', chat: group },
       note,

@@ -9,6 +9,7 @@ import type {
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
+import type { Debt } from '../../../shared/status/debt.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -148,6 +149,11 @@ export class GroupSession {
   get unreplicated(): UnreplicatedCounts {
     const messages = unreplicatedMessagesOf(this.#context);
     return { name: this.card().name, ...messages, files: this.undeliveredFiles };
+  }
+
+  /** See `Peer.debt`. */
+  get debt(): Debt | null {
+    return this.openGroup?.peerHandle.newestInstance.debt ?? null;
   }
 
   get #presenceView(): PresenceView {

@@ -119,6 +119,8 @@ export class PeerEventHandler implements GroupOpenerListener {
         const { kind: _, ...state } = event;
         return this.#context.emit({ kind: 'file-changed', payload: state });
       }
+      case 'debt':
+        return this.#context.onCardChanged();
       case 'progress':
         // Progress reaches the renderer through the polled status.
         return;

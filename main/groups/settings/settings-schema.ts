@@ -111,6 +111,8 @@ export const groupSchema = v.object({
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
+  /** The user has left the group, and its departure or the deletion of its data is unfinished. */
+  leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** See `PeerOptions.staysOut`. */
   staysOut: v.optional(v.boolean()),
   /** When the user last said so, on any device. It outlasts `staysOut`, so that the same no is not adopted twice. */

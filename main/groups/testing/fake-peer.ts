@@ -119,6 +119,8 @@ export class FakePeer {
       status: () => this.status(this.finalEntries.length),
       diagnose: () => Promise.resolve([]),
       setTraceListener: () => {},
+      debt: null,
+      depart: async () => {},
       stop: end,
       close: end,
     });

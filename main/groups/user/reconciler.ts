@@ -7,6 +7,7 @@ export interface ReconcilerDeps {
   readonly reconcile: () => Promise<void>;
   /** Called after each command and each reconciliation. */
   readonly save?: () => void;
+  readonly onBusyChanged?: () => void;
   /** Timeout after which the queue starts the next task without cancelling the current one, milliseconds; unlimited by default. */
   readonly taskTimeoutMs?: number;
   readonly logger: Logger;
@@ -16,9 +17,15 @@ export class Reconciler {
   readonly #deps: ReconcilerDeps;
   #queue: Promise<unknown> = Promise.resolve();
   #isQueued = false;
+  #commands = 0;
 
   constructor(deps: ReconcilerDeps) {
     this.#deps = deps;
+  }
+
+  /** Whether a command, or the reconciliation that finishes its work, has yet to end. */
+  get isBusy(): boolean {
+    return this.#commands > 0;
   }
 
   /** Queues a reconciliation, unless one is waiting. */
@@ -35,7 +42,15 @@ export class Reconciler {
 
   /** Queues a command, and a reconciliation after it. */
   command<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    return this.#enqueue(work).finally(() => this.reconcile());
+    const count = (change: number): void => {
+      this.#commands += change;
+      this.#deps.onBusyChanged?.();
+    };
+    count(1);
+    return this.#enqueue(work).finally(() => {
+      this.reconcile();
+      void this.#queue.then(() => count(-1));
+    });
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {

@@ -21,7 +21,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
 
 export interface CarrierDeps {
-  readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'leavePermanently'>;
+  readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'isShutDown' | 'leavePermanently'>;
   readonly settingsStore: SettingsStore;
 }
 
@@ -53,6 +53,8 @@ export function appearanceOf({
 }
 
 interface Founding {
+  /** The caller has stored it with the rest of its intent. */
+  readonly ref: GroupRef;
   /** Null for a direct chat. */
   readonly groupName: string | null;
   /** The user's name; by default the one in the carrier. */
@@ -61,12 +63,12 @@ interface Founding {
   readonly begin?: (founded: ActiveMembership) => Promise<boolean>;
 }
 
+/** Takes the steps that an earlier call with this `ref` has left, if the app was closed in between. */
 export async function foundThrough(
   { manager, settingsStore }: CarrierDeps,
   carrier: ActiveMembership,
-  { begin, groupName, name }: Founding,
+  { begin, groupName, name, ref }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
-  const ref = settingsStore.newRef();
   const requested = identityIn(carrier, settingsStore, name);
   const opening = foundParams({ ...requested, groupName: groupName ?? '' });
   const usesNatTraversal = carrier.status.natTraversal !== 'off' || null;
@@ -75,14 +77,25 @@ export async function foundThrough(
     ...(groupName === null ? { isDirect: true } : opening.options),
     usesNatTraversal,
   };
-  const opened = await manager.addAndOpen(ref, { ...opening, options, stayedOutAt }, true);
+  const begun = manager.get(ref);
+  await begun?.opener.whenStarted();
+  const opened =
+    begun === null
+      ? await manager.addAndOpen(ref, { ...opening, options, stayedOutAt }, true)
+      : ok(null);
   if (!opened.ok) return notReady(opened.error.message);
   const founded = activeMembershipOf(manager.get(ref));
   if (founded === null) return notReady(t.errors.notOpen);
-  if (groupName !== null && carrier.status.reach?.isAnywhere === true && stayedOutAt === undefined)
-    await founded.peer.reach.choose({ isAnywhere: true });
-  if (!(await copyServers(founded.peer, carrier.status)) || (await begin?.(founded)) === false) {
-    await manager.leavePermanently(founded.session);
+  const { peer, status } = founded;
+  const inheritsYes =
+    groupName !== null && carrier.status.reach?.isAnywhere === true && stayedOutAt === undefined;
+  if (groupName && status.groupName === '' && status.pendingCount === 0)
+    await peer.info.renameGroup({ name: groupName });
+  if (inheritsYes && status.reach === undefined) await peer.reach.choose({ isAnywhere: true });
+  const hasServers =
+    peer.mailbox.servers.relays.length > 0 || (await copyServers(peer, carrier.status));
+  if (!hasServers || (await begin?.(founded)) === false) {
+    if (!manager.isShutDown) await manager.leavePermanently(founded.session);
     return notReady(t.errors.notOpen);
   }
   return ok(founded);

@@ -50,6 +50,7 @@ import { Outbox } from '../runtime/outbox.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ClockMonitor } from '../services/clock-monitor.ts';
+import { Debts } from '../services/debts.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
@@ -214,9 +215,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isLongTimeVoter: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });
+  const debts = new Debts(groupParts);
   const services: ServiceParts = {
     ...groupParts,
     accessEnforcer,
+    debts,
     files,
     ownExclusion,
     recentExchange,
@@ -229,7 +232,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     refusalHandler: new RefusalHandler(groupParts),
     testimony: new Testimony(groupParts),
     voidErasures: new VoidErasures({ ...groupParts, files }),
-    storageReceipts: new StorageReceipts(groupParts),
+    storageReceipts: new StorageReceipts({ ...groupParts, debts }),
   };
 
   // commands/ and the features
@@ -264,6 +267,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     commitLimit: () => stance.commitLimit,
     loadPushSender: pushSender.load,
     onFreshLetter: () => reach.wake(),
+    onDebts: (mail) => debts.onMail(mail),
   });
   const reach: Reach = new Reach({ ...services, mailbox });
   const stance: StanceKeeper = new StanceKeeper({
@@ -273,6 +277,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onCalm: () => succession.settleAdmins(),
   });
   const succession = new Succession({ ...services, mailbox, stance });
+  status.register(debts);
   status.register(infoIndex);
   status.register(mailbox);
   status.register(reach);

@@ -6,6 +6,7 @@ import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
 import type { Verdicts } from '../../../shared/record/roster/roster.ts';
+import type { Debt } from '../../../shared/status/debt.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
@@ -223,6 +224,16 @@ function publicApiOf(parts: AssembledPeer) {
     /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
     get notYetDurableCount(): number {
       return parts.outbox.notYetDurableCount;
+    },
+
+    /** What the user has done that neither a relay nor another device has yet. A change causes a `debt` event. */
+    get debt(): Debt | null {
+      return parts.debts.current;
+    },
+
+    /** Writes the departure that {@link stop} would, so that the host can wait until {@link debt} is null. Idempotent. */
+    depart(mode: Exclude<StopMode, 'graceful'>): Promise<void> {
+      return parts.shutdown.depart(mode);
     },
 
     /** The roster's verdicts on the committed records from `seq` on. */

@@ -59,6 +59,7 @@ export class RecordApplier {
       deps.succession,
       deps.forkAnnouncements,
       deps.voidErasures,
+      deps.debts,
       deps.storageReceipts,
     ];
   }

@@ -32,6 +32,7 @@ export class Shutdown {
   #hasStarted = false;
   #hasHitBug = false;
   #onLeft: (() => void) | null = null;
+  #departing: Promise<void> | null = null;
   #stopping: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
@@ -111,15 +112,29 @@ export class Shutdown {
     await this.close();
   }
 
+  /** See `Peer.depart`. */
+  depart(mode: Exclude<StopMode, 'graceful'>): Promise<void> {
+    const { lifecycle } = this.#deps;
+    return (this.#departing ??= lifecycle.rejectsCommands ? Promise.resolve() : this.#depart(mode));
+  }
+
+  async #depart(mode: Exclude<StopMode, 'graceful'>): Promise<void> {
+    const { group, mailbox, outbox, stance, succession } = this.#deps;
+    stance.beginLeaving();
+    mailbox.introduceVoters();
+    const stored = group.roster.departed.has(group.self)
+      ? null
+      : outbox.send(DEPARTURE, new Uint8Array(0));
+    const handedOver = succession.mustHandOver ? succession.handOver(mode === 'depart') : null;
+    await waitAtMost(
+      Promise.all([stored, handedOver]),
+      handedOver === null ? LEAVE_MS : HANDOVER_MS,
+    );
+  }
+
   async #windDown(mode: StopMode): Promise<void> {
-    const { lifecycle, mailbox, outbox, runner, stance, succession } = this.#deps;
-    if (mode !== 'graceful') {
-      stance.beginLeaving();
-      mailbox.introduceVoters();
-      void outbox.send(DEPARTURE, new Uint8Array(0));
-      if (succession.mustHandOver)
-        await waitAtMost(succession.handOver(mode === 'depart'), HANDOVER_MS);
-    }
+    const { lifecycle, mailbox, outbox, runner, stance } = this.#deps;
+    if (mode !== 'graceful') await this.depart(mode);
     runner.runTurn();
     lifecycle.enter('stopping');
     outbox.rejectQueued(CLOSED_BEFORE_STORED);

@@ -211,7 +211,7 @@ export class Startup {
     // pending.
     outbox.flush();
     accessEnforcer.enforce();
-    this.#announceName();
+    if (this.#deps.options.isLeaving?.() !== true) this.#announceName();
     this.#deps.mailbox.afterStart();
   }
 

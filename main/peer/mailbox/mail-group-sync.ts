@@ -8,9 +8,12 @@ import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 
+/** How many of the newest entries are searched for the user's records that a kill has kept from the state. */
+const RECOVERED_MAX = 64;
+
 export interface MailGroupSyncDeps extends Pick<
   GroupParts,
-  'directories' | 'group' | 'history' | 'network' | 'outbox' | 'runner' | 'status'
+  'directories' | 'group' | 'history' | 'network' | 'onlinePeers' | 'outbox' | 'runner' | 'status'
 > {
   readonly keys: MailIdentity;
   readonly mailStore: MailStore;
@@ -40,7 +43,20 @@ export class MailGroupSync {
     const { data, machine } = this.#deps.mailStore;
     const { commitIndex } = replica.inspect();
     const pending = history.snapshot()?.uncommitted ?? [];
-    machine.deliveries.restore(pending.filter(({ author }) => author === group.self));
+    const recent = await history.entries(
+      Math.max(1, commitIndex + 1 - RECOVERED_MAX),
+      RECOVERED_MAX,
+    );
+    // A sole voter's record is final at once. Those before the newest known one are older than the state, or were dropped from it.
+    const knownTo = Math.max(0, ...data.own.map(({ seq }) => seq ?? 0));
+    const keysAt = this.#deps.directories.mail.deviceOf(group.self)?.seq ?? Infinity;
+    const final = recent.filter(
+      ({ kind, seq }) =>
+        kind === 'message' && seq > Math.max(knownTo, keysAt) && seq <= commitIndex,
+    );
+    machine.deliveries.restore(
+      [...final, ...pending].filter(({ author }) => author === group.self),
+    );
     // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
     let from = 1;
     for (const record of data.own.slice()) {
@@ -52,6 +68,15 @@ export class MailGroupSync {
       if (record.seq === null) return;
       from = record.seq;
     }
+  }
+
+  /** Whether a connected device has yet to report that its log has this device's mail keys. */
+  get awaitsHeartbeat(): boolean {
+    const { directories, group, onlinePeers } = this.#deps;
+    const keysAt = directories.mail.deviceOf(group.self)?.seq ?? 0;
+    for (const key of onlinePeers.connected.values())
+      if ((this.#heartbeats.get(key) ?? Infinity) < keysAt) return true;
+    return false;
   }
 
   update(): void {

@@ -158,7 +158,7 @@ export function assembleMail(
     onChange,
   });
 
-  const admission = assembleAdmission(common, pushSender, pushSubscriptions);
+  const admission = assembleAdmission(common, context, pushSubscriptions);
 
   const { webRtc } = network;
   const signalling =
@@ -196,7 +196,7 @@ export function assembleMail(
 
 function assembleAdmission(
   common: CommonDeps,
-  pushSender: MailPushSender,
+  { onChange, pushSender }: MailContext,
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const refusalPoster = new RefusalPoster(common);
@@ -216,7 +216,11 @@ function assembleAdmission(
       common.group.turnedAway.track(request.admission, request.keys.member.name);
     },
   });
-  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pushSender.joinPushes });
+  const previewPoster = new InvitePreviewPoster({
+    ...common,
+    joinPushes: pushSender.joinPushes,
+    onChange,
+  });
   const exclusionNotices = new ExclusionNotices(common);
   return { admitter, exclusionNotices, previewPoster, refusalPoster, bans, refusals };
 }

@@ -21,7 +21,7 @@ import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
-import type { MailPushSender } from './mail-push-sender.ts';
+import type { MailPushSender, PendingClaim } from './mail-push-sender.ts';
 import { postStamped } from './stamped-post.ts';
 
 export interface MailPosterDeps {
@@ -55,8 +55,7 @@ interface OutgoingLetter {
   readonly fragments: readonly Uint8Array[];
   readonly devices: readonly MailDevice[];
   readonly tag: string | null;
-  /** Queues the pushes that the letter has claimed. */
-  readonly queuePushes: () => void;
+  readonly pushes: PendingClaim;
 }
 
 function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
@@ -204,12 +203,11 @@ export class MailPoster {
         // priority.
         priority: () => (task === 'receipt' && !this.#isWoken ? 'receipt' : 'text'),
         signal: abort.signal,
-        onFirstCopy: () => {
-          if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.queuePushes();
-        },
         build: async () => {
-          built.outgoing ??= await this.#prepare(planned);
-          return built.outgoing && this.#seal(built.outgoing, events.length);
+          const outgoing = (built.outgoing ??= await this.#prepare(planned));
+          const isLast = outgoing?.fragments.length === events.length + 1;
+          if (isLast) await outgoing.pushes.onLeaving();
+          return outgoing && this.#seal(outgoing, events.length);
         },
       });
       events.push(event ?? { id: '', createdAt: 0, storedAt: [] });
@@ -222,6 +220,7 @@ export class MailPoster {
     if (outgoing === null) return false;
     const isStored = mailStore.machine.finish(outgoing.job, outgoing.letter, events, now());
     mailStore.scheduleSave();
+    if (!isStored) outgoing.pushes.onRefused();
     if (!isStored) return false;
     this.#deps.transfers.onPosted(outgoing.letter);
     onStored();
@@ -238,9 +237,9 @@ export class MailPoster {
       mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
-    const { claim, onStored: queuePushes } = await pushSender.claim(job, composed);
+    const pushes = await pushSender.claim(job, composed);
     const push = {
-      ...claim,
+      ...pushes.claim,
       ...mailStore.machine.subscriptionsFor(job, now()),
       canPush: pushSender.canPush,
     };
@@ -257,7 +256,7 @@ export class MailPoster {
     if (welcomed === undefined) return null;
     const tag = welcomed && mailStore.welcomeTagFor(welcomed);
     const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
-    return { job, letter, devices, tag, fragments, queuePushes };
+    return { job, letter, devices, tag, fragments, pushes };
   }
 
   #compose({ job, snapshot }: PostPlan): Promise<Letter | null> {

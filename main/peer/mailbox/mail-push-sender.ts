@@ -12,8 +12,13 @@ import type { MailState } from '../../../shared/mailbox/state.ts';
 
 export interface PendingClaim {
   readonly claim: PushClaim;
-  /** Call it once the letter is on a relay. */
-  readonly onStored: () => void;
+  /**
+   * Call it just before the letter leaves, since the app may be closed before a relay answers. Resolves once the due pushes are on their
+   * way. The price is a ring for a letter that the relays then refuse.
+   */
+  readonly onLeaving: () => Promise<void>;
+  /** No relay has stored the letter. */
+  readonly onRefused: () => void;
 }
 
 /** The push notifications of a guest: the prepared ones, which tell members that the guest is waiting, and those to other guests. */
@@ -35,6 +40,10 @@ export interface JoinPushes {
 export interface MailPushSender {
   readonly canPush: boolean;
   readonly joinPushes: JoinPushes;
+  /** See `PushScheduler.isOwing`. */
+  readonly isOwing: boolean;
+  /** Sends the pushes that an earlier run owes. Call it whenever the mail has been read, so that no device that has the message rings. */
+  readonly resume: () => Promise<void>;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly claimUrgency: () => Promise<ClaimUrgency>;
   /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */
@@ -51,15 +60,17 @@ export interface MailPushSender {
 
 /** The part of the mailbox's state that pushes depend on. The push code may change only `claims`. */
 export type MailPushState = Readonly<
-  Pick<MailState, 'deposits' | 'members' | 'claims' | 'subscriptions'>
+  Pick<MailState, 'deposits' | 'members' | 'claims' | 'own' | 'subscriptions'>
 >;
 
 export interface MailPushSenderOwner {
   readonly mail: MailPushState;
-  readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
+  readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'otherDevices'>;
   /** Whether the group has a mailbox, and this peer takes part in it. */
   readonly isActive: () => boolean;
   readonly isPageHidden: () => boolean;
   /** Call when the claim urgency may have changed. */
   readonly wake: () => void;
+  /** Call when push services have answered: `mail.claims` and `isOwing` have changed. */
+  readonly onAnswered: () => void;
 }

@@ -28,7 +28,7 @@ import {
   toFormat,
 } from '../../../shared/util/rename-keys.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
@@ -370,7 +370,7 @@ export class MailStore {
   trackTurn({ committed, events, status }: Ready, self: PeerKey): void {
     const { deliveries } = this.machine;
     for (const event of events)
-      if (event.kind === 'durable') deliveries.trackDurable(event.message);
+      if (event.kind === 'durable') this.machine.onDurable(event.message, monotonicNow());
     for (const entry of committed)
       if (entry.kind !== 'voters' && entry.author === self) deliveries.trackCommitted(entry);
     if (status !== null) this.#trackQuorum(status.established);

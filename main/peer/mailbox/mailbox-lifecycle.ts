@@ -15,6 +15,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
+import type { MailDebts } from '../services/debts.ts';
 import { guardedRelays } from './guarded-relays.ts';
 import { isReturning } from './joining/returning.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
@@ -28,6 +29,8 @@ import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends RunningMailboxDeps {
+  /** Null while the mailbox does not run. */
+  readonly onDebts: (debts: MailDebts | null) => void;
   readonly loadPushSender: (owner: MailPushSenderOwner) => Promise<MailPushSender>;
 }
 
@@ -211,7 +214,8 @@ export class MailboxLifecycle {
   afterTurn(ready: Ready, hasStatusChanged: boolean): void {
     const { committed, events, status } = ready;
     if (this.#deps.directories.mail.isEmpty && this.#mailStore === null) return;
-    if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
+    if (committed.length === 0 && events.length === 0 && !hasStatusChanged)
+      return this.#running?.onQuietTurn();
     // This peer has changed the voter set or begun to lead, or the group has just switched the mailbox on.
     const { self } = this.#deps.group;
     if (
@@ -294,6 +298,11 @@ export class MailboxLifecycle {
         isActive: () => this.isOn && this.isParticipating,
         isPageHidden: () => mailStore.machine.pacing.isPageHidden,
         wake: () => this.#running?.wake(),
+        onAnswered: () => {
+          if (mailStore.machine.pacing.isPageHidden) void mailStore.save();
+          else mailStore.scheduleSave();
+          onChange();
+        },
       }),
     ]);
     if (this.#isClosed) return;

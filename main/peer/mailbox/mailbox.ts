@@ -261,11 +261,12 @@ export class Mailbox implements StatusExtension {
 
   #deliveryStatus(): DeliveryStatus {
     const machine = this.#mailboxLifecycle.mailStore?.machine;
-    if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
+    if (machine === undefined)
+      return { deliveries: [], reposting: 0, unposted: 0, unsent: [], unwelcomed: 0 };
     return machine.deliveryStatus(this.topology.mailGroup, wallNow());
   }
 
-  #statusWith(due: Omit<DeliveryStatus, 'deliveries'>): MailboxStatus | null {
+  #statusWith(due: Omit<DeliveryStatus, 'deliveries' | 'unsent'>): MailboxStatus | null {
     const { isFetching, isOn, mailStore, running, shouldRun, isParticipating } =
       this.#mailboxLifecycle;
     if (mailStore === null || !(isOn || shouldRun)) return null;
@@ -277,7 +278,14 @@ export class Mailbox implements StatusExtension {
   #report(): void {
     const { group, lifecycle, status } = this.#deps;
     if (this.#mailboxLifecycle.isClosed) return;
-    const { deliveries, ...due } = this.#deliveryStatus();
+    const { deliveries, unsent, ...due } = this.#deliveryStatus();
+    const running = this.#running;
+    this.#deps.onDebts(
+      running && {
+        unsent: this.topology.absent.length === 0 ? null : unsent,
+        other: due.unwelcomed > 0 ? 'actions' : running.debt,
+      },
+    );
     this.#status = this.#statusWith(due);
     const before = this.#reported;
     this.#reported = {

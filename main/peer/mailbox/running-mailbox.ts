@@ -2,6 +2,7 @@
  * The running mailbox of one group. It decides when the parts (mail-parts.ts) act: every change leads to one refresh, which applies the
  * mail that has arrived before anything is posted. It is loaded, with its cryptography, only once a group uses the mailbox.
  */
+import type { Debt } from '../../../shared/status/debt.ts';
 import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
@@ -82,6 +83,19 @@ export class RunningMailbox {
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#abort.signal.aborted) this.#alarm.set(monotonicNow() + REFRESH_MS);
+  }
+
+  /** A heartbeat changes no status, but may be the last word that a member has this device's mail keys. */
+  onQuietTurn(): void {
+    if (this.#parts.groupSync.awaitsHeartbeat) this.wake();
+  }
+
+  /** Whether work is under way that no record shows: a welcome's push, an upload, or the first preview of an invite. */
+  get debt(): Debt | null {
+    if (this.#context.pushSender.isOwing || this.#parts.previewPoster.isPostingFirst)
+      return 'actions';
+    const { isTransferring, unposted } = this.transfers.status;
+    return isTransferring === true && unposted > 0 ? 'messages' : null;
   }
 
   /**
@@ -254,6 +268,7 @@ export class RunningMailbox {
       groupSync.update();
       this.#parts.exclusionNotices.post();
       this.#parts.introductions.post();
+      if (this.hasReadMail) this.#deps.guard(() => this.#context.pushSender.resume());
     }
     bans.trackBrowserBan();
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);

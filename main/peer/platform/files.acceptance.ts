@@ -130,7 +130,7 @@ export function describeFilesContract(
     });
   });
 
-  test('documents are written, replaced and renamed synchronously', () => {
+  test('documents are written, replaced and renamed synchronously', async () => {
     const { documents } = files;
     const [first, second] = [at('a', 'b', 'first'), at('a', 'b', 'second')];
     documents.makeFolder(at('a', 'b'));
@@ -138,6 +138,7 @@ export function describeFilesContract(
     documents.write(first, '"a longer text"');
     documents.write(first, '"ä"');
     documents.removeLeftover(first);
+    expect(await documents.whenDurable()).toBe(true);
     documents.rename(first, second);
     expect([documents.read(first), documents.read(second)]).toEqual([null, '"ä"']);
   });

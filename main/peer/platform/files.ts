@@ -52,6 +52,8 @@ export interface JsonDocuments {
   readonly rename: (from: string, to: string) => void;
   /** Removes the partial text that an interrupted `write` to `path` may have left. */
   readonly removeLeftover: (path: string) => void;
+  /** Resolves once all writes so far last, or with false if they have failed. Only in a browser do they last later than `write` returns. */
+  readonly whenDurable: () => Promise<boolean>;
 }
 
 /** Read-only, quarantined copies of blobs for other programs to open. */

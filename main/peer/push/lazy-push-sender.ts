@@ -8,18 +8,24 @@ import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 export class LazyPushSender {
   readonly #deps: PushSenderDeps;
   #sender: Promise<PushSender> | null = null;
+  /** The newest push for each device and chat that was asked for before the mailbox had started. */
+  readonly #early = new Map<string, readonly [PeerKey, DirectPush]>();
 
   constructor(deps: Omit<PushSenderDeps, 'startedAt'>) {
     this.#deps = { ...deps, startedAt: wallNow() };
   }
 
   readonly load = (owner: MailPushSenderOwner): Promise<PushSender> =>
-    (this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender(this.#deps, owner),
-    ));
+    (this.#sender ??= import('./push-sender.ts').then(({ PushSender }) => {
+      const sender = new PushSender(this.#deps, owner);
+      for (const [device, push] of this.#early.values()) sender.notifyDirect(device, push);
+      this.#early.clear();
+      return sender;
+    }));
 
-  /** Notifies a member's closed tab of a direct chat with this user. */
+  /** Notifies a member's closed tab of a direct chat with this user. Repeat it while it is due: it rings once, also across restarts. */
   notifyDirect(device: PeerKey, push: DirectPush): void {
+    if (this.#sender === null) this.#early.set(`${device} ${push.news.chat}`, [device, push]);
     this.#deps.guard(() => this.#sender?.then((sender) => sender.notifyDirect(device, push)));
   }
 

@@ -5,6 +5,7 @@ import { type SignedSubscription, subscriptionIn } from '../../../shared/push/se
 import { ringsWhileOpen } from '../../../shared/push/services.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
@@ -110,7 +111,9 @@ export class PushRecipients {
         const isSeatNotice = alert.kind === 'text' && alert.personal?.kind === 'seat-notice';
         const isOwn = !isSeatNotice && group.personOf(author) === person;
         const ackRange = ackRanges.find((range) => range.author === author);
-        return id !== null && (isOwn || records.isCovered(id, knownTo, ackRange));
+        const isDelivered = (): boolean =>
+          mail.own.some((own) => own.id === id && own.deliveredTo.includes(shortKeyOf(key)));
+        return id !== null && (isOwn || records.isCovered(id, knownTo, ackRange) || isDelivered());
       },
     };
   }

@@ -13,7 +13,10 @@ import {
 } from '../../../shared/push/push-scheduler.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
+import { timeOfId } from '../../../shared/record/record.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { Identity } from '../keys/identity.ts';
@@ -27,6 +30,7 @@ import type {
   MailPushSenderOwner,
 } from '../mailbox/mail-push-sender.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
+import { Announcements } from './announcements.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
 import { PushRecipients, type PushRecipientsDeps } from './push-recipients.ts';
@@ -43,6 +47,9 @@ const POLL_MS = 1_000;
 const RECORD_AGE_MS_MAX = 10 * 60_000;
 /** Delays a push about a direct chat, so that its join request is posted first, and a first message can follow the acceptance. */
 const DIRECT_PUSH_DELAY_MS = 3_000;
+
+/** An admission or a note that is older than this does not ring late. */
+const LATE_MS_MAX = 3 * DAY_MS;
 
 export interface PushSenderDeps extends Pick<
   PushRecipientsDeps,
@@ -74,8 +81,11 @@ export class PushSender implements MailPushSender {
   readonly #subscribers: PushRecipients;
   readonly #scheduler: PushScheduler;
   readonly #client: WebPushClient | null;
-  /** Pushes about direct chats, by device, held until their note reaches the relays. */
-  readonly #unposted = new Map<PeerKey, PushAlert>();
+  readonly #announcements: Announcements;
+  /** Pushes about direct chats, with their devices, held until their note leaves. */
+  readonly #unposted = new Map<PushAlert, PeerKey>();
+  /** The mail has been read, so the receipts say who needs no push. */
+  #isResumed = false;
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
@@ -86,6 +96,7 @@ export class PushSender implements MailPushSender {
     this.#owner = owner;
     this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
+    this.#announcements = new Announcements(mail.claims);
     this.#subscribers = new PushRecipients({
       ...deps,
       mail,
@@ -108,6 +119,39 @@ export class PushSender implements MailPushSender {
     return this.#client !== null;
   }
 
+  get isOwing(): boolean {
+    return this.#scheduler.isOwing;
+  }
+
+  async resume(): Promise<void> {
+    const { group, history } = this.#deps;
+    const { mail, topology } = this.#owner;
+    if (!this.canPush) return;
+    const ids = this.#scheduler.unresumed;
+    if (this.#isResumed && ids.length === 0) return;
+    for (const id of ids) {
+      const text = await history.find(id);
+      // The record before a text may assign its topic.
+      const before = text?.after ? await history.find(text.after) : null;
+      const alerts = this.#records.add([before ?? [], text ?? []].flat(), 'letter');
+      this.#scheduler.addTexts(
+        alerts.filter((alert) => alert.id === id),
+        now(),
+      );
+    }
+    await this.#records.resolveReplies();
+    this.#scheduler.resume(now());
+    for (const { member, publishedAt, publishedBy } of this.#isResumed
+      ? []
+      : topology.otherDevices) {
+      const isRecent = publishedBy === group.self && wallNow() - publishedAt < LATE_MS_MAX;
+      if (isRecent && mail.members[member.key]?.hasJoined !== true && this.#isWelcomed(member.key))
+        this.#addAdmission(member.key);
+    }
+    this.#isResumed = true;
+    this.#afterLetter();
+  }
+
   async claimUrgency(): Promise<ClaimUrgency> {
     await this.#records.resolveReplies();
     return this.#scheduler.claimUrgencyOf(this.#deps.group.self, now());
@@ -119,20 +163,25 @@ export class PushSender implements MailPushSender {
     await this.#records.resolveReplies();
     const ids = recordsIn(letter).map(({ id }) => id);
     const scope = job.task === 'claim' ? 'all' : isFirstPost ? 'carried' : 'none';
-    const { claim, onStored } = this.#scheduler.claim(ids, scope, now());
+    const { claim, onLeaving, onRefused } = this.#scheduler.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
     return {
       claim,
-      onStored: () => {
-        onStored(now());
+      onRefused,
+      onLeaving: async () => {
+        onLeaving(now());
         if (newcomer !== null) this.#addAdmission(newcomer);
         this.#afterLetter();
+        await this.#records.resolveReplies();
+        await this.#client?.whenHandedOver();
       },
     };
   }
 
   onLetter(letter: Letter): void {
     if (letter.welcome === null) this.#addTextsOf(letter);
+    if (letter.push !== undefined && letter.sender.key === this.#deps.group.self)
+      this.#scheduler.trackOwnClaim(letter.push);
     if (letter.push !== undefined) this.#scheduler.applyClaim(letter.push, now());
     this.#afterLetter();
   }
@@ -160,13 +209,17 @@ export class PushSender implements MailPushSender {
     if (subscription !== undefined) this.#subscribers.fromJoinRequests.set(device, subscription);
   }
 
+  /** Idempotent: see {@link Announcements}. */
   notifyDirect(device: PeerKey, { isDue, news, note }: DirectPush): void {
     const author = this.#deps.group.self;
     const alert = { kind: 'direct', id: note ?? null, author, news, isValid: isDue } as const;
+    if (note !== undefined && wallNow() - timeOfId(note) > LATE_MS_MAX) return;
+    if (!this.#announcements.begin(`${device} ${news.chat} ${news.kind} ${note}`, alert)) return;
     if (note === undefined || !(device in this.#owner.mail.subscriptions))
       this.#scheduler.add(device, alert, now(), DIRECT_PUSH_DELAY_MS);
-    else this.#unposted.set(device, alert);
+    else this.#unposted.set(alert, device);
     this.#afterLetter();
+    this.#owner.wake();
   }
 
   onHidden(): void {
@@ -190,28 +243,37 @@ export class PushSender implements MailPushSender {
     // It is no news to a device that has reported its log, nor in a direct chat, which shows as joined once it is accepted.
     const isValid = (): boolean =>
       group.roster.direct === null && this.#owner.mail.members[newcomer]?.hasJoined !== true;
-    this.#scheduler.add(
-      newcomer,
-      { kind: 'admission', id: null, author: group.self, isValid },
-      now(),
-    );
+    const alert = { kind: 'admission', id: null, author: group.self, isValid } as const;
+    if (this.#announcements.begin(`${newcomer} admission`, alert))
+      this.#scheduler.add(newcomer, alert, now());
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */
   #newcomerOf(job: PostJob): PeerKey | null {
     if (job.kind !== 'welcome') return null;
     const { key } = job.device.member;
+    return this.#isWelcomed(key) ? null : key;
+  }
+
+  #isWelcomed(device: PeerKey): boolean {
+    const recipient = shortKeyOf(device);
     return this.#owner.mail.deposits.some(
-      ({ isWelcome, to }) => isWelcome && to.includes(shortKeyOf(key)),
-    )
-      ? null
-      : key;
+      ({ isWelcome, to }) => isWelcome && to.includes(recipient),
+    );
+  }
+
+  /** In this run, or in an earlier one. */
+  #hasLeft(note: MessageId): boolean {
+    const { deposits, own } = this.#owner.mail;
+    if (this.#records.isPosted(note)) return true;
+    const isWithOthers = own.some(({ deliveredTo, id }) => id === note && deliveredTo.length > 0);
+    return this.#isResumed && (isWithOthers || deposits.some(({ ids }) => ids.includes(note)));
   }
 
   #afterLetter(): void {
-    for (const [device, alert] of this.#unposted) {
-      if (!this.#records.isPosted(alert.id ?? '')) continue;
-      this.#unposted.delete(device);
+    for (const [alert, device] of this.#unposted) {
+      if (!this.#hasLeft(alert.id ?? '')) continue;
+      this.#unposted.delete(alert);
       this.#scheduler.add(device, alert, now());
     }
     this.#poll(false);
@@ -231,18 +293,23 @@ export class PushSender implements MailPushSender {
 
   async #sendDue(isStopping: boolean): Promise<void> {
     await this.#records.resolveReplies();
+    const wasOwing = this.isOwing;
     const pushes = this.#scheduler.takeDue(now(), isStopping, this.#owner.isPageHidden());
+    if (wasOwing !== this.isOwing) this.#owner.onAnswered();
     if (pushes.length === 0 || this.#client === null) return;
     const outcomes = await this.#client.send(pushes.map((push) => this.#requestOf(push)));
     const pushesWith = (...wanted: readonly PushOutcome[]): readonly DuePush[] =>
       pushes.filter((_, index) => wanted.includes(outcomes[index] ?? 'failed'));
     for (const push of pushesWith('sent')) this.#scheduler.onSent(push);
+    for (const { alerts } of pushesWith('sent', 'gone', 'forbidden'))
+      this.#announcements.onAnswered(alerts);
     for (const push of pushesWith('failed')) this.#scheduler.onFailed(push, now(), isStopping);
     for (const push of pushesWith('gone', 'forbidden')) {
       this.#subscribers.unusableSubscriptions.add(push.subscriber.subscription);
       this.#scheduler.onSubscriptionGone(push, now());
     }
     if (outcomes.includes('failed')) this.#owner.wake();
+    this.#owner.onAnswered();
     this.#poll(false);
   }
 

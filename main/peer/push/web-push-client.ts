@@ -60,6 +60,7 @@ export class WebPushClient {
   readonly #logger: Logger;
   /** All tokens expire at `#expiry`. */
   readonly #tokens = new Map<string, string>();
+  #sealing: Promise<unknown> = Promise.resolve();
   #expiry = 0;
   #clockOffsetMs = 0;
 
@@ -71,6 +72,11 @@ export class WebPushClient {
   /** One outcome for each request. Never rejects. */
   send(requests: readonly PushRequest[]): Promise<readonly PushOutcome[]> {
     return this.#send(requests.map((request) => (now) => this.#seal(request, now)));
+  }
+
+  /** Resolves once all pushes that have been sent so far are with the transport. */
+  async whenHandedOver(): Promise<void> {
+    await this.#sealing;
   }
 
   /** Resolves with the join pushes that their services have accepted. */
@@ -105,7 +111,9 @@ export class WebPushClient {
   }
 
   async #post(requests: readonly PushMaker[]): Promise<PushReply> {
-    const sealed = await this.#sealAll(requests);
+    const sealing = this.#sealAll(requests);
+    this.#sealing = Promise.all([this.#sealing, sealing]).then(() => null);
+    const sealed = await sealing;
     const valid = sealed.filter((push) => push !== null);
     const reply = valid.length > 0 ? await this.#transport(valid).catch(() => null) : null;
     const answers = [...(reply?.statuses ?? [])];

@@ -3,6 +3,7 @@ import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
+import type { Debts } from './debts.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
@@ -19,6 +20,7 @@ import type { StorageReceipts } from './storage-receipts.ts';
 export interface ServiceParts extends GroupParts {
   readonly accessEnforcer: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;
+  readonly debts: Debts;
   readonly diagnostics: Diagnostics;
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;

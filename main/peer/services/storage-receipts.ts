@@ -19,6 +19,7 @@ import { bytesEqual, compareEpochs, type Message } from '../../../shared/protoco
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import type { Debts } from './debts.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 
 /** The pause after a round of receipts. It grows with the connections, so a whole group's followers send at most 50 receipts a second. */
@@ -30,7 +31,7 @@ const RATE_LIMIT = { rate: 20, capacity: 1_000 };
 type StorageReceiptsDeps = Pick<
   GroupParts,
   'group' | 'guard' | 'history' | 'lifecycle' | 'metadata' | 'network' | 'runner'
->;
+> & { readonly debts: Pick<Debts, 'onStored'> };
 
 interface Recipient {
   readonly id: PeerId;
@@ -146,6 +147,7 @@ export class StorageReceipts {
     if (!this.#buckets.tryTake(from, 1, monotonicNow())) return true;
     const { hash, ids, seq } = receipt;
     if (ids.length > 0) this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq: 0, ids });
+    this.#deps.debts.onStored(0, ids);
     this.#compare(from, { seq, hash });
     return true;
   };
@@ -199,6 +201,7 @@ export class StorageReceipts {
     const seq = Math.min(storedTo, this.#deps.runner.commitIndex);
     if (seq <= (this.#confirmedTo.get(from) ?? 0)) return;
     this.#confirmedTo.set(from, seq);
+    this.#deps.debts.onStored(seq, []);
     this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids: [] });
   }
 }

@@ -37,6 +37,7 @@ export const documents: JsonDocuments = {
   },
   rename: (from, to) => retryWhileBusySync(() => renameSync(from, to)),
   removeLeftover: (path) => retryWhileBusySync(() => rmSync(path + TEMPORARY, { force: true })),
+  whenDurable: () => Promise.resolve(true),
 };
 
 /**

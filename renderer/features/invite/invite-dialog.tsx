@@ -16,6 +16,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { AddPeopleSlot, SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { ClubServerChoices } from '../mailbox/club-server-choices.tsx';
+import { StillSendingHint } from '../mailbox/still-sending.tsx';
 import { canSwitchMailboxOn, isOnClubServer } from '../mailbox/use-mailbox.ts';
 import { ReachLine } from '../reach/reach-line.tsx';
 import { reachOf, useReachCommand } from '../reach/use-reach.ts';
@@ -202,6 +203,7 @@ export function InviteOptions(props: {
   const { invites, isMaking, make, own, problem, revoke } = props.of;
   return (
     <>
+      <StillSendingHint />
       {own === null && isMaking && <ProgressLine words={t.invite.making} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (

@@ -3,7 +3,7 @@ import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
-import { devicesOf, isLockedOut, memberWithId, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { onlineDevicesOf } from '../../store/panel-state.ts';
@@ -27,6 +27,7 @@ import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import { isServerMember } from '../../../shared/mailbox/server-member.ts';
+import { describeLockOut } from './lock-out-mark.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const OTHERS_OFFLINE_KINDS: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
@@ -272,8 +273,8 @@ function PersonHints({ person }: { readonly person: Person }) {
   const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
   const membership = isUninvited ? t.people.uninvited : role;
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const isLost = useChat(({ status }) => status !== null && isLockedOut(key, status));
-  const state = isLost ? t.contacts.lost.lockedOut : isOnline ? t.status.online : lastSeen;
+  const lockOut = useChat(({ status }) => describeLockOut(status, key));
+  const state = lockOut || (isOnline ? t.status.online : lastSeen);
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
   const lines = [useIsTouch() ? '' : ids, state, membership, namesake];
   const notes = lines.filter((note) => note !== '');

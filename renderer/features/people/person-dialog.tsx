@@ -3,7 +3,6 @@ import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
-import { isLockedOut } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
@@ -21,6 +20,7 @@ import { ListButton } from '../../ui/menu/list-button.tsx';
 import { DirectChatButton } from '../direct/direct-chat-button.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OwnCardActions } from '../group-info/own-card-actions.tsx';
+import { describeLockOut } from './lock-out-mark.ts';
 import { ComingBackPrompt, LostDeviceActions } from './lost-device-actions.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
@@ -43,7 +43,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const isTheirAdmin = member.admin === true;
   const marks = [
     isTheirAdmin && t.people.admin,
-    isLockedOut(who, status) && t.contacts.lost.lockedOut,
+    describeLockOut(status, who),
     member.learner === true && t.browser.mark,
     isOther && isVerified && t.people.compared,
   ].filter(Boolean);

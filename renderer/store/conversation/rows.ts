@@ -13,6 +13,7 @@ import {
   type Seq,
   type TopicId,
 } from '../../../shared/model.ts';
+import { isExclusionUnsent } from '../../../shared/persons.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
@@ -332,6 +333,8 @@ export function isOnlyHere(
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: PeerStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeJoin(status, row.people);
+  if ((row.kind === 'removal' || row.kind === 'retirement') && isExclusionUnsent(row.who, status))
+    return t.contacts.lost.unsentRow(authorName(status, row.who));
   if ((row.kind === 'appointment' || row.kind === 'seat-notice') && isSelfPerson(status, row.who))
     return t.rows.personal[row.kind];
   if (status?.direct !== undefined) {

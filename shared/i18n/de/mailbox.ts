@@ -184,6 +184,7 @@ export const mailbox = {
       },
     },
     fetching: 'Wird aktualisiert …',
+    stillSending: 'Wird noch gesendet: Lass das offen',
     admitting: (guests: number) =>
       `${count(guests)} ${plural(guests, { one: 'Gast wird', other: 'Gäste werden' })} hereingelassen. Lass Lockstep ein paar Minuten offen.`,
     expired:

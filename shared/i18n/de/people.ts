@@ -69,6 +69,9 @@ export const people = {
     },
     lost: {
       isNamesake: (name: string) => `Ja, das ist ${name} …`,
+      lockingOut: 'Aussperren noch nicht gesendet',
+      unsentRow: (name: string) =>
+        `Noch nicht gesendet: ${name} bekommt weiter die Nachrichten der anderen`,
       lockedOut: 'Geräte gesperrt',
       warning: (by: string, name: string, group: string) =>
         `Laut ${by} hat ${name} ein Gerät verloren, das in ${group} noch mitliest.`,

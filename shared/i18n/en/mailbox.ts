@@ -178,6 +178,7 @@ export const mailbox = {
       },
     },
     fetching: 'Updating…',
+    stillSending: 'Still sending: keep this open',
     admitting: (guests: number) =>
       `Letting ${count(guests)} ${plural(guests, { one: 'guest', other: 'guests' })} in. Keep Lockstep open for a few minutes.`,
     expired:

@@ -67,6 +67,9 @@ export const people = {
     lost: {
       isNamesake: (name: string) => `Yes, this is ${name}…`,
       lockedOut: 'Devices locked out',
+      /** Until a relay or another member has the record. */
+      lockingOut: 'Lock-out not sent yet',
+      unsentRow: (name: string) => `Not sent yet: ${name} still gets the others’ messages`,
       warning: (by: string, name: string, group: string) =>
         `${by} says that ${name} has lost a device, which still reads in ${group}.`,
       ownWarning: (name: string, group: string) =>

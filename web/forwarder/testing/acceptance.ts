@@ -7,7 +7,7 @@ import { WebPushClient } from '../../../main/peer/push/web-push-client.ts';
 import { MockPushService } from '../../../main/platform/web-push/testing/mock-push-service.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { PUSH_HEADERS, PUSHES_MAX, type SealedPush } from '../../../shared/push/transport.ts';
-import { forwardingTransport } from '../../peer/worker/forwarding-transport.ts';
+import { forwardingTransport } from '../../peer/page/forwarding-transport.ts';
 import { REQUEST_BYTES_MAX } from '../forwarder.ts';
 
 export function pushTo(endpoint: string): SealedPush {

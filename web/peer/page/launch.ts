@@ -9,6 +9,7 @@ import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { buildSetting } from './document.ts';
 import { hasDeferredTexts } from './deferred-requests.ts';
+import { forwardingTransport } from './forwarding-transport.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
   acceptedAs,
@@ -54,6 +55,8 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
     client.tell({ kind: 'webrtc', event }),
   );
   client.onWebRtc = (command) => webRtc.execute(command);
+  const forwarder = buildSetting('forwarder');
+  client.pushTransport = forwarder === null ? null : forwardingTransport(forwarder);
   const clubServer = buildSetting('club-server');
   const site =
     /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
@@ -66,7 +69,7 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
       canRecord: 'mediaDevices' in navigator && 'MediaRecorder' in window,
       relays: buildSetting('relays')?.split(',') ?? [],
       fileServers: buildSetting('file-servers')?.split(',') ?? [],
-      forwarder: buildSetting('forwarder'),
+      forwarder,
       canNotify: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site: clubServer === null ? site : location.origin,

@@ -1,10 +1,11 @@
 /** Starts the worker, and exchanges calls and events with it. */
 import type { WebRtcCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { PushTransport } from '../../../shared/push/transport.ts';
 import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
-/** The worker's messages that wait for {@link WorkerClient.listen}. WebRTC commands never wait. */
-type QueuedMessage = Exclude<WorkerMessage, { kind: 'webrtc' }>;
+/** The worker's messages that wait for {@link WorkerClient.listen}. WebRTC commands and pushes never wait. */
+type QueuedMessage = Exclude<WorkerMessage, { kind: 'push' | 'webrtc' }>;
 
 /** The worker's messages that are neither answers nor the renderer's events. */
 type PageEvent = Exclude<QueuedMessage, { kind: 'answer' | 'event' | 'failure' }>;
@@ -16,6 +17,7 @@ interface PendingCall {
 
 export class WorkerClient {
   onWebRtc: ((command: WebRtcCommand) => void) | null = null;
+  pushTransport: PushTransport | null = null;
   readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #pendingCalls = new Map<number, PendingCall>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
@@ -28,6 +30,10 @@ export class WorkerClient {
   constructor() {
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => {
       if (data.kind === 'webrtc') this.onWebRtc?.(data.command);
+      else if (data.kind === 'push')
+        void this.pushTransport?.(data.pushes).then((reply) =>
+          this.tell({ kind: 'pushed', id: data.id, reply }),
+        );
       else this.#receive(data);
     });
     // Stop on any error, because the peers' state cannot be trusted after an uncaught exception. A failed script download has no `message`.

@@ -97,6 +97,13 @@ const documents: JsonDocuments = {
   write: (path, value) => mounted().tree.set(path, { kind: 'document', value }),
   rename: (from, to) => mounted().tree.rename(from, to),
   removeLeftover: () => undefined,
+  whenDurable: () =>
+    mounted()
+      .tree.saved()
+      .then(
+        () => true,
+        () => false,
+      ),
 };
 
 export const files: Files = {

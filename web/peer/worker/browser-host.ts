@@ -28,7 +28,6 @@ import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messag
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger as logger } from './console-logger.ts';
-import { forwardingTransport } from './forwarding-transport.ts';
 import { BootstrapRecords } from './bootstrap-records.ts';
 import { LastScreenWriter } from './last-screen-writer.ts';
 import { LongHistories } from './long-histories.ts';
@@ -36,6 +35,7 @@ import { mailOnlyTransport } from './mail-only-transport.ts';
 import { withMembershipBackup } from './membership-store.ts';
 import { isMetered } from './metered.ts';
 import { isServedGroup, leadsToServer, ownClubRelays, ownServersOf } from './own-server.ts';
+import { PagePushes } from './page-pushes.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, DATA_ROOT, loadBackups, readFile } from './system-requests.ts';
@@ -92,6 +92,7 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
+  readonly #pagePushes = new PagePushes((message) => this.#post(message));
   readonly #mailbox: MailServerProvider;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
@@ -214,6 +215,9 @@ export class BrowserHost {
       case 'webrtc':
         this.#connections.receive(message.event);
         return;
+      case 'pushed':
+        this.#pagePushes.receive(message.id, message.reply);
+        return;
       case 'returned':
         this.#connections.pageReturned();
         this.#mailbox.recheck();
@@ -316,7 +320,7 @@ export class BrowserHost {
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
-    const pushTransport = forwarder === null ? null : forwardingTransport(forwarder);
+    const pushTransport = forwarder === null ? null : this.#pagePushes.transport;
     const peers = new SuspendablePeers(async (options, onEvent) => {
       const bootstrap = new BootstrapRecords(tree, options.data);
       await bootstrap.restore(databases.ids());

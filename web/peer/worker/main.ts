@@ -40,7 +40,8 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   let queue: Promise<unknown> = Promise.resolve();
   return (message) => {
     // WebRTC traffic skips the queue, so that a slow disk can't delay heartbeats. The core already persists before it acknowledges.
-    if (message.kind === 'webrtc') return post(message);
+    // So do pushes, which must leave with their letter.
+    if (message.kind === 'webrtc' || message.kind === 'push') return post(message);
     // With closed files, the events would report a full disk.
     if (!checkFiles() && message.kind === 'event') return;
     // Posts even if saving has failed, as on a full quota; the tree's `onUnsaved` reports that.

@@ -27,6 +27,8 @@ const CHECK_MS = 60_000;
 export interface InvitePreviewPosterDeps
   extends ComposePreviewDeps, Pick<ServiceParts, 'guard' | 'identity'> {
   readonly closed: AbortSignal;
+  /** `isPostingFirst` may have changed. */
+  readonly onChange: () => void;
   readonly joinPushes: Pick<JoinPushes, 'cacheKey' | 'make'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
@@ -39,6 +41,7 @@ export class InvitePreviewPoster {
   readonly #deps: InvitePreviewPosterDeps;
   #updating: Promise<void> = Promise.resolve();
   #isUpdateQueued = false;
+  #firstPosts = 0;
   #checked = { cacheKey: '', at: -Infinity };
 
   constructor(deps: InvitePreviewPosterDeps) {
@@ -57,6 +60,11 @@ export class InvitePreviewPoster {
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { cacheKey, at: monotonicNow() };
     this.#deps.guard(() => this.flush());
+  }
+
+  /** A link without its preview lets a guest ring nobody. */
+  get isPostingFirst(): boolean {
+    return this.#firstPosts > 0;
   }
 
   /** Resolves once all previews are current, or their posts have failed. */
@@ -137,9 +145,12 @@ export class InvitePreviewPoster {
     const writtenAt = Math.max(wallNow(), previousAt + 1);
     const preview = content?.preview ?? { description: '', pins: [] };
     const dated = { preview, joinPushes: content ? joinPushes.make(invite.until) : [], writtenAt };
+    const isFirst = previousAt === 0;
+    this.#firstPosts += Number(isFirst);
+    this.#deps.onChange();
     const result = await relays.post({
       relays: topology.relays,
-      priority: () => 'receipt',
+      priority: () => (isFirst ? 'text' : 'receipt'),
       signal: this.#deps.closed,
       build: () =>
         Promise.resolve(
@@ -149,6 +160,8 @@ export class InvitePreviewPoster {
             : null,
         ),
     });
+    this.#firstPosts -= Number(isFirst);
+    this.#deps.onChange();
     if (result === null || result.storedAt.length === 0) return;
     mailStore.setInvitePreview(invite.key, content && { digest: content.digest, writtenAt });
   }

@@ -1,15 +1,20 @@
 /** The browser peer's push transport: it sends push notifications through the forwarder (web/forwarder). */
-import * as v from 'valibot';
-import type { PushReply, PushTransport, SealedPush } from '../../../shared/push/transport.ts';
+import type {
+  PushReply,
+  PushStatus,
+  PushTransport,
+  SealedPush,
+} from '../../../shared/push/transport.ts';
 
 /** Request timeout. It exceeds the sum of the forwarder's own timeouts, for reading the request and for the push services. */
 const TIMEOUT_MS = 26_000;
 /** A browser fails a `keepalive` request if all those under way exceed 64 KiB together. */
 const KEEPALIVE_BYTES_MAX = 64_000;
 
-const pushStatuses = v.array(
-  v.union([v.pipe(v.number(), v.integer()), v.picklist(['forbidden', 'unreachable'])]),
-);
+/** Without a schema library: this file is part of the page's first script. */
+function isPushStatus(value: unknown): value is PushStatus {
+  return Number.isInteger(value) || value === 'forbidden' || value === 'unreachable';
+}
 
 /** Share one transport across all groups: it tracks the browser's quota for `keepalive` requests. */
 export function forwardingTransport(url: string): PushTransport {
@@ -31,7 +36,8 @@ export function forwardingTransport(url: string): PushTransport {
         redirect: 'error',
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      const statuses = v.parse(pushStatuses, await response.json());
+      const answer: unknown = await response.json();
+      const statuses = Array.isArray(answer) && answer.every(isPushStatus) ? answer : [];
       if (!response.ok || statuses.length !== pushes.length) return unreachable(pushes);
       return { statuses, serverTime: Date.parse(response.headers.get('date') ?? '') || null };
     } catch {
