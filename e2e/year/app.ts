@@ -55,6 +55,7 @@ export interface Machine {
   readonly pushed: string[];
   /** Those of this build if absent. */
   readonly features?: Features;
+  readonly overrides?: (isKilled: () => boolean) => Partial<PeerOptions>;
 }
 
 export class App {
@@ -177,6 +178,16 @@ export class App {
     await this.kill();
   }
 
+  /** As a browser's worker does. */
+  shortenWriteDelay(): void {
+    this.#settingsStore.shortenWriteDelay();
+  }
+
+  /** The first step of {@link kill}, for callers within a task: connections and pushes carry nothing more. */
+  cutOff(): void {
+    this.#isKilled = true;
+  }
+
   /** The app sends nothing more. */
   async kill(): Promise<void> {
     const { manager } = this.#groups;
@@ -199,6 +210,7 @@ export class App {
       ...given,
       ...fakeServices(pushed, self.isKilled),
       ...(features !== undefined && { features }),
+      ...this.#machine.overrides?.(self.isKilled),
       mailbox: this.#mailbox,
       ...(kind === 'phone'
         ? { createTransport: () => pageTransport(self, isGateway), learner: true }

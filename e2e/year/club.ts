@@ -135,12 +135,12 @@ export class Club {
   server: Server | null = null;
   /** The relays that were down or have lost mail since the club last settled. */
   readonly failedRelays = new Set<string>();
+  isLogged: boolean;
   readonly #folder: string;
-  readonly #isLogged: boolean;
 
   constructor(folder: string, isLogged: boolean) {
     this.#folder = folder;
-    this.#isLogged = isLogged;
+    this.isLogged = isLogged;
   }
 
   /** The members' devices that are in use. */
@@ -242,7 +242,7 @@ export class Club {
   }
 
   log(line: string): void {
-    if (this.#isLogged)
+    if (this.isLogged)
       console.log(`${today()} ${new Date(Date.now()).toISOString().slice(11, 23)} ${line}`);
   }
 

@@ -1,6 +1,12 @@
 /** `npm run year`: runs seeded years of a club, or stories. A failure prints its events and the replay command, and the exit code is 1. */
 import { randomInt } from 'node:crypto';
-import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
+import {
+  oneOf,
+  positiveNumber,
+  readOptions,
+  refuse,
+  wholeNumber,
+} from '../../scripts/lib/options.mjs';
 import { GROUPS, MUTANT_NAMES } from './claims/plans.ts';
 import { STORIES } from './stories.ts';
 import type { Outcome } from './year.ts';
@@ -12,11 +18,14 @@ const USAGE = `npm run year -- [options]
   --story A,B    runs stories of e2e/year/stories.ts, or "all", in place of drawn events
   --claims A,B   runs faults on groups of e2e/year/claims/plans.ts, or "all", and checks their ticks and status panels
   --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
+  --cuts [TAP…]  kills the app after each effect of these taps of e2e/year/cuts/taps.ts, or of all: text, text@server or @server
+  --only N       with --cuts and one tap: checks only its cut N
   --log          prints the peers' logs, and each device's status after each visit`;
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
-const { values } = readOptions({
+const { positionals, values } = readOptions({
+  allowPositionals: true,
   options: {
     seed: text,
     years: text,
@@ -24,6 +33,8 @@ const { values } = readOptions({
     story: text,
     claims: text,
     mutant: text,
+    cuts: flag,
+    only: text,
     log: flag,
     help: flag,
   },
@@ -32,6 +43,15 @@ if (values.help) {
   console.log(USAGE);
   process.exit(0);
 }
+if (values.cuts) {
+  const only = values.only === undefined ? null : wholeNumber('only', values.only, { min: 0 });
+  await import('../host/register.ts');
+  const { runCuts } = await import('./cuts/run.ts');
+  const exitCode = await runCuts(positionals, { isLogged: values.log, only });
+  await new Promise((resolve) => void process.stdout.write('', resolve));
+  process.exit(exitCode);
+}
+if (positionals.length > 0 || values.only !== undefined) refuse('Taps and --only need --cuts.');
 const stories =
   values.story?.split(',').map((name) => oneOf('story', name, ['all', ...Object.keys(STORIES)])) ??
   null;

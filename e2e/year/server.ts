@@ -43,7 +43,7 @@ export class Server {
   readonly held = new Set<MessageId>();
   /** The endpoint of each push that it has sent. */
   readonly pushed: string[] = [];
-  readonly #folder: string;
+  readonly folder: string;
   readonly #logger: Logger;
   #run: { readonly headless: HeadlessPeer; readonly exited: Promise<void> } | null = null;
   #origin: string | null = null;
@@ -51,7 +51,7 @@ export class Server {
   #restoreStores: (() => void) | null = null;
 
   constructor(folder: string, logger: Logger) {
-    this.#folder = folder;
+    this.folder = folder;
     this.#logger = logger;
   }
 
@@ -66,7 +66,7 @@ export class Server {
   async start(): Promise<void> {
     if (this.isUp) return;
     const logger = this.#logger;
-    const parsed = parseCommandLine(['--data', this.#folder, '--serve', SERVER_ORIGIN]);
+    const parsed = parseCommandLine(['--data', this.folder, '--serve', SERVER_ORIGIN]);
     if (!parsed.ok || typeof parsed.value === 'string') throw new Error('bad server options');
     const options = parsed.value;
     const club = createClub(options, must(options.serve, 'it serves'), logger, {
@@ -130,14 +130,14 @@ export class Server {
   kill(): Promise<void> {
     this.#isKilled = true;
     setStoresUp(false);
-    return crash(this.#folder, () => this.stop());
+    return crash(this.folder, () => this.stop());
   }
 
   /** As `lockstep backup` does, whether the server runs or not. */
   async backUp(): Promise<void> {
-    rmSync(`${this.#folder}.backup`, { recursive: true, force: true });
-    await copyGroup(this.#folder, `${this.#folder}.backup`, async () => {
-      const pin = await drive(pinDatabase(this.#folder));
+    rmSync(`${this.folder}.backup`, { recursive: true, force: true });
+    await copyGroup(this.folder, `${this.folder}.backup`, async () => {
+      const pin = await drive(pinDatabase(this.folder));
       return pin && { ...pin, release: () => drive(pin.release()) };
     });
     const { events } = relayAt(SERVER_RELAY);
@@ -153,7 +153,7 @@ export class Server {
   /** Follows docs/server.md. */
   async restore(): Promise<void> {
     await this.stop();
-    replaceFolder(this.#folder, `${this.#folder}.backup`);
+    replaceFolder(this.folder, `${this.folder}.backup`);
     must(this.#restoreStores, 'there is a backup')();
     await this.start();
   }
@@ -161,7 +161,7 @@ export class Server {
   /** The machine is lost without a backup, and a new one gets its name. */
   async startAfresh(): Promise<void> {
     await this.kill();
-    rmSync(this.#folder, { recursive: true });
+    rmSync(this.folder, { recursive: true });
     relayAt(SERVER_RELAY).lose();
     blobs.clear();
     await this.start();

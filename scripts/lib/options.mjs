@@ -54,7 +54,7 @@ export function oneOf(name, text, choices) {
 }
 
 /** @param {string} message @returns {never} */
-function refuse(message) {
+export function refuse(message) {
   say(message);
   process.exit(EXIT_BAD_OPTION);
 }

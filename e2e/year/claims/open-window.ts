@@ -5,7 +5,10 @@ import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { App } from '../app.ts';
 
 /** Calls `onChange` with every state. Returns the function that closes the window. */
-export function openWindow(app: App, onChange: (screen: ChatState) => void): () => void {
+export function openWindow(
+  app: Pick<App, 'onEvent' | 'request' | 'setVisible'>,
+  onChange: (screen: ChatState) => void,
+): () => void {
   let screen = INITIAL_STATE;
   /** The events that wait for a snapshot. */
   let buffered: RendererEvent[] | null = null;

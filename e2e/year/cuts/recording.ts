@@ -1,0 +1,177 @@
+/** Makes a tap, and takes a snapshot after each of its effects. Such a cut is what a kill at that moment leaves behind. */
+import type { PeerOptions } from '../../../main/peer/peer-options.ts';
+import { sleep } from '../../../main/util/clock.ts';
+import type { ChatState } from '../../../renderer/store/chat-state.ts';
+import { INITIAL_STATE } from '../../../renderer/store/reducer.ts';
+import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import { advance, drive, elapsedMs } from '../../host/clock.ts';
+import { App } from '../app.ts';
+import { openWindow } from '../claims/open-window.ts';
+import type { Device } from '../club.ts';
+import { watchEffects } from './effects.ts';
+import { LateWrites } from './late-writes.ts';
+import { copyFolder, restoreSnapshot, type Snapshot, takeSnapshot } from './snapshot.ts';
+import type { Tap, World } from './tap.ts';
+import { LOOK_MS, valueOf, Visit } from './visit.ts';
+import type { Scene } from './worlds.ts';
+
+const SEED = 3;
+/** How long the undisturbed app stays open after the tap. */
+const UNDISTURBED_MS = 40_000;
+/** Each way, as long as to a relay. */
+const PUSH_MS = 10;
+
+export interface Setting {
+  readonly scene: Scene;
+  readonly world: World;
+  readonly tap: Tap;
+  /** Before the tap's visit. */
+  readonly start: Snapshot;
+}
+
+/** `answer` and `looksDone` are those of the last moment before the next effect, which is the worst one for a kill. */
+export interface Cut {
+  readonly effect: string;
+  /** Since the tap. */
+  readonly ms: number;
+  snapshot: Snapshot;
+  /** Undefined until the window has it. */
+  answer: unknown;
+  looksDone: boolean;
+}
+
+/** A kill after the effect of this cut. It waits until this time, if that is later. */
+export interface Kill {
+  readonly cut: number;
+  readonly ms: number;
+}
+
+function isOwing({ app }: ChatState): boolean {
+  return 'owed' in app && app.owed !== undefined;
+}
+
+/** A push counts once the service has it, and the app learns of that later. */
+function slowPushes({ pushed }: Device, isKilled: () => boolean): Partial<PeerOptions> {
+  return {
+    async pushTransport(pushes) {
+      await sleep(PUSH_MS);
+      if (!isKilled()) pushed.push(...pushes.map(({ endpoint }) => endpoint));
+      await sleep(PUSH_MS);
+      return { statuses: pushes.map(() => 201), serverTime: null };
+    },
+  };
+}
+
+/** The app as its page sees it. As in web/peer/worker/main.ts, answers and events wait, in order, for the writes before them. */
+function pageOf(app: App, writes: LateWrites | null): Parameters<typeof openWindow>[0] {
+  if (writes === null) return app;
+  let queue: Promise<unknown> = Promise.resolve();
+  const whenSaved = <Message>(message: Message): Promise<Message> => {
+    const posted = Promise.all([queue, writes.saved()]).then(() => message);
+    queue = posted;
+    return posted;
+  };
+  const page = {
+    onEvent: (_: RendererEvent): void => undefined,
+    request: ((name, args) => app.request(name, args).then(whenSaved)) satisfies App['request'],
+    setVisible: () => app.setVisible(),
+  };
+  app.onEvent = (event) => void whenSaved(event).then(() => page.onEvent(event));
+  return page;
+}
+
+/**
+ * Without `kill`, the snapshots are complete only if no other app is open. With it, the others run on after the kill, and the last
+ * cut has what they leave. The run up to there is the same each time.
+ */
+export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly Cut[]> {
+  const { scene, start, tap, world } = setting;
+  const { club } = scene;
+  await restoreSnapshot(club, start, SEED);
+  const actor = scene.device(tap.by);
+  const others = scene.beside(actor).map((device) => new App(device));
+  const writes = world === 'browser' ? new LateWrites(actor.folder) : null;
+  const app = new App({
+    ...actor,
+    overrides: (isKilled) => ({
+      ...slowPushes(actor, isKilled),
+      ...(writes !== null && { openStore: writes.openStore }),
+    }),
+  });
+  if (actor.kind === 'phone') app.shortenWriteDelay();
+  const page = pageOf(app, writes);
+  const cuts: Cut[] = [];
+  const stopped = Promise.withResolvers<null>();
+  let [screen, answer, tappedAt, isOver] = [INITIAL_STATE, undefined as unknown, 0, false];
+
+  function trackScreen(): void {
+    const last = cuts.at(-1);
+    if (last === undefined || isOver) return;
+    last.answer = answer;
+    last.looksDone ||= tap.looksDone?.(screen) ?? (answer !== undefined && !isOwing(screen));
+  }
+
+  function stop(): void {
+    isOver = true;
+    app.cutOff();
+    stopped.resolve(null);
+  }
+
+  function cut(effect: string): void {
+    if (isOver) return;
+    const ms = elapsedMs() - tappedAt;
+    const folder = writes?.copy() ?? copyFolder(actor.folder);
+    const snapshot = takeSnapshot(club, new Map(start.devices).set(actor, folder));
+    cuts.push({ effect, ms, snapshot, answer, looksDone: false });
+    trackScreen();
+    if (kill?.cut !== cuts.length - 1) return;
+    if (kill.ms > ms) setTimeout(stop, kill.ms - ms);
+    else stop();
+  }
+
+  const closeWindow = openWindow(page, (next) => {
+    screen = next;
+    trackScreen();
+  });
+  let endWatch = (): void => undefined;
+  try {
+    let args: unknown;
+    if (tap.request !== null) {
+      await advance(LOOK_MS);
+      args = await tap.args(new Visit(club, app));
+      await advance(LOOK_MS);
+    } else answer = null;
+    for (const sender of [...scene.devices, club.server]) sender?.pushed.splice(0);
+    tappedAt = elapsedMs();
+    endWatch = watchEffects(actor, cut);
+    if (writes !== null) writes.onSaved = cut;
+    cut('tap');
+    const { request } = tap;
+    if (request !== null && !isOver)
+      page.request(request, args as never).then((given) => {
+        try {
+          answer = isOver ? undefined : valueOf(request, given);
+          trackScreen();
+        } catch (error) {
+          stopped.reject(error);
+        }
+      }, stopped.reject);
+    await drive(Promise.race([stopped.promise, sleep(UNDISTURBED_MS)]));
+    if (kill === undefined && answer === undefined) throw new Error('the tap gets no answer');
+  } finally {
+    stop();
+    endWatch();
+    closeWindow();
+    await app.kill();
+    writes?.end();
+    if (kill !== undefined) await advance(UNDISTURBED_MS);
+    for (const other of others) await other.close();
+  }
+  const last = cuts.at(-1);
+  if (kill !== undefined && last !== undefined) {
+    await club.server?.stop();
+    const own = [...last.snapshot.devices].filter(([device]) => device === actor);
+    last.snapshot = takeSnapshot(club, new Map(own));
+  }
+  return cuts;
+}

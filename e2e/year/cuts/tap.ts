@@ -1,0 +1,37 @@
+/** What a tap is made of. This file and the lists of taps load nothing of the host, so that a unit test can read them. */
+import type { ChatState } from '../../../renderer/store/chat-state.ts';
+import type { Args, RequestName } from '../../../shared/ipc/requests.ts';
+import type { Visit } from './visit.ts';
+import type { Scene } from './worlds.ts';
+
+/**
+ * Ada is the admin of "Club", and Ben and Cleo are its members.
+ * - `phones`: three phones on two public relays. One app is open at a time.
+ * - `browser`: the same, but the tapped phone has a browser's late writes.
+ * - `laptops`: Ada and Ben have laptops, which are connected during the tap. Cleo has a phone.
+ * - `server`: three phones, and a club server that stays up.
+ */
+export const WORLDS = ['phones', 'browser', 'laptops', 'server'] as const;
+export type World = (typeof WORLDS)[number];
+
+/** One request. Its arguments come from the earlier requests of the same visit, which are not cut. */
+type Request = {
+  [Name in RequestName]: {
+    readonly request: Name;
+    readonly args: (visit: Visit) => Args<Name> | Promise<Args<Name>>;
+  };
+}[RequestName];
+
+/** With a null `request`, the tap is the app's start. */
+export type Tap = (Request | { readonly request: null }) & {
+  /** A person, or a device such as `Ben.phone2`. */
+  readonly by: string;
+  /** By default `phones`. */
+  readonly worlds?: readonly World[];
+  /** What happens before. Taps with the same function share its result. */
+  readonly prepare?: (scene: Scene) => Promise<unknown>;
+  /** Whether the screen tells the user that she may go. By default: the request is answered, and nothing is owed. */
+  readonly looksDone?: (screen: ChatState) => boolean;
+  /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */
+  readonly probe?: (scene: Scene, answer: unknown) => Promise<unknown>;
+};
