@@ -4,6 +4,7 @@
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { type ResponseTo, type Args, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
+import type { Debt } from '../../shared/status/debt.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
@@ -95,14 +96,19 @@ export class UserServices implements GroupListener, DraftListener {
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
   }
 
+  /** See `AppView.owed`. */
+  get owed(): Debt | null {
+    const isBusy = [this.#direct.loaded, this.people.loaded].some((service) => service?.isBusy);
+    return isBusy ? 'actions' : this.#manager.debt;
+  }
+
   view(): Pick<AppView, 'devices' | 'direct' | 'owed' | 'people' | 'recovery' | 'servedGroups'> {
     const direct = this.#direct.view();
     const people = this.people.view();
     const recovery = this.#recovery.loaded?.view;
     const refs = this.#manager.list().map(({ ref }) => ref);
     const servedGroups = refs.filter((ref) => this.#pages?.isServing(ref) === true);
-    const isBusy = [this.#direct.loaded, this.people.loaded].some((service) => service?.isBusy);
-    const owed = isBusy ? 'actions' : this.#manager.debt;
+    const { owed } = this;
     return {
       devices: this.devices.view(),
       ...(owed && { owed }),

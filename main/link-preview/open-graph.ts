@@ -2,6 +2,7 @@
  * Extracts a page's title and its Open Graph and Twitter card metadata. The page is parsed as text: no script runs and
  * no resource is loaded.
  */
+import { TextDecoder } from 'node:util';
 import { Parser } from 'htmlparser2';
 import {
   encodingOfMeta,

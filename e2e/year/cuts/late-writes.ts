@@ -54,6 +54,7 @@ export class LateWrites {
     const undo = [
       wrapMethod(files.documents, 'write', (call, path: string) => changing(call, path)),
       wrapMethod(files.documents, 'rename', changing),
+      wrapMethod(files.documents, 'whenDurable', () => this.saved().then(() => true)),
       ...(
         [
           'write',

@@ -84,6 +84,7 @@ export class WindowController
   #firstScreenDecided: Promise<void> = Promise.resolve();
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
+  #showsDebt = false;
   #isVisible = true;
   readonly #cardsDue = new Alarm(() => this.#emitAppView());
   readonly #pollDue = new Alarm(() => this.#pollStatus());
@@ -286,6 +287,8 @@ export class WindowController
   }
 
   onStateChanged(): void {
+    // The window must know of a debt before the request's answer makes the action look done.
+    if (this.#deps.user.owed !== null && !this.#showsDebt) this.#emitAppView();
     this.refreshSoon();
   }
 
@@ -342,6 +345,7 @@ export class WindowController
     const text = JSON.stringify(payload);
     if (text === this.#lastSent) return;
     this.#lastSent = text;
+    this.#showsDebt = payload.owed !== undefined;
     this.#events.push({ kind: 'app-changed', payload });
     this.#events.flush();
   }
