@@ -1,5 +1,6 @@
 /** Chooses the character encoding of a web page as browsers do: byte order mark, header, meta tag, and then a guess. */
 import { isUtf8 } from 'node:buffer';
+import { TextDecoder } from 'node:util';
 import { analyse } from 'chardet';
 import { encodingFromBom } from '../platform/fs/text-file.ts';
 

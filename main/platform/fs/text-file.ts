@@ -1,5 +1,6 @@
 /** Reads text files. Editors save them as UTF-8 with or without a byte order mark, or as UTF-16 in either byte order. */
 import { readFileSync } from 'node:fs';
+import { TextDecoder } from 'node:util';
 
 /** The content of a UTF-8 file; empty if it is missing or unreadable. */
 export function readTextOrEmpty(path: string): string {
