@@ -1047,29 +1047,6 @@ describe('an open group', () => {
     expect(phases()).not.toContain('opening');
   });
 
-  test('becomes reachable from where the friends are, and stores the choice', async () => {
-    const ref = await openGroup();
-    const rowIndex = (friends: 'here' | 'elsewhere') =>
-      manager.get(ref)?.reachability.setInviteReach({ reach: friends });
-    for (const [friends, options] of [
-      ['here', { host: '0.0.0.0', usesNatTraversal: null }],
-      ['elsewhere', { host: '0.0.0.0', usesNatTraversal: true }],
-    ] as const) {
-      const before = fakePeer.opened.length;
-      const placed = rowIndex(friends);
-      await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
-      fakePeer.emit({ ...ready, host: '0.0.0.0' });
-      expect(await placed).toEqual(ok(null));
-      await showWhenAvailable({ self: { host: '0.0.0.0' } });
-      expect(fakePeer.options).toMatchObject(options);
-      expect(manager.get(ref)?.card().reach).toBe(friends);
-    }
-    // They can already connect.
-    await rowIndex('here');
-    expect(fakePeer.opened).toHaveLength(3);
-    expect(settingsStore.groups()).toMatchObject([{ inviteReach: 'here' }]);
-  });
-
   test('ignores markRead from the stale view while it is reopened', async () => {
     know({ readTo: 1 });
     fakePeer.finalEntries = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));

@@ -228,7 +228,6 @@ test('the file’s own keys are read under the code’s names, and written back 
     readTo: null,
     answer,
     announced: 'calls',
-    friends: 'here',
     joinedAt: 1,
     people: {},
     compared: ['ben'],
@@ -264,7 +263,6 @@ test('the file’s own keys are read under the code’s names, and written back 
       notificationLevel: 'calls',
       verifiedKeys: ['ben'],
       lastSentElsewhere: answer,
-      inviteReach: 'here',
       hasSeenQuitWarning: true,
     });
     expect([store.draftTarget('a'), store.windowBounds()]).toEqual([reply, place]);
@@ -273,6 +271,16 @@ test('the file’s own keys are read under the code’s names, and written back 
     expect(readFileSync(file, 'utf8')).toBe(textOf(json));
     expect(readFileSync(copy, 'utf8')).toBe(textOf({ ...json, drafts: {}, aims: {} }));
   }
+});
+
+test('accepts a group with a key that only earlier versions have', () => {
+  openSettingsStore(root, logger).saveGroup(record('a', 1));
+  const file = join(root, 'lockstep.json');
+  const stored = JSON.parse(readFileSync(file, 'utf8')) as SettingsJson;
+  const groups = stored.groups.map((group) => ({ ...group, friends: 'here' }));
+  writeFileSync(file, JSON.stringify({ ...stored, groups }));
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
+  expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
 test('accepts a file without the list of joins', () => {

@@ -15,7 +15,7 @@ import { isControlRecord } from '../../../shared/record/record.ts';
 import { ReplacementDirectory } from '../../../shared/record/roster/replacement-directory.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
-import { VoterDirectory } from '../../../shared/record/voter-directory.ts';
+import { VoterDirectory } from '../../../shared/record/roster/voter-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './group-state.ts';
 

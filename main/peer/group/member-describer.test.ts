@@ -42,7 +42,11 @@ function olgas(
   );
 }
 
-const LATER_FEATURES = (1 << FEATURE.mailPush) | (1 << FEATURE.succession) | (1 << FEATURE.people);
+const LATER_FEATURES =
+  (1 << FEATURE.mailPush) |
+  (1 << FEATURE.succession) |
+  (1 << FEATURE.people) |
+  (1 << FEATURE.reach);
 
 test.each([
   [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~LATER_FEATURES],

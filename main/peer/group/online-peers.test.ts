@@ -14,5 +14,8 @@ test('a peer expects the voters for as long as it has no quorum', () => {
   for (const established of [false, true]) {
     online.afterTurn({ status: { established, voterSets: [[1, 2, 3]] } });
   }
-  expect(resetBackoff.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
+  expect(resetBackoff.mock.calls).toEqual([
+    [[1, 2, 3], 'needed'],
+    [[], 'needed'],
+  ]);
 });

@@ -24,11 +24,13 @@ interface Dialled {
 
 let dialled: Dialled[] = [];
 let linked = new Set<PeerId>();
+let isSparing = false;
 beforeEach(() => {
   vi.useFakeTimers();
   vi.setSystemTime(0);
   dialled = [];
   linked = new Set();
+  isSparing = false;
 });
 afterEach(() => vi.useRealTimers());
 
@@ -40,6 +42,7 @@ function dialler(overrides: ReadonlyMap<PeerId, string> = new Map(), owner = {})
         dialled.push({ target, address: { id: null, host, port }, at: Date.now() }),
       random: () => 1,
       patienceMs: () => 0,
+      isSparing: () => isSparing,
       leader: () => null,
       selfId: 1,
       ...owner,
@@ -176,6 +179,7 @@ describe('a peer that stays offline', () => {
         },
         random: () => 1,
         patienceMs: () => 0,
+        isSparing: () => isSparing,
         leader: () => null,
         selfId: 1,
       },
@@ -212,6 +216,15 @@ describe('a peer that stays offline', () => {
     vi.advanceTimersByTime(HOUR_MS);
     expect(callsWithin(5 * REDIAL_MAX_MS).filter((place) => place === 'h7:1')).toHaveLength(5);
     clearInterval(expecting);
+  });
+
+  test('is dialled twice an hour if mail reaches it, even if it is needed, and at once when it is up', () => {
+    isSparing = true;
+    const made = afterAnHour(3);
+    made.resetBackoff([2, 3, 4], 'needed');
+    expect(callsWithin(HOUR_MS)).toHaveLength(6);
+    made.resetBackoff([3]);
+    expect(callsWithin(0)).toEqual(['h3:1']);
   });
 
   test('is dialled at once after a network change', () => {

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../../peer/keys/identity.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
+import { DhtNodes } from './dht-nodes.ts';
 import { DhtTransport } from './dht-transport.ts';
 
 vi.mock('hyperdht', () => {
@@ -10,7 +11,10 @@ vi.mock('hyperdht', () => {
 
 test("a transport that can't load the DHT reports why, and fails its dials", async () => {
   const { privateKey } = createIdentity();
-  const carrier = new DhtTransport({ privateKey, bootstrap: [], groupId: () => null });
+  const carrier = new DhtTransport(
+    { privateKey, bootstrap: [], groupId: () => null },
+    new DhtNodes(),
+  );
   const found = vi.fn<TransportOwner['onDhtReachability']>();
   const nothing = (): undefined => undefined;
   const owner = {

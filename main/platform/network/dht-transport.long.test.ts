@@ -1,13 +1,16 @@
 /** The DHT transport and the connections over it, in a private DHT on loopback. */
 import { Client } from 'blind-relay';
 import HyperDHT from 'hyperdht';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { hexOf } from '../../util/bytes.ts';
+import { valueOf } from '../../peer/testing/peers.ts';
 import { type Address, dhtAddress, dhtKeyOf } from '../../util/addresses.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
-import type { Transport } from '../../peer/network/transport.ts';
+import type { Transport, TransportOwner } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
+import { DhtNodes } from './dht-nodes.ts';
 import { DhtTransport, relayKeys } from './dht-transport.ts';
 import { describeConnectionsContract } from '../../peer/network/connections.acceptance.ts';
 import { ConnectionManager } from '../../peer/network/connection-manager.ts';
@@ -22,7 +25,10 @@ afterAll(() => network.close());
 test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
   const { privateKey } = createIdentity();
-  const carrier = new DhtTransport({ privateKey, bootstrap, groupId: () => group.id });
+  const carrier = new DhtTransport(
+    { privateKey, bootstrap, groupId: () => group.id },
+    new DhtNodes(),
+  );
   let [found, at] = [(): void => undefined, dhtAddress('')];
   const isFound = new Promise<void>((resolve) => (found = resolve));
   const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
@@ -72,11 +78,14 @@ test('the cached route of a destroyed stream is dropped', async () => {
   const connect = vi.spyOn(HyperDHT.prototype, 'connect');
   const [called, caller] = [0, 1].map(
     () =>
-      new DhtTransport({
-        privateKey: createIdentity().privateKey,
-        bootstrap: network.bootstrap,
-        groupId: () => null,
-      }),
+      new DhtTransport(
+        {
+          privateKey: createIdentity().privateKey,
+          bootstrap: network.bootstrap,
+          groupId: () => null,
+        },
+        new DhtNodes(),
+      ),
   ) as [Transport, Transport];
   const at = await new Promise<Address>((resolve) => {
     const listening = called.listen(dhtAddress(''), {
@@ -100,10 +109,68 @@ test('the cached route of a destroyed stream is dropped', async () => {
   await Promise.all([called.close(), caller.close()]);
 });
 
+test('two groups share a node, each with its own relay keys, and one outlives the other', async () => {
+  const [connect, destroy] = [
+    vi.spyOn(HyperDHT.prototype, 'connect'),
+    vi.spyOn(HyperDHT.prototype, 'destroy'),
+  ];
+  onTestFinished(() => void vi.restoreAllMocks());
+  const shared = new DhtNodes();
+  async function start(group: Uint8Array, nodes?: DhtNodes) {
+    const transport = announced(createIdentity().privateKey, group, nodes);
+    const accepted = vi.fn<TransportOwner['accepted']>(({ stream }) => {
+      stream.on('data', (bytes) => stream.write(bytes));
+      stream.once('end', () => stream.destroy());
+    });
+    const owner = { enter: () => ({ release: () => undefined }), accepted, failed: expect.fail };
+    const at = valueOf(await transport.listen(dhtAddress(''), owner));
+    return { ...transport, accepted, at };
+  }
+  const [choir, club] = await Promise.all(
+    [secureRandomBytes(32), secureRandomBytes(32)].map(async (id) => {
+      const [own, relay, far] = await Promise.all([start(id, shared), start(id), start(id)]);
+      return { far, id, own, relay };
+    }),
+  );
+  const firstDialOf = ({ at }) =>
+    connect.mock.calls.findIndex(([key]) => hexOf(key) === dhtKeyOf(at));
+  const streams = [];
+  for (const { far, id, own, relay } of [choir, club]) {
+    streams.push(valueOf(await own.dial(far.at, [relay.at])).stream);
+    const keysAtRelay = () =>
+      connect.mock.calls
+        .filter(([key]) => hexOf(key) === dhtKeyOf(relay.at))
+        .map(([, { keyPair }]) => hexOf(keyPair.publicKey));
+    await expect.poll(keysAtRelay).toEqual([hexOf(relayKeys(id).publicKey)]);
+    expect(relay.accepted).not.toHaveBeenCalled();
+  }
+  const [first, second] = [choir, club].map(({ far }) => connect.mock.contexts[firstDialOf(far)]);
+  expect(first.io.serverSocket).toBe(second.io.serverSocket);
+  expect(first.io.clientSocket).toBe(second.io.clientSocket);
+
+  await choir.own.close();
+  expect([streams[0].destroyed, destroy.mock.calls.length]).toEqual([true, 0]);
+  const echo = new Promise((resolve) => streams[1].once('data', resolve));
+  streams[1].write(Buffer.from('still here'));
+  expect(String(await echo)).toBe('still here');
+  streams.push(valueOf(await club.relay.dial(club.own.at)).stream);
+  await expect.poll(() => club.own.accepted).toHaveBeenCalledOnce();
+  expect((await choir.relay.dial(choir.own.at)).ok).toBe(false);
+
+  for (const stream of streams) stream.destroy();
+  await club.own.close();
+  expect(destroy).toHaveBeenCalledOnce();
+  await Promise.all([choir, club].flatMap(({ far, relay }) => [far.close(), relay.close()]));
+});
+
 /** Its `listen` resolves only once the peer is announced in the DHT; no test is about the time before. */
-function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport {
+function announced(
+  privateKey: Uint8Array,
+  group: Uint8Array | null,
+  nodes = new DhtNodes(),
+): Transport {
   const { bootstrap } = network;
-  const transport = new DhtTransport({ privateKey, bootstrap, groupId: () => group });
+  const transport = new DhtTransport({ privateKey, bootstrap, groupId: () => group }, nodes);
   return {
     dial: (to, linked) => transport.dial(to, linked),
     close: () => transport.close(),

@@ -1,11 +1,11 @@
 /** Who has been a voter by the final log, and which of them a CHECKPOINT record introduces to peers that get the log by mail (M3). */
-import type { PeerKey, Seq } from '../model.ts';
-import type { Entry, Message } from '../protocol/types.ts';
-import { votersIn } from '../protocol/wire/entry-codec.ts';
-import type { CheckpointRecord } from './mailbox.ts';
-import { payloadOf, type SignatureCheck } from './payload.ts';
-import { CHECKPOINT } from './record-types.ts';
-import { recordTypeOf } from './record.ts';
+import type { PeerKey, Seq } from '../../model.ts';
+import type { Entry, Message } from '../../protocol/types.ts';
+import { votersIn } from '../../protocol/wire/entry-codec.ts';
+import type { CheckpointRecord } from '../mailbox.ts';
+import { payloadOf, type SignatureCheck } from '../payload.ts';
+import { CHECKPOINT } from '../record-types.ts';
+import { recordTypeOf } from '../record.ts';
 
 export class VoterDirectory {
   readonly #hasValidSignature: SignatureCheck;

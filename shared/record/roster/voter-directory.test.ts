@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { chain, epoch, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { encodeCheckpointRecord } from './mailbox.ts';
-import { CHECKPOINT } from './record-types.ts';
-import { unsigned } from './testing/unsigned.ts';
+import { chain, epoch, keyOf, messageOf } from '../../protocol/testing/entries.ts';
+import { encodeCheckpointRecord } from '../mailbox.ts';
+import { CHECKPOINT } from '../record-types.ts';
+import { unsigned } from '../testing/unsigned.ts';
 import { VoterDirectory } from './voter-directory.ts';
 
 /** Voter n first votes at seq n. Voter 2 leaves and returns, and 4 never votes. */
