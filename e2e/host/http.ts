@@ -7,7 +7,7 @@ import { Agent, type IncomingMessage, request, Server } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import type { Route } from '../../main/platform/route.ts';
 import { isPublicName } from '../../main/util/public-name.ts';
-import { connectedStreams, LOOPBACK } from './transport.ts';
+import { connectedStreams, LOOPBACK } from './connections.ts';
 
 export { USER_AGENT } from '../../main/platform/route.ts';
 

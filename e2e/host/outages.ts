@@ -8,6 +8,11 @@ let held: { readonly isFree: () => boolean; readonly action: () => void }[] = []
 /** Replaces the current outages. A stalled disk has everything in that folder. */
 export function setOutages(next: typeof sides, folders: readonly string[]): void {
   [sides, stalledFolders] = [next, folders];
+  releaseHeld();
+}
+
+/** Call when an outage may have ended. */
+export function releaseHeld(): void {
   for (const { action, isFree } of held.splice(0)) unlessHeld(isFree, action);
 }
 
@@ -19,16 +24,11 @@ export function reaches(from: string, to: string): boolean {
   return (sides.get(from) ?? 0) === (sides.get(to) ?? 0);
 }
 
-/** As with TCP, bytes are late but not lost. */
-export function whenReachable(from: string, to: string, action: () => void): void {
-  unlessHeld(() => reaches(from, to), action);
-}
-
 export function whenDiskRuns(folder: string, action: () => void): void {
   unlessHeld(() => !stalledFolders.some((stalled) => folder.startsWith(stalled)), action);
 }
 
-function unlessHeld(isFree: () => boolean, action: () => void): void {
+export function unlessHeld(isFree: () => boolean, action: () => void): void {
   if (isFree()) action();
   else held.push({ action, isFree });
 }

@@ -7,6 +7,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
 import type { Crypto } from '../../main/peer/platform/crypto.ts';
 import type { Files } from '../../main/peer/platform/files.ts';
+import type { DhtOptions } from '../../main/peer/platform/network.ts';
 import type { WorkerPort, Workers } from '../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../main/peer/storage/storage-server.ts';
@@ -17,12 +18,15 @@ import { webSockets } from '../../main/platform/websocket.ts';
 import { workers } from '../../main/platform/workers.ts';
 import { network as browserNetwork } from '../../web/peer/platform/network.ts';
 import { asTask, installClock } from './clock.ts';
+import { LOOPBACK } from './connections.ts';
+import { resetDht } from './dht.ts';
 import { installHttp } from './http.ts';
 import { memoised } from './memoised.ts';
+import { resetNetworks } from './networks.ts';
 import { resetOutages, whenDiskRuns } from './outages.ts';
 import { installRandomness } from './randomness.ts';
 import { resetRelays } from './relays.ts';
-import { LOOPBACK, memoryTransport, resetListeners } from './transport.ts';
+import { memoryTransport, resetListeners } from './transport.ts';
 
 const realFiles = { ...files };
 const quickCrypto: Partial<Crypto> = {
@@ -43,12 +47,14 @@ export function installPlatform(seed: number): void {
   installHttp();
   resetOutages();
   resetListeners();
+  resetNetworks();
+  resetDht();
   Object.assign(crypto, quickCrypto);
   Object.assign(files, serialFiles());
   Object.assign(workers, { startStorage });
   Object.assign(network, browserNetwork, {
     machineHosts: () => ['192.0.2.250'],
-    createTransport: () => memoryTransport(LOOPBACK, () => null),
+    createTransport: (dht?: DhtOptions) => memoryTransport(LOOPBACK, () => null, dht),
   });
   Object.assign(webSockets, resetRelays(), { watchNetwork: undefined });
 }

@@ -1,130 +1,107 @@
-/** Connections in memory, and the peers' transports on them. */
-import { Duplex } from 'node:stream';
-import {
-  BINDING_BYTES,
-  type Channel,
-  type Transport,
-  type TransportOwner,
-} from '../../main/peer/network/transport.ts';
+/** The peers' transports on the connections in memory. */
+import { combineTransports } from '../../main/peer/network/combined-transport.ts';
+import type { DialFailure, Transport } from '../../main/peer/network/transport.ts';
+import type { DhtOptions } from '../../main/peer/platform/network.ts';
 import { crypto } from '../../main/platform/crypto.ts';
+import { whereaboutsOf } from '../../main/platform/network/subnets.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { err, ok } from '../../shared/util/result.ts';
 import { mailOnlyTransport } from '../../web/peer/worker/mail-only-transport.ts';
-import { reaches, whenReachable } from './outages.ts';
+import { type Acceptor, connect, type Endpoint, LATENCY_MS, LOOPBACK } from './connections.ts';
+import { memoryDht } from './dht.ts';
+import { hasRoute, hostOf, interfacesOf, watchMoves } from './networks.ts';
 
-const LATENCY_MS = 5;
+const CLOSED: DialFailure = { kind: 'silent', why: 'it is closed' };
 
-interface Endpoint {
-  readonly host: string;
-  /** A killed process sends nothing more. */
-  readonly isKilled: () => boolean;
-}
-
-export const LOOPBACK: Endpoint = { host: '127.0.0.1', isKilled: () => false };
-
-interface Listener extends Endpoint {
-  readonly owner: TransportOwner;
+interface Listener extends Acceptor {
+  readonly port: number;
   /** The group's id before any fork, hex; null until it is known. */
   readonly origin: () => string | null;
 }
 
-/** By `host:port`. */
-const listeners = new Map<string, Listener>();
+const listeners = new Set<Listener>();
 
 export function resetListeners(): void {
   listeners.clear();
 }
 
-/** The two ends of a connection. */
-export function connectedStreams(from: Endpoint, to: Endpoint): readonly [Duplex, Duplex] {
-  const near: Duplex = streamTo(() => far, from, to);
-  const far: Duplex = streamTo(() => near, to, from);
-  return [near, far];
+/** Without a network, the real transport advertises loopback too. */
+function addressOf({ host, port }: Pick<Listener, 'host' | 'port'>): string {
+  return `${hostOf(host) ?? LOOPBACK.host}:${port}`;
 }
 
-function streamTo(other: () => Duplex, from: Endpoint, to: Endpoint): Duplex {
-  const onArrival = (action: () => void): void =>
-    void setTimeout(() => whenReachable(from.host, to.host, action), LATENCY_MS);
-  const send = (bytes: Uint8Array | null, done: () => void): void => {
-    if (bytes === null || !from.isKilled()) onArrival(() => other().push(bytes));
-    done();
-  };
-  return new Duplex({
-    allowHalfOpen: false,
-    read: () => undefined,
-    write: (bytes: Uint8Array, _encoding, done) => send(Buffer.from(bytes), done),
-    final: (done) => send(null, done),
-    destroy: (error, done) => {
-      onArrival(() => other().destroy());
-      done(error);
-    },
-  }).on('error', () => undefined);
-}
-
-function connect(
-  from: Endpoint,
-  ownAddress: string,
-  address: string,
-): Awaited<ReturnType<Transport['dial']>> {
-  const to = listeners.get(address);
-  // Only the own machine is sure to answer for a closed port.
-  if (to === undefined && address.startsWith(`${from.host}:`))
-    return err({ kind: 'refused', why: 'ECONNREFUSED' });
-  if (to === undefined || ownAddress === '') return err({ kind: 'silent', why: 'it is closed' });
-  if (!reaches(from.host, to.host)) return err({ kind: 'silent', why: 'it is cut off' });
-  const [near, far] = connectedStreams(from, to);
-  const slot = to.owner.enter(from.host, () => far.destroy());
-  if (slot === null) return err({ kind: 'cut', why: 'no slot' });
-  far.once('close', () => slot.release());
-  const binding = crypto.randomFill(new Uint8Array(BINDING_BYTES));
-  const route: Channel['route'] = () => ({ kind: 'direct' });
-  to.owner.accepted({ stream: far, binding, address: ownAddress, route }, slot);
-  return ok({ stream: near, binding, address, route });
-}
-
-/** Stands in for a page's WebSocket or WebRTC: dials the first listener that `isGateway` accepts. */
+/** Stands in for a page's WebSocket or WebRTC: dials the first listener that `isGateway` accepts, in any network. */
 export function pageTransport(
   self: Endpoint,
   isGateway: (host: string, origin: string) => boolean,
 ): Transport {
-  let address = `${self.host}:1`;
+  let isClosed = false;
   return {
     ...mailOnlyTransport(),
     async dial() {
       await sleep(LATENCY_MS);
-      const [gateway = ''] =
-        [...listeners].find(([, listener]) => {
-          const origin = listener.origin();
-          return origin !== null && isGateway(listener.host, origin);
-        }) ?? [];
-      return connect(self, address, gateway);
+      const gateway = [...listeners].find((listener) => {
+        const origin = listener.origin();
+        return origin !== null && isGateway(listener.host, origin);
+      });
+      if (gateway === undefined || isClosed) return err(CLOSED);
+      return connect(self, gateway, { from: `${self.host}:1`, to: addressOf(gateway) });
     },
     close() {
-      address = '';
+      isClosed = true;
       return Promise.resolve();
     },
   };
 }
 
-export function memoryTransport(self: Endpoint, origin: Listener['origin']): Transport {
-  const ownHost = self.host;
-  let address = '';
+/** A computer's transport. With `dht`, it is in the DHT while its peer wants that. */
+export function memoryTransport(
+  self: Endpoint,
+  origin: Listener['origin'],
+  dht?: DhtOptions,
+): Transport {
+  const tcp = memoryTcp(self, origin);
+  return dht === undefined
+    ? tcp
+    : combineTransports(tcp, () => memoryDht(self, dht.privateKey), dht);
+}
+
+function memoryTcp(self: Endpoint, origin: Listener['origin']): Transport {
+  let listener: Listener | null = null;
+  let unwatch = (): void => undefined;
   return {
     listen(at, owner) {
       const port = at.port || crypto.randomInt(10_000, 60_000);
-      if (listeners.has(`${ownHost}:${port}`))
+      if ([...listeners].some((other) => other.host === self.host && other.port === port))
         return Promise.resolve(err(Object.assign(new Error('in use'), { code: 'EADDRINUSE' })));
-      address = `${ownHost}:${port}`;
-      listeners.set(address, { ...self, owner, origin });
-      return Promise.resolve(ok({ host: at.host, port, address }));
+      const own = (listener = { ...self, origin, owner, port });
+      listeners.add(own);
+      // As on a real computer, going offline is not reported.
+      unwatch = watchMoves(self.host, () => {
+        if (hostOf(self.host) !== null) owner.onAddressChanged(addressOf(own));
+      });
+      return Promise.resolve(ok({ host: at.host, port, address: addressOf(own) }));
     },
     async dial({ host, port }) {
       await sleep(LATENCY_MS);
-      return connect(self, address, `${host}:${port}`);
+      const to = [...listeners].find(
+        (other) =>
+          other.port === port && hostOf(other.host) === host && hasRoute(self.host, other.host),
+      );
+      // Only the own machine is sure to answer for a closed port.
+      if (to === undefined && host === hostOf(self.host))
+        return err({ kind: 'refused', why: 'ECONNREFUSED' });
+      if (to === undefined || listener === null) return err(CLOSED);
+      return connect(self, to, { from: addressOf(listener), to: addressOf(to) });
+    },
+    locate(addresses) {
+      const hosts = addresses.map(({ host }) => host);
+      return self.host === LOOPBACK.host ? null : whereaboutsOf(hosts, interfacesOf(self.host));
     },
     close() {
-      listeners.delete(address);
-      address = '';
+      if (listener !== null) listeners.delete(listener);
+      listener = null;
+      unwatch();
       return Promise.resolve();
     },
   };

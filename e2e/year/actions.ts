@@ -78,6 +78,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
     case 'write':
     case 'ring':
       return write(visit);
+    case 'say-yes':
+      return sayYes(visit);
     case 'write-much':
       return writeMuch(visit);
     case 'delete':
@@ -261,6 +263,10 @@ async function writeMuch({ app, club, device }: Visit): Promise<void> {
     accepted(await app.ask('sendText', { group: groupOf(device), text, replyTo: null }));
   }
   await stay(club);
+}
+
+async function sayYes({ app, device }: Visit): Promise<void> {
+  accepted(await app.ask('setReach', { group: groupOf(device), isAnywhere: true }));
 }
 
 async function goOn({ app, club, device }: Visit): Promise<void> {

@@ -214,7 +214,7 @@ export class App {
       mailbox: this.#mailbox,
       ...(kind === 'phone'
         ? { createTransport: () => pageTransport(self, isGateway), learner: true }
-        : { createTransport: () => memoryTransport(self, () => ownOrigin) }),
+        : { createTransport: (dht) => memoryTransport(self, () => ownOrigin, dht) }),
     };
     const opened = await openPeer(options, (event) => {
       if (event.kind === 'ready') ownOrigin = event.origin;

@@ -66,6 +66,7 @@ export function* drawYear(club: Club, random: Random, seed: number): Events {
   if (club.violations.size === 0) yield* lastRemoval(club);
   const late = new Random(seed ^ LATE_STREAM);
   if (club.violations.size === 0 && late.chance(0.5)) yield* comingBack(club, late);
+  if (club.violations.size === 0) yield* goingHome(club, late);
 }
 
 /** Shows that the admins have kept their rights. */
@@ -100,6 +101,18 @@ function* comingBack(club: Club, random: Random): Events {
   yield { kind: 'bring-back', device, who, heir };
   if (random.chance(0.3)) yield* fault(club, random);
   yield { kind: 'visit', on: lost.name };
+  yield SETTLE;
+}
+
+/** The club's laptops hear of an admin's yes, and move to networks of their own. */
+function* goingHome(club: Club, random: Random): Events {
+  const laptops = usable(club).filter(({ kind }) => kind === 'laptop');
+  if (laptops.length === 0) return;
+  yield { kind: 'say-yes', on: random.pick(club.active.filter(({ owner }) => owner.isAdmin)).name };
+  for (const { name } of laptops) {
+    yield { kind: 'carry', device: name, to: random.pick(['home', 'hotel'] as const) };
+    yield everyday(club, random);
+  }
   yield SETTLE;
 }
 

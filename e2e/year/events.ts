@@ -16,6 +16,8 @@ export type Action = {
     | { readonly kind: 'set-picture'; readonly of: 'self' | 'group' }
     /** Deletes the newest plain text from this device, if there is one. */
     | { readonly kind: 'delete' }
+    /** Makes the club work from anywhere. */
+    | { readonly kind: 'say-yes' }
     /** Writes more than a welcome can hold. */
     | { readonly kind: 'write-much' }
     /** Forks without an offer, as a terminal or an older app can. */
@@ -88,6 +90,12 @@ export type YearEvent =
       readonly heir: string;
     }
   | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
+  /** Each home and hotel is a network of its own. A hotel blocks UDP, and its guests go home before the club settles. */
+  | {
+      readonly kind: 'carry';
+      readonly device: DeviceName;
+      readonly to: 'office' | 'home' | 'hotel';
+    }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }
   /** Outages end. A few rounds of visits follow, after which all checkers must hold. It takes weeks if a voter is lost. */

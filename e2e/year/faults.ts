@@ -11,6 +11,7 @@ import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { CopyEvent, RelayEvent, ServerEvent } from './events.ts';
 import { replaceFolder } from '../host/folders.ts';
+import { hasUdp, moveTo, newHome, OFFICE } from '../host/networks.ts';
 import { relayAt, RELAYS, SERVER_RELAY } from './services.ts';
 
 export async function applyToFolder(
@@ -75,6 +76,10 @@ export function applyToRelay(club: Club, { does, index }: RelayEvent): void {
   else relay.lose();
 }
 
+export function carry({ host }: Device, to: 'office' | 'home' | 'hotel'): void {
+  moveTo(host, to === 'office' ? OFFICE : newHome(to === 'hotel' ? { blocksUdp: true } : {}));
+}
+
 function trackFailure(club: Club, relay: string): void {
   club.failedRelays.add(relay);
   if (!club.isMailReliable) for (const { dueAt } of club.texts) dueAt.clear();
@@ -82,5 +87,6 @@ function trackFailure(club: Club, relay: string): void {
 
 export async function endOutages(club: Club): Promise<void> {
   for (const url of RELAYS) relayAt(url).isGone = false;
+  for (const device of club.devices.values()) if (!hasUdp(device.host)) carry(device, 'home');
   await club.server?.start();
 }

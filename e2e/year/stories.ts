@@ -10,6 +10,8 @@ const ON_SERVER: readonly YearEvent[] = [
   ...founding('Ada.phone', 'Ben.phone'),
 ];
 
+const LAB = ['Ada.laptop', 'Ben.laptop', 'Cleo.laptop'] as const;
+
 const TWO_LAPTOPS: readonly YearEvent[] = [
   { kind: 'found', on: 'Ada.laptop' },
   { kind: 'invite', on: 'Ada.laptop' },
@@ -81,6 +83,25 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'lose', device: 'Dan.phone' },
     { kind: 'recover', on: 'Dan.phone2' },
     { kind: 'leave', on: 'Cleo.phone', successor: 'Ben' },
+    SETTLE,
+  ],
+  // Cleo is off at the yes.
+  'laptops-go-home': [
+    ...LAB.map((device): YearEvent => ({ kind: 'carry', device, to: 'office' })),
+    ...TWO_LAPTOPS,
+    { kind: 'join', on: 'Cleo.laptop', meets: 'Ada.laptop' },
+    { kind: 'chat', on: 'Ben.laptop', who: 'Cleo' },
+    SETTLE,
+    { kind: 'say-yes', on: 'Ada.laptop', beside: ['Ben.laptop'] },
+    ...LAB.map((device): YearEvent => ({ kind: 'carry', device, to: 'home' })),
+    { kind: 'carry', device: 'Ben.laptop', to: 'hotel' },
+    { kind: 'send-file', on: 'Ben.laptop', beside: ['Ada.laptop'] },
+    { kind: 'chat', on: 'Cleo.laptop', who: 'Ben' },
+    SETTLE,
+    { kind: 'pass', days: 50 },
+    { kind: 'relay', index: 0, does: 'stop' },
+    { kind: 'relay', index: 1, does: 'stop' },
+    { kind: 'write', on: 'Cleo.laptop', beside: ['Ada.laptop', 'Ben.laptop'] },
     SETTLE,
   ],
   'two-devices': [

@@ -10,7 +10,7 @@ import { checkSettled } from './checkers.ts';
 import { Club, type Device, STALL_DAYS, today } from './club.ts';
 import { addToCommittee, bringBack } from './contacts.ts';
 import type { YearEvent } from './events.ts';
-import { applyToFolder, applyToRelay, applyToServer, endOutages } from './faults.ts';
+import { applyToFolder, applyToRelay, applyToServer, carry, endOutages } from './faults.ts';
 import { installPlatform } from '../host/platform.ts';
 import { RESTORE_WAIT_MS } from './restores.ts';
 import { isVoter } from './screen.ts';
@@ -93,6 +93,7 @@ async function apply(club: Club, event: YearEvent, random: Random): Promise<void
   if (event.kind === 'move-fails') return failMove(club, device, event.admin);
   if (event.kind === 'add') return addToCommittee(club, device, event.people);
   if (event.kind === 'bring-back') return bringBack(club, device, event);
+  if (event.kind === 'carry') return carry(device, event.to);
   if (event.kind === 'lose') return giveUp(club, device, 'lost');
   if (event.kind === 'find') {
     // Its mail may have expired.

@@ -3,29 +3,35 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { DETACHED_FILE } from '../../../main/peer/data-folder/detached-file.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
+import { type AloneReason, aloneReasonOf } from '../../../renderer/store/alone.ts';
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import { readersOf } from '../../../renderer/store/conversation/holders.ts';
 import type { PanelState } from '../../../renderer/store/panel-state.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { MessageId } from '../../../shared/model.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { Club, Device } from '../club.ts';
+import { hasRoute, hasUdp, hostOf, OFFICE, placeOf } from '../../host/networks.ts';
 import { reaches } from '../../host/outages.ts';
 import { textsOf } from '../screen.ts';
+import type { Plan } from './plans.ts';
 import type { Readings } from './readings.ts';
 
 const MESSAGE_FILES = [DATABASE_FILE, `${DATABASE_FILE}-wal`, DETACHED_FILE];
 
 export class ClaimChecker {
   readonly #club: Club;
+  readonly #plan: Plan;
   readonly #readings: Readings;
   /** The texts that were found on a disk of another device than their author's. A restore does not undo a delivery. */
   readonly #delivered = new Set<string>();
   /** By text. */
   readonly #authors = new Map<string, Device>();
 
-  constructor(club: Club, readings: Readings) {
+  constructor(club: Club, plan: Plan, readings: Readings) {
+    this.#plan = plan;
     this.#club = club;
     this.#readings = readings;
   }
@@ -71,13 +77,46 @@ export class ClaimChecker {
     return this.#readings.panelOf(must(screen?.status, `${name} has a status`));
   }
 
+  canConnect({ host: one }: Device, { host: other }: Device): boolean {
+    const canPunch = this.#plan.works === 'anywhere' && hasUdp(one) && hasUdp(other);
+    return reaches(one, other) && (hasRoute(one, other) || canPunch);
+  }
+
   /** Call once the group has had time to notice a fault. */
   checkPanel(device: Device, panel: PanelState): void {
-    const online = this.#club.active.flatMap(({ app, host }) =>
-      reaches(device.host, host) ? (app?.peerStatus ?? []) : [],
+    const { host, name, screen } = device;
+    const club = this.#club;
+    const online = club.active.flatMap((other) =>
+      this.canConnect(device, other) ? (other.app?.peerStatus ?? []) : [],
     );
     for (const untruth of untruthsIn(panel, online))
-      this.#club.report(`panel: ${device.name} shows ${describePanel(panel)}, but ${untruth}`);
+      club.report(`panel: ${name} shows ${describePanel(panel)}, but ${untruth}`);
+    const status = must(screen?.status, `${name} has a status`);
+    const [shown, own] = [selfMemberOf(status)?.address ?? '', hostOf(host)];
+    if (own !== null && !shown.startsWith(`${own}:`))
+      club.report(`address: ${name} shows ${shown}, but has ${own}`);
+    const [reason, truth] = [aloneReasonOf(status), this.#whyAlone(device)];
+    if (online.length === 1 && reason !== truth)
+      club.report(`alone: ${name} gives the reason “${reason}”, not “${truth}”`);
+  }
+
+  #whyAlone({ host }: Device): AloneReason {
+    const { hasMailbox, works } = this.#plan;
+    if (placeOf(host) === 'offline') return 'no-network';
+    if (hasMailbox === true || works === 'anywhere') return 'by-mail';
+    return works === undefined || placeOf(host) === OFFICE ? 'local' : 'other-network';
+  }
+
+  /** Call once mail has had time to travel. `before`: the window's status when `texts` were written. */
+  checkMail(device: Device, before: PeerStatus, texts: readonly MessageId[]): void {
+    const { name, screen } = device;
+    const panel = this.panelOf(device);
+    const tellsOfNumbers =
+      panel.kind === 'led' || (panel.kind === 'mailed' && panel.numberedAt !== null);
+    if ((screen?.status?.commit ?? 0) > before.commit && !tellsOfNumbers)
+      this.#club.report(`mail: ${name} shows ${describePanel(panel)} beside new numbers`);
+    const shown = new Set(textsOf(screen).map(({ id }) => id));
+    if (!texts.every((id) => shown.has(id))) this.#club.report(`mail: ${name} lacks a text`);
   }
 
   /** `panel` is what the window showed when the message was written. */
@@ -101,14 +140,14 @@ export class ClaimChecker {
 
 /** `online`: the true statuses of the devices that the panel's device can reach, and its own. */
 function* untruthsIn(panel: PanelState, online: readonly PeerStatus[]): Generator<string> {
-  if (panel.kind !== 'led' && panel.kind !== 'waiting') return yield 'that has had time to end';
+  if (panel.kind !== 'led' && !('waitsFor' in panel)) return yield 'that has had time to end';
   const leader = online.find(({ id }) => id === panel.leader);
   const leads = leader?.role === 'leader' && leader.established === (panel.kind === 'led');
   if (panel.leader !== null && !leads) yield 'that device does not lead like this';
   const voters = online.filter(({ id }) => leader?.voterSets.flat().includes(id));
   if (leader !== undefined && panel.votes !== null && panel.votes.connected !== voters.length)
     yield `${voters.length} voters are online`;
-  if (panel.kind === 'waiting') {
+  if (panel.kind !== 'led') {
     if (panel.why === 'absent' && online.some(({ key }) => panel.waitsFor.includes(key)))
       yield 'it waits for a device that is online';
     return;

@@ -10,7 +10,8 @@ import { applyToFolder } from '../faults.ts';
 import { App } from '../app.ts';
 import { advance, drive } from '../../host/clock.ts';
 import { crash } from '../../host/folders.ts';
-import { reaches, setOutages } from '../../host/outages.ts';
+import { moveTo, newHome, OFFICE } from '../../host/networks.ts';
+import { setOutages } from '../../host/outages.ts';
 import { statusLineOf, textsOf } from '../screen.ts';
 import { type Outcome, runClub } from '../year.ts';
 import { ClaimChecker, describePanel } from './checker.ts';
@@ -21,6 +22,10 @@ import { READINGS } from './readings.ts';
 
 /** After a fault or a return, a status panel may be wrong for this long. */
 const DETECTION_MS = 6_000;
+/** The same where members look each other up in the DHT. */
+const DHT_DETECTION_MS = 15_000;
+/** The time for a text to travel by mail, and for its number to come back. */
+const MAIL_MS = 20_000;
 /** The time for a text to become final, and to get its tick. */
 const ANSWER_MS = 1_000;
 const DRAWN_ROUNDS = 2;
@@ -36,13 +41,13 @@ interface FaultRun {
 
 export function runFaults({ mutant, plan, ...options }: FaultRun): Promise<Outcome> {
   return runClub(options, async (club, random, track) => {
-    const checker = new ClaimChecker(club, mutant === null ? READINGS : MUTANTS[mutant]());
+    const checker = new ClaimChecker(club, plan, mutant === null ? READINGS : MUTANTS[mutant]());
     const group = new OpenGroup(club, plan, checker);
     await group.form();
     // A round is two faults that overlap. A mutant must be found without any.
     const drawn = Array.from({ length: mutant === null ? DRAWN_ROUNDS : 0 }, () => [
-      drawFault(random, plan.size),
-      drawFault(random, plan.size),
+      drawFault(random, plan),
+      drawFault(random, plan),
       RETURN,
     ]);
     for (const fault of [...plan.faults, ...drawn.flat()]) {
@@ -51,7 +56,7 @@ export function runFaults({ mutant, plan, ...options }: FaultRun): Promise<Outco
       await advance(random.below(1_000));
       await group.apply(fault);
       await group.writeEverywhere();
-      await advance(DETECTION_MS);
+      await advance(plan.works === 'anywhere' ? DHT_DETECTION_MS : DETECTION_MS);
       await group.probe();
       await group.read(random.pick(club.active));
     }
@@ -59,11 +64,12 @@ export function runFaults({ mutant, plan, ...options }: FaultRun): Promise<Outco
   });
 }
 
-function drawFault(random: Random, size: number): Fault {
+function drawFault(random: Random, { size, works }: Plan): Fault {
+  const moves = works === undefined ? [] : (['go-home', 'go-to-hotel', 'go-offline'] as const);
   const kinds = ['unplug', 'split', 'pause', 'quit', 'crash', 'lose-writes'] as const;
   const one = (): number => random.between(1, size);
   const who = random.pick<Target>(['leader', 'followers', [one()], [...new Set([one(), one()])]]);
-  return { kind: random.pick(kinds), who };
+  return { kind: random.pick([...kinds, ...moves, ...moves]), who };
 }
 
 class OpenGroup {
@@ -85,7 +91,8 @@ class OpenGroup {
   }
 
   async form(): Promise<void> {
-    const { hasMailbox, hasTypedIds } = this.#plan;
+    const { hasMailbox, hasTypedIds, works } = this.#plan;
+    this.#goToOffice();
     let inviteLink: string | null = null;
     for (const [at, device] of this.#devices.entries()) {
       const app = this.#open(device);
@@ -100,8 +107,20 @@ class OpenGroup {
       if (hasMailbox) accepted(await app.ask('chooseRelays', { group, customUrls: null }));
       inviteLink = accepted(await app.ask('makeInvite', { group, until: 0, uses: 9 })).link;
     }
+    if (works === 'anywhere') await this.#sayYes();
     if (this.#plan.faults.some(({ kind }) => kind === 'restore')) await this.#backUp();
     await this.probe();
+  }
+
+  async #sayYes(): Promise<void> {
+    const admin = must(this.#devices[0], 'the group has a founder');
+    const app = must(admin.app, 'the app is open');
+    accepted(await app.ask('setReach', { group: groupOf(admin), isAnywhere: true }));
+    await advance(DETECTION_MS);
+  }
+
+  #goToOffice(): void {
+    if (this.#plan.works !== undefined) for (const { host } of this.#devices) moveTo(host, OFFICE);
   }
 
   async #backUp(): Promise<void> {
@@ -126,6 +145,14 @@ class OpenGroup {
           if (kind === 'pause') this.#stalled.add(device);
           this.#cutOff([device]);
         }
+        return;
+      case 'go-home':
+      case 'go-to-hotel':
+        for (const { host } of devices)
+          moveTo(host, newHome(kind === 'go-home' ? {} : { blocksUdp: true }));
+        return;
+      case 'go-offline':
+        for (const { host } of devices) moveTo(host, 'offline');
         return;
       case 'lose-writes':
         return this.#loseWrites(devices);
@@ -163,6 +190,7 @@ class OpenGroup {
   }
 
   #return(): void {
+    this.#goToOffice();
     this.#sides.clear();
     this.#stalled.clear();
     this.#applyOutages();
@@ -232,6 +260,9 @@ class OpenGroup {
       this.#club.log(`  ${device.name}: ${describePanel(panel)} · ${statusLineOf(device.screen)}`);
       checker.checkPanel(device, panel);
     }
+    const statuses = running.map(
+      (device) => [device, must(device.screen?.status, 'it is open')] as const,
+    );
     const written = await this.writeEverywhere();
     await advance(ANSWER_MS);
     for (const [device, message] of written) {
@@ -240,11 +271,15 @@ class OpenGroup {
       const hasCompany = running.some(
         (other) =>
           other !== device &&
-          reaches(device.host, other.host) &&
+          checker.canConnect(device, other) &&
           (panel.kind === 'led' || !this.#isOlder(other)),
       );
       if (hasCompany && !this.#isOlder(device)) checker.checkTickIsShown(device, message);
     }
+    if (this.#plan.works !== 'anywhere') return;
+    await advance(MAIL_MS);
+    const texts = written.map(([, message]) => message);
+    for (const [device, before] of statuses) checker.checkMail(device, before, texts);
   }
 
   async read(device: Device): Promise<void> {

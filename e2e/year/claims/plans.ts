@@ -7,6 +7,8 @@ export type Target = 'leader' | 'followers' | readonly number[];
 export type Fault =
   /** `unplug` cuts each device off by itself, `split` all of them together. `pause` also stalls their disks. */
   | { readonly kind: 'unplug' | 'split' | 'pause' | 'quit' | 'crash'; readonly who: Target }
+  /** Each moves to a network of its own, or has none. A hotel blocks UDP. Only for a plan with `works`. */
+  | { readonly kind: 'go-home' | 'go-to-hotel' | 'go-offline'; readonly who: Target }
   /** Their disks stall while everybody writes, and then they lose power. */
   | { readonly kind: 'lose-writes'; readonly who: Target }
   /** They start again from the backups that were made once the group had formed. */
@@ -18,6 +20,8 @@ export interface Plan {
   /** The ids are typed: 1, 2, 3, … */
   readonly hasTypedIds?: true;
   readonly hasMailbox?: true;
+  /** The laptops meet in an office, and also move between networks. */
+  readonly works?: 'locally' | 'anywhere';
   /** The devices whose apps send no storage receipts, like the released ones. */
   readonly older?: readonly number[];
   readonly faults: readonly Fault[];
@@ -47,6 +51,21 @@ export const GROUPS: Readonly<Record<string, Plan>> = {
   five: { size: 5, hasTypedIds: true, faults: [{ kind: 'split', who: [1, 2] }, RETURN] },
   pair: { size: 2, hasTypedIds: true, faults: [...LOST_WRITES, ...LEADER_ALONE] },
   mailbox: { size: 2, hasMailbox: true, faults: [...LOST_WRITES, ...LEADER_ALONE] },
+  office: {
+    size: 3,
+    works: 'locally',
+    faults: [{ kind: 'go-home', who: 'leader' }, { kind: 'go-offline', who: [2] }, RETURN],
+  },
+  homes: {
+    size: 3,
+    works: 'anywhere',
+    faults: [
+      { kind: 'go-home', who: [1, 2, 3] },
+      { kind: 'go-to-hotel', who: 'leader' },
+      { kind: 'go-to-hotel', who: [1, 2, 3] },
+      RETURN,
+    ],
+  },
   older: { size: 2, hasTypedIds: true, older: [1], faults: [...LOST_WRITES, ...LEADER_ALONE] },
 };
 
