@@ -2,6 +2,7 @@
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { type MailIdentity, signedMailKeys } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
@@ -124,10 +125,15 @@ export class MailGroupSync {
       runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members } });
   }
 
-  #trackHolders(peers: readonly { readonly commit: Seq; readonly key: PeerKey }[]): void {
+  #trackHolders(peers: PeerStatus['peers']): void {
     const { directories, mailStore } = this.#deps;
-    for (const { commit, key } of peers) {
-      if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
+    for (const { commit, connected, key } of peers) {
+      const device = directories.mail.deviceOf(key);
+      if (this.#heartbeats.get(key) === commit || device === null) continue;
+      // A member that has missed the mailbox needs a welcome, although it was connected earlier.
+      const mayAwaitWelcome =
+        device.publishedBy !== key && mailStore.data.members[key]?.hasJoined !== true;
+      if (mayAwaitWelcome && !connected) continue;
       this.#heartbeats.set(key, commit);
       mailStore.machine.onHeartbeat(key, commit, now());
     }
