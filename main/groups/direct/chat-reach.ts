@@ -40,7 +40,21 @@ export async function followReach(
     await copyServers(chat.peer, withMail.status);
   else if (servers.relays.length > 0 && anywhere.length === 0 && hasNoMail && decided.some(isNewer))
     await servers.chooseRelays({ relays: [] });
+  else await followFileServers(chat, anywhere);
   await sendMailKeys(settings, chat, partners);
+}
+
+/** A group finds its file servers later than its relays, so the chat may have copied only those. */
+async function followFileServers(
+  { peer }: ActiveMembership,
+  anywhere: readonly ActiveMembership[],
+): Promise<void> {
+  const { mailbox } = peer.status();
+  const servers = anywhere
+    .map(({ status }) => status.mailbox?.fileServers ?? [])
+    .find(({ length }) => length > 0);
+  if (servers !== undefined && mailbox?.state === 'on' && mailbox.fileServers === undefined)
+    await peer.mailbox.servers.chooseFileServers({ servers });
 }
 
 function isOnDht({ status }: ActiveMembership): boolean {
