@@ -43,6 +43,19 @@ async function startMember(options: Partial<PeerOptions> = {}) {
   return { ask, list, peer, place };
 }
 
+test('a request stays while the group is made to work from anywhere', async () => {
+  // Without bootstrap nodes, the DHT node stays on loopback and contacts nobody.
+  const { ask, list, peer } = await startMember({ bootstrap: [], followsReach: true });
+  const asking = ask();
+  await until(() => expect(list.pending).toHaveLength(1));
+  const [request] = list.pending;
+  valueOf(await peer.reach.choose({ isAnywhere: true }));
+  await until(() => expect(peer.status().natTraversal).toBe('blocked'));
+  expect(list.pending).toEqual([request]);
+  list.settle(request.id, 'admitted');
+  expect((await asking).ok).toBe(true);
+});
+
 test('thirty guests who are admitted at once all get in, and leave no open invite', async () => {
   const { list, peer, place } = await startMember();
   const joining = Array.from({ length: 30 }, async (_, at) => {
