@@ -3,6 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
+import { once } from 'node:events';
+import { createServer, request as httpRequest } from 'node:http';
 import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
@@ -15,8 +17,10 @@ import { openMailWorld } from './mailbox-steps.ts';
 import { openPhone } from './visiting-phone.ts';
 import { WebKit } from './webkit.ts';
 
-export async function openClub(launcher: AppLauncher) {
-  const [push, forwarder] = [await MockPushService.start(), await startForwarder()];
+/** With `roundTripMs` the forwarder is that far away. */
+export async function openClub(launcher: AppLauncher, roundTripMs = 0) {
+  const [push, near] = [await MockPushService.start(), await startForwarder()];
+  const forwarder = roundTripMs === 0 ? near : { url: await farAway(near.url, roundTripMs) };
   const servers = await Promise.all([startTestFileServer(), startTestFileServer()]);
   for (const { close } of servers) onTestFinished(close);
   const folder = join(launcher.folder, 'site');
@@ -73,6 +77,7 @@ export async function openClub(launcher: AppLauncher) {
         (step) => phone.saveScreenshot(step),
       ),
       attach: (path) => phone.type('//input[@type="file"]', path),
+      leave: () => phone.go('about:blank'),
       reload: () => phone.reload().then(focus),
       reopen: async () => {
         for (const address of ['about:blank', home]) await phone.go(address);
@@ -90,6 +95,25 @@ export async function openClub(launcher: AppLauncher) {
     for (const { faults } of servers) faults.bytesPerSecond = bytesPerSecond;
   };
   return { joinInChromium, joinInWebKit, openLaptop, site, throttle };
+}
+
+/** Each request needs a new connection, and a client that gives up during the handshake's round trip has sent nothing. */
+async function farAway(url: string, roundTripMs: number): Promise<string> {
+  const server = createServer((request, response) => {
+    setTimeout(() => {
+      if (request.socket.destroyed) return;
+      const { headers, method } = request;
+      const onward = httpRequest(url, { headers, method }, (answer) => {
+        response.writeHead(answer.statusCode, { ...answer.headers, connection: 'close' });
+        setTimeout(() => answer.pipe(response), roundTripMs);
+      });
+      onward.on('error', () => response.destroy());
+      request.pipe(onward);
+    }, roundTripMs);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${server.address().port}/`;
 }
 
 function screenOfApp(name: string, app: AppDriver) {

@@ -48,7 +48,7 @@ withWebKit(
   'a laptop invites two phones, which share an event and files and ring each other without it',
   { timeout: 420_000 },
   async () => {
-    const club = await openClub(launcher);
+    const club = await openClub(launcher, 600);
     let ada = await club.openLaptop();
     const url = await foundClub(ada, club.site);
     await ada.app.closeUnasked();
@@ -83,6 +83,7 @@ withWebKit(
     await startCommittee(ben, ada);
     // Absent members and guests still ring the subscription of his join request.
     expect(ben.phone.endpoints).toHaveLength(1);
+    await ringFromClosedTab(club, url, ben);
   },
 );
 
@@ -324,12 +325,33 @@ async function ringAndResume(ben, mia) {
   await expect.poll(stored).toHaveProperty('sending');
   await ben.phone.close();
 
-  await mia.say('Who can give me a lift, @Ben?');
+  await sayAndClose(mia, 'Who can give me a lift, @Ben?', mia.leave);
   await expect.poll(() => ben.phone.rings().at(-1)).toContain('Mia: Who can give me a lift, @Ben?');
   await ben.tapNotification();
   await ben.reads('a lift');
+  await mia.reopen();
   await mia.reads('The alto part');
   await ben.look('resumed');
+}
+
+/** Closes the page once a relay has the text, while the push is still on its way to the forwarder. */
+async function sayAndClose(sender, text, close) {
+  await sender.say(text);
+  await sender.reads(text);
+  const tick = () => [...document.querySelectorAll('.tick')].at(-1)?.dataset.tick;
+  await expect.poll(() => sender.evaluate(tick), { interval: 5 }).not.toBe('sending');
+  await close();
+}
+
+/** Cleo's window is really closed, and takes her page and its worker along. */
+async function ringFromClosedTab(club, url, ben) {
+  const cleo = await club.joinInChromium('Cleo', url);
+  await cleo.app.untilOpen();
+  await cleo.reads('The alto part');
+  await ben.phone.close();
+  await cleo.app.electron.evaluate(({ BrowserWindow }) => void new BrowserWindow({ show: false }));
+  await sayAndClose(cleo, 'Training is off, @Ben!', () => cleo.phone.page.close());
+  await expect.poll(() => ben.phone.rings().at(-1)).toContain('Training is off');
 }
 
 /** After a reload WebKit has the history again. Without file servers, it makes a reduced copy of a photo. */

@@ -23,7 +23,7 @@ function group({ choices = {}, ...given } = {}) {
     for (const peer of peers) {
       for (const ring of peer.takeDue(now, false)) {
         rings.push(`${now.monotonic / 1_000} ${ring.shown.text} ×${ring.alerts.length}`);
-        if (service.reachesOthers) peer.onSent(ring);
+        if (service.reachesOthers || !service.isDown) peer.onSent(ring);
         if (service.isDown) peer.onFailed(ring, now);
       }
     }
@@ -52,8 +52,8 @@ function group({ choices = {}, ...given } = {}) {
     return alert;
   };
   const post = (poster, ids, scope) => {
-    const { claim, onStored } = poster.claim(ids, scope, now);
-    onStored(now);
+    const { claim, onLeaving } = poster.claim(ids, scope, now);
+    onLeaving(now);
     for (const peer of peers) if (peer !== poster) peer.applyClaim(claim, now);
     poll();
     return claim;
@@ -120,7 +120,7 @@ test('two letters that cross do not silence each other', () => {
   const [one, two] = [ada, ben].map((peer) => peer.claim([hear('hi').id], 'carried', now));
   ada.applyClaim(two.claim, now);
   ben.applyClaim(one.claim, now);
-  for (const { onStored } of [one, two]) onStored(now);
+  for (const { onLeaving } of [one, two]) onLeaving(now);
   pass(1);
   expect(rings).toHaveLength(2);
 });
@@ -306,4 +306,34 @@ test.each(['stops', 'is hidden'])('a sender that %s waits no longer for a receip
   const { ada, now, say } = group({ mayRingOnScreen: true });
   say(ada, 'hi');
   expect(ada.takeDue(now, event === 'stops', event === 'is hidden')).toHaveLength(1);
+});
+
+test('a peer that is killed before the push service has answered rings at its next start, unless the text was fetched', () => {
+  for (const isFetched of [false, true]) {
+    const { ada, hear, mia, now, states } = group();
+    const text = hear('Training is off');
+    ada.claim([text.id], 'carried', now).onLeaving(now);
+    expect(ada.takeDue(now, false)).toHaveLength(1);
+
+    const restarted = new PushScheduler(states[0], () => [{ ...mia, knows: () => isFetched }]);
+    restarted.addTexts([text], now);
+    restarted.resume(now);
+    expect(restarted.takeDue(now, false)).toHaveLength(isFetched ? 0 : 1);
+  }
+});
+
+test('a text is owed no longer once its push is answered', () => {
+  const { ada, mia, say, states } = group();
+  say(ada, 'Training is off');
+  expect(new PushScheduler(states[0], () => [mia]).unresumed).toEqual([]);
+});
+
+test('a letter that no relay has stored gives its texts back, for the next one to claim', () => {
+  const { ada, hear, now } = group();
+  const { id } = hear('Training is off');
+  const { onLeaving, onRefused } = ada.claim([id], 'carried', now);
+  onLeaving(now);
+  onRefused();
+  expect(ada.takeDue(now, false)).toEqual([]);
+  expect(ada.claim([id], 'carried', now).claim.pushedTo).toHaveLength(1);
 });
