@@ -738,11 +738,8 @@ describe('the details panel', () => {
     expect(message?.getAttribute('aria-label')).toMatch(/number 3 here, perhaps not in the group$/);
   });
 
-  /** An app whose user invites people on the same network. */
-  const inviting = appView({ groups: [groupCard({ reach: 'here' })] });
-
   test('the invite dialog has the link, copies it, and closes', async () => {
-    const fake = show({ app: inviting, snapshot: conversation() });
+    const fake = show({ snapshot: conversation() });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     const dialog = within(screen.getByRole('dialog', { name: 'Invite people' }));
     const { link } = inviteView();
@@ -755,7 +752,7 @@ describe('the details panel', () => {
   });
 
   test('the invite dialog creates an invite if there is none, and a new one when the terms change', async () => {
-    const fake = show({ app: inviting, snapshot: conversation(), invites: [] });
+    const fake = show({ snapshot: conversation(), invites: [] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     await screen.findByRole('textbox', { name: 'Invite link' });
     expect(asked(fake, 'makeInvite')).toMatchObject([{ group: 'here', uses: 50 }]);
@@ -775,12 +772,11 @@ describe('the details panel', () => {
     expect(screen.getByRole('button', { name: 'Make a new link' })).toBeDefined();
   });
 
-  test('the invite dialog says who has to be online for the link to work', async () => {
-    const fake = show({ app: inviting, snapshot: conversation() });
+  test('the invite dialog says who has to be online for a link to work from afar', async () => {
+    const far = inviteView({ link: `${inviteView().link}&seed=1:a.example:1` });
+    const fake = show({ snapshot: conversation(), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-    expect(
-      await screen.findByText('They can join while you are online in this network.'),
-    ).toBeDefined();
+    expect(await screen.findByText('They can join while you are online.')).toBeDefined();
     const link = `${inviteView().link}&seed=2:192.168.1.12:6001&seed=2:10.0.0.2:6001&seed=3:c.example:1`;
     fake.answers.invites = [inviteView({ link })];
     act(() => fake.emit('status-changed', status()));
@@ -798,24 +794,18 @@ describe('the details panel', () => {
     ]);
   });
 
-  test('an invite is offered only once the location is chosen and the link works from there', async () => {
+  test('the invite dialog warns while people elsewhere can’t find this computer', async () => {
     const far = inviteView({ link: `${inviteView().link}&seed=1:a0.dht.alt:1` });
-    const fake = show({ snapshot: conversation(), invites: [far] });
+    const fake = show({ snapshot: conversation({ natTraversal: 'seeking' }), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-    screen.getByRole('group', { name: 'Where are the others?' });
-    const copy = () => screen.queryByRole('button', { name: 'Copy invitation' });
-    expect(copy()).toBeNull();
-    await userEvent.click(screen.getByRole('button', { name: /^Somewhere else/ }));
-    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'elsewhere' }]);
     expect(await screen.findByText(/^Making your computer findable/)).toBeDefined();
     act(() => fake.emit('status-changed', status({ natTraversal: 'blocked' })));
-    expect(await screen.findByText(/^People elsewhere can’t find your computer/)).toBeDefined();
-    expect(copy()).toBeNull();
+    const warning = await screen.findByText(/^People elsewhere can’t find your computer/);
     act(() => fake.emit('status-changed', status({ natTraversal: 'on' })));
-    expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
+    await waitFor(() => expect(warning.isConnected).toBe(false));
   });
 
-  test('inviting on the LAN makes the group discoverable, and the location is remembered', async () => {
+  test('a group on this computer lets other computers in with one click', async () => {
     const words = /works on this computer only/;
     const wide = inviteView();
     const link = `${wide.link?.split('&seed')[0]}&seed=1:127.0.0.1:6001`;
@@ -823,9 +813,8 @@ describe('the details panel', () => {
     const fake = show({ snapshot: { ...conversation(), phase }, invites: [{ ...wide, link }] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     expect(await screen.findByText(words)).toBeDefined();
-    await userEvent.click(screen.getByRole('button', { name: /^Here with me/ }));
-    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'here' }]);
-    expect(asked(fake, 'advertiseNearby')).toEqual([{ group: 'here', isOn: true }]);
+    await userEvent.click(screen.getByRole('button', { name: 'Let other computers in' }));
+    expect(asked(fake, 'listenOnAllInterfaces')).toEqual([{ group: 'here' }]);
     fake.answers.snapshot = conversation();
     fake.answers.invites = [wide];
     act(() => fake.emit('phase-changed', openPhase()));
@@ -833,16 +822,6 @@ describe('the details panel', () => {
     expect(screen.queryByText(words)).toBeNull();
     // A second snapshot delivers what became final while the group was reopened.
     expect(asked(fake, 'getSnapshot')).toHaveLength(2);
-    await userEvent.click(screen.getByRole('button', { name: 'Close' }));
-    await act(async () => fake.change(inviting));
-    await userEvent.click(screen.getByRole('button', { name: 'Invite' }));
-    await screen.findByText('Here with me');
-    expect(screen.queryByText('Somewhere else')).toBeNull();
-    expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
-    await userEvent.click(screen.getByRole('button', { name: 'Change' }));
-    screen.getByRole('button', { name: /^Somewhere else/ });
-    expect(screen.queryByRole('button', { name: 'Copy invitation' })).toBeNull();
-    expect(document.activeElement).toBe(screen.getByRole('dialog'));
   });
 
   test('a message that needs an offline member triggers the always-on hint once', async () => {

@@ -50,7 +50,7 @@ export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Ph
   return phone;
 }
 
-/** *Somewhere else*: the browser has OPFS, and reaches Ada only by the mailbox, unless it is given WebRTC. */
+/** On the site: the browser has OPFS, and reaches Ada only by the mailbox, unless it is given WebRTC. */
 export async function groupOnSite(
   launcher: AppLauncher,
   {
@@ -100,7 +100,7 @@ export async function groupOnSite(
   };
 }
 
-/** *Here with me*: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */
+/** In Ada's Wi-Fi: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */
 export async function groupAtPageServer(
   host: string,
   given: Partial<PeerOptions> = {},

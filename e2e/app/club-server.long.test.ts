@@ -19,7 +19,7 @@ import { shownTexts } from './browser-peer.ts';
 import { openClub } from './club-behind-caddy.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-test.ts';
-import { SENT_TICK } from './mailbox-steps.ts';
+import { openMailboxSettings, SENT_TICK } from './mailbox-steps.ts';
 import { openPhone } from './visiting-phone.ts';
 
 const [SERVER, MEMBERS] = [1, 2];
@@ -240,7 +240,7 @@ async function chooseClubInApp(dan) {
     .poll(() => dan.page.getByLabel(t.invite.link, { exact: true }).inputValue())
     .toContain(INVITATION);
   await dan.page.keyboard.press('Escape');
-  await dan.chooseInGroupMenu(t.mailbox.settings);
+  await openMailboxSettings(dan);
   await dan.page.getByText(t.mailbox.files.on).waitFor();
   await dan.saveScreenshots('club-app-mailbox');
   expect(await dan.page.getByRole('dialog').innerText()).not.toMatch(/public|[0-9a-f]{32}/);

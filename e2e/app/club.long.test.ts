@@ -18,6 +18,7 @@ import { axeViolations } from './axe.ts';
 import { finalTexts, groupAtPageServer } from './browser-peer.ts';
 import { attachFile, drawPhoto, openClub, savedHashes } from './club-members.ts';
 import { launcher } from './launcher-per-test.ts';
+import { workFromAnywhere } from './mailbox-steps.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 const DESCRIPTION = 'We paddle on Tuesdays.';
@@ -139,11 +140,8 @@ async function foundClub(ada, site) {
   await ada.look('founded');
   expect((await ada.textsOf('main'))[0]).not.toMatch(/\bid \d/);
 
+  await workFromAnywhere(ada.app);
   await button(ada, t.header.invite).click();
-  await page.getByText(t.invite.thisComputer).waitFor();
-  // No guest could use an invitation that was copied now.
-  expect(await button(ada, t.invite.copy).count()).toBe(0);
-  await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await button(ada, t.invite.copy).click();
   for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trustWithIntro])
     await ada.reads(words);

@@ -43,6 +43,12 @@ export const WINDOW_TIMEOUT_MS: number = WINDOW_POLL.timeout;
 /** Forces English, whatever the machine's locale. A later argument overrides it. */
 const ENGLISH = '--lang=en-US';
 
+/** Keeps an app off the public DHT: without a test's own nodes, it gets a port on loopback where none listens. */
+function withPrivateDht(args: readonly string[]): readonly string[] {
+  const hasNodes = args.some((arg) => arg.startsWith('--bootstrap'));
+  return hasNodes ? args : ['--bootstrap', '127.0.0.1:9', ...args];
+}
+
 /** The name and address that a person types into the form. */
 export interface PersonForm {
   readonly id: number;
@@ -100,7 +106,7 @@ export class AppLauncher {
     const root = data ?? join(this.folder, `app-${this.#opened}`);
     const electron = await _electron.launch({
       executablePath: wrap === undefined ? executable() : this.#wrapped(wrap),
-      args: [ENGLISH, checkout, '--data', root, ...args],
+      args: [ENGLISH, checkout, '--data', root, ...withPrivateDht(args)],
       cwd: repository,
       env: { ...(await this.environment()), ...env },
       timeout: WINDOW_TIMEOUT_MS,
@@ -156,7 +162,7 @@ export class AppLauncher {
   async startAgain(app: AppDriver, args: readonly string[]): Promise<number | string | null> {
     const second = spawn(
       executable(),
-      ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...args],
+      ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...withPrivateDht(args)],
       {
         env: await this.environment(),
         stdio: 'ignore',
@@ -174,7 +180,7 @@ export class AppLauncher {
   ): Promise<DetachedApp> {
     const debugging = `--remote-debugging-port=${debuggingPort}`;
     const common = [ENGLISH, debugging, repository];
-    const words = ['--no-sandbox', ...common, '--data', data, ...args];
+    const words = ['--no-sandbox', ...common, '--data', data, ...withPrivateDht(args)];
     const started = spawn(executable(), words, {
       env: { ...(await this.environment()), ...env },
       stdio: 'ignore',

@@ -227,9 +227,8 @@ describe('the next day', () => {
   });
 
   test('the first member online sees who is offline, and can write', async () => {
-    await expect
-      .poll(() => app.statusLine())
-      .toBe(`${members(3, 1)} ${alone(t.or(['Ben', 'Bill']))}`);
+    await expect.poll(() => app.statusLine()).toBe(members(3, 1));
+    await app.page.getByText(alone(t.or(['Ben', 'Bill']))).waitFor();
     const away = app.page.getByRole('list', { name: t.people.others });
     await expect.poll(() => away.innerText()).toContain('Ben');
     await app.say('Is anybody up?');

@@ -62,9 +62,8 @@ test('a revoked invite admits no peer, and a join code does', async () => {
   await eve.joinByLink(another);
   await eve.page.getByText(t.form.inviteRevoked).waitFor();
 
-  await ada.page.getByRole('tab', { name: t.invite.ways.address }).click();
-  const read = ada.page.getByRole('region', { name: t.code.title }).getByRole('definition');
-  await read.first().waitFor();
+  const read = ada.page.getByRole('dialog').getByRole('definition');
+  await read.nth(1).waitFor();
   const [address = '', code = ''] = await read.allInnerTexts();
   await ada.saveScreenshots('code');
   await ada.page.keyboard.press('Escape');
@@ -131,12 +130,11 @@ test('friends join from the LAN and from other networks, each with an invitation
   await ada.page.getByRole('heading', { name: 'Lake weekend', exact: true }).waitFor();
   await ada.say('The lake is frozen.');
   await openInvites();
-  await ada.saveScreenshots('invite-where');
-  const link = ada.page.getByLabel(t.invite.link, { exact: true });
-  expect(await link.count()).toBe(0);
-  await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
-  await ada.page.getByRole('tab', { name: t.invite.visibleNearby }).click();
+  await ada.page.getByText(t.reach.standing.local).waitFor();
+  await ada.saveScreenshots('invite-here');
+  await ada.page.getByText(t.invite.more).click();
   const visible = ada.page.getByRole('checkbox', { name: t.nearby.visible });
+  await visible.click();
   await expect.poll(() => visible.isChecked()).toBe(true);
   await ada.saveScreenshots('nearby-invite');
 
@@ -172,10 +170,9 @@ test('friends join from the LAN and from other networks, each with an invitation
   await expectSameConversation([ada, eve], ['The lake is frozen.']);
 
   await openInvites();
-  await link.waitFor({ state: 'attached' });
-  await ada.page.getByRole('button', { name: t.invite.change, exact: true }).click();
-  await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
-  await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
+  await button(ada, t.reach.yes).click();
+  await expect.poll(() => shownLink(ada)).toMatch(/\.dht\.alt:1/);
+  await eve.conversation.getByText(t.reach.row.anywhere('Ada')).waitFor();
   await ada.saveScreenshots('invite-elsewhere');
   await ada.page.keyboard.press('Escape');
 });
@@ -187,12 +184,10 @@ test('a group is reachable only from this computer until the user opens it', asy
   const dialog = ada.page.getByRole('dialog', { name: t.invite.title });
   await dialog.getByText(t.invite.local).waitFor();
   await ada.saveScreenshots('invite-local');
-  await dialog.getByRole('button', { name: t.invite.places.here.name }).click();
+  await dialog.getByRole('button', { name: t.invite.letIn }).click();
   const remembered = (): string => readFileSync(join(ada.data, 'lockstep.json'), 'utf8');
   await expect.poll(remembered).toMatch(new RegExp(`"host": "0.0.0.0",\\s*"port": ${port}`));
-  // The dialog hides the invite, with its warning, until the group has reopened.
-  await dialog.getByRole('button', { name: t.invite.copy }).waitFor();
-  await expect.poll(() => dialog.getByText(t.invite.local).count()).toBe(0);
+  await dialog.getByText(t.reach.standing.local).waitFor();
   await ada.saveScreenshots('invite-open');
   await ada.page.keyboard.press('Escape');
   await ada.conversation.getByText('Who comes along?').click();

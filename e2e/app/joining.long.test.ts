@@ -173,16 +173,14 @@ test('a member can write while alone, and the messages are sent when a peer conn
 
   await settled([app], { leader: 3, connected: 3 });
   await Promise.all([ben.peer.close(), two.peer.close()]);
-  await expect
-    .poll(() => app.statusLine())
-    .toBe(`${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`);
+  await expect.poll(() => app.statusLine()).toBe(members(3, 1));
   await app.say('Is anybody there?');
   const row = app.page.locator('article[data-state=written-alone]');
   await expect
     .poll(() => row.getAttribute('aria-label'))
     .toMatch(like(`Ada, ${ANY}, ${t.delivery.sending}`));
   const composer = app.page.getByRole('form', { name: t.composer.title });
-  await expect.poll(() => composer.innerText()).toMatch(like(alone(ANY)));
+  await expect.poll(() => composer.innerText()).toContain(alone(t.or(['Ben', 'peer_2'])));
   await app.saveScreenshots('not-sent');
 
   const { peer } = await startPeer(1, { data: ben.data });

@@ -47,13 +47,27 @@ export async function startMailWorld(
   return { relays, open, close };
 }
 
-/** Ada starts the group “Lake weekend” and invites people somewhere else. The dialog stays open. */
+/** Opens “Where the group works” with the mailbox's settings. */
+export async function openMailboxSettings(app: AppDriver): Promise<void> {
+  await app.chooseInGroupMenu(t.reach.menu);
+  await app.page.getByRole('dialog').getByText(t.reach.advanced, { exact: true }).click();
+}
+
+/** Says yes in the group's menu, because “Invite” does not offer that to a group on loopback. */
+export async function workFromAnywhere(app: AppDriver): Promise<void> {
+  await app.chooseInGroupMenu(t.reach.menu);
+  await app.page.getByRole('button', { name: t.reach.yes }).click();
+  await app.page.getByText(t.mailbox.standing.on).waitFor({ state: 'attached' });
+  await app.saveScreenshots('reach');
+  await app.page.keyboard.press('Escape');
+}
+
+/** Ada starts the group “Lake weekend”, makes it work from anywhere, and invites people. The dialog stays open. */
 export async function foundWithMailbox(world: MailWorld) {
   const ada = await world.open('Ada', ['--start-group', '--group-name', 'Lake weekend']);
   await ada.untilOpen();
+  await workFromAnywhere(ada);
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();
-  await ada.saveScreenshots('mailbox-where');
-  await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await ada.page.getByText(t.mailbox.invite.anyTime, { exact: true }).waitFor();
   await ada.saveScreenshots('mailbox-invite');
   const link = await ada.page.getByLabel(t.invite.link, { exact: true }).inputValue();

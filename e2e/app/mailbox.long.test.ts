@@ -10,7 +10,13 @@ import { describeProbe } from '../../shared/mailbox/relay-text.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
-import { foundWithMailbox, REQUEST_POSTED, SENT_TICK, startMailWorld } from './mailbox-steps.ts';
+import {
+  foundWithMailbox,
+  openMailboxSettings,
+  REQUEST_POSTED,
+  SENT_TICK,
+  startMailWorld,
+} from './mailbox-steps.ts';
 import { button } from './window-steps.ts';
 
 const world = await startMailWorld(launcher, 3);
@@ -31,10 +37,10 @@ async function startBen() {
   return (await startPeer(FOUNDER_ID, { data, name: 'Ben', groupName: 'Choir', mailbox })).peer;
 }
 
-test('“Somewhere else” switches the mailbox on', async () => {
+test('“Work from anywhere” switches the mailbox on', async () => {
   ({ ada } = await foundWithMailbox(world));
   await ada.page.keyboard.press('Escape');
-  await shows(t.mailbox.row.on('Ada'));
+  await shows(t.reach.row.anywhere('Ada'));
 });
 
 test('a guest who is never online with the inviter joins, and replies', async () => {
@@ -72,7 +78,7 @@ test('a group with the mailbox is offered file servers, and its admin switches t
   await ada.saveScreenshots('file-servers-offer');
   expect(servers.flatMap(({ requests }) => requests)).toEqual([]);
   await button(ada, t.mailbox.files.switchOn).click();
-  await ada.chooseInGroupMenu(t.mailbox.settings);
+  await openMailboxSettings(ada);
   for (const { url } of servers) await ada.page.getByText(url).waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('file-servers-settings');
@@ -102,8 +108,8 @@ test('the diagnostics probe the relays', async () => {
 
 test('an admin stays out, and switches the mailbox off', async () => {
   const { page } = ada;
-  await ada.chooseInGroupMenu(t.mailbox.settings);
-  const dialog = page.getByRole('dialog', { name: t.mailbox.title });
+  await openMailboxSettings(ada);
+  const dialog = page.getByRole('dialog', { name: t.reach.title });
   await dialog.getByText(t.mailbox.own.title).click();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('mailbox-settings');
@@ -120,7 +126,7 @@ test('without a relay, closing asks first', async () => {
   await ada.group('Choir').click();
   await shows('I do, with skates.');
   for (const relay of world.relays) relay.disappear();
-  await ada.chooseInGroupMenu(t.mailbox.settings);
+  await openMailboxSettings(ada);
   await ada.page.getByText(t.mailbox.standing.down).waitFor();
   await ada.page.keyboard.press('Escape');
   await ada.say('See you there.');

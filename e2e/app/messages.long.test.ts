@@ -140,7 +140,7 @@ test('members reply, react, edit and mention, also while the other member is off
   await ada.saveScreenshots('messages');
 
   await ben.close();
-  await expect.poll(() => ada.statusLine()).toContain(t.health.alone('Ben'));
+  await ada.page.getByText(t.health.alone('Ben')).waitFor();
   await ada.say('Anybody?');
   await expect.poll(() => ada.messages('written-alone')).toEqual(['Anybody?']);
   expect(await ada.messages('final')).toEqual(['Who drives?', answer]);

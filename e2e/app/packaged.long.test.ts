@@ -81,7 +81,7 @@ test('the packaged program opens and offers to join a group', async () => {
   await page.getByRole('textbox', { name: t.composer.field }).waitFor();
   // So do HyperDHT's addons: the peer announces itself on a small test DHT.
   await page.getByRole('button', { name: t.invite.title }).click();
-  await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
+  await page.getByRole('button', { name: t.reach.yes }).click();
   const link = page.getByLabel(t.invite.link, { exact: true });
   await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
 });

@@ -1,4 +1,4 @@
-/** “Here with me”: phones in the Wi-Fi of an app or a headless peer, with no site and no internet. */
+/** Phones in the Wi-Fi of an app or a headless peer, with no site and no internet. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -146,7 +146,7 @@ describe('a phone at an app', () => {
       await phone.suspend(false);
     }
     await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-    await ada.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+    await ada.page.getByRole('button', { name: t.invite.qrCode }).click();
     await ben.page.getByText(t.phones.gone).waitFor();
     expect(await scanCode(ada)).toMatch(/^http:\/\/192\.0\.2\.8:/);
     await joinWifi(ada, WIFI);

@@ -33,14 +33,14 @@ export async function joinWifi(app: AppDriver, address: string): Promise<void> {
   }, address);
 }
 
-/** Starts a group in this Wi-Fi, and shows the QR code of *Here with me*. */
+/** Starts a group in this Wi-Fi, and shows its QR code. */
 export async function inviteClass(app: AppDriver, address: string): Promise<void> {
   await joinWifi(app, address);
   await app.enterNewGroup('Class 7b');
   await app.say('Good morning');
   await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-  await app.page.getByRole('button', { name: t.invite.places.here.name }).click();
-  await app.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+  await app.page.getByRole('button', { name: t.invite.letIn }).click();
+  await app.page.getByRole('button', { name: t.invite.qrCode }).click();
 }
 
 /** Reads the QR code for phones from the window's pixels, as a camera does. */

@@ -72,8 +72,10 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
     await final.nth(index).waitFor();
   }
   await sara.app.conversation.getByText('half past two').waitFor();
-  // The status panel has this line only while the leader has never changed.
-  await mia.page.getByText(t.status.explained).waitFor();
+  await mia.page
+    .getByRole('region', { name: t.status.title })
+    .getByText(t.status.leads(null))
+    .waitFor();
   return { laptop: mia, phone: sara.app };
 }
 
@@ -81,15 +83,15 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
 async function openToWifi(host: AppDriver): Promise<void> {
   await joinWifi(host, '192.0.2.7');
   await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-  await host.page.getByRole('button', { name: t.invite.places.here.name }).click();
-  await host.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+  await host.page.getByRole('button', { name: t.invite.letIn }).click();
+  await host.page.getByRole('button', { name: t.invite.qrCode }).click();
   await host.page.getByRole('img', { name: t.phones.code }).waitFor();
   await host.page.keyboard.press('Escape');
 }
 
 async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
   await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-  await host.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+  await host.page.getByRole('button', { name: t.invite.qrCode }).click();
   const phone = await Phone.open(desk, await scanCode(host));
   await phone.join(name);
   await host.page.keyboard.press('Escape');

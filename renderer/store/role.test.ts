@@ -5,7 +5,13 @@ import { keyOf, member, peer, status } from '../testing/samples.ts';
 import { formatTime } from '../text/dates.ts';
 import { describeGroupHealth } from './group-health.ts';
 import { panelStateOf } from './panel-state.ts';
-import { describeLead, describeLeaderChange, describeQuorum, describeWhy } from './role.ts';
+import {
+  describeLead,
+  describeLeaderChange,
+  describeQuorum,
+  describeWhy,
+  roleTextOf,
+} from './role.ts';
 
 const at = new Date(2026, 11, 1, 14, 2).getTime();
 const change = { from: keyOf(2), to: keyOf(3), at };
@@ -79,4 +85,25 @@ test.each([
 ])('headline and reason %#', (part, ...words) => {
   const health = describeGroupHealth(status(part));
   expect([describeLead(health), describeWhy(health)]).toEqual(words);
+});
+
+const mailbox = { state: 'on', relays: [{ url: 'wss://a.example', state: 'ok' }], unreachable: [] };
+
+test.each([
+  [{}, 'Messages arrive by mail', 'Numbers follow when Ben Okafor or Chiara is connected.'],
+  [
+    { voters: [1, 2, 3, 4, 5] },
+    'Messages arrive by mail',
+    'Numbers follow when more of these are connected: Ben Okafor and Chiara.',
+  ],
+  [
+    { mailbox: { ...mailbox, numberedAt: at } },
+    'Numbers arrive by mail',
+    `The last ones came at ${formatTime(at)}.`,
+  ],
+])('alone with mail, a provisional leader claims no lead %#', (part, ...words) => {
+  const lone = { role: 'leader', leader: 1, established: false, peers: [], mailbox };
+  const health = describeGroupHealth(status({ ...lone, ...part }));
+  expect([describeLead(health), describeWhy(health)]).toEqual(words);
+  expect([roleTextOf(health), describeQuorum(health.state)]).toEqual(['Not connected', 'Not here']);
 });

@@ -211,28 +211,62 @@ function asking(scene: Scene, ...names: readonly string[]): Scene {
   return { ...scene, app: { ...(scene.app ?? appView()), nearby } };
 }
 
+const MAILBOX = {
+  state: 'on',
+  relays: [
+    { url: 'wss://a.example', state: 'ok' },
+    { url: 'wss://b.example', state: 'unreachable' },
+  ],
+  unreachable: [],
+  unposted: 0,
+} as const;
+
+/** An admin who has not said where the group works. */
+function undecided(): Scene {
+  const app = appView({ groups: [groupCard({ mailbox: 'undecided' })] });
+  return { ...talk(14, { status: statusWithAdmin(1) }), app };
+}
+
+/** The user, an admin, has just made the group work from anywhere. */
+function anywhere(part: Partial<PeerStatus> = {}): Scene {
+  const row = historyRow(6, Date.now() - 60_000);
+  const yes: Row = {
+    ...foundedRow({ rowIndex: 7, seq: 7, id: 'm7', writtenAt: Date.now() }),
+    kind: 'reach',
+    isAnywhere: true,
+  };
+  const reach = { isAnywhere: true, at: 0 };
+  const { members } = statusWithAdmin(1);
+  return {
+    app: appView({ groups: [groupCard({ mailbox: 'decided' })] }),
+    invites: [inviteView({ link: `${inviteView().link}&seed=${FAR}&relay=a.example` })],
+    snapshot: snapshot({
+      conversation: conversationOf([...[1, 2, 3, 4, 5, 6].map(row), yes]),
+      status: status({ members, commit: 7, natTraversal: 'on', mailbox: MAILBOX, reach, ...part }),
+    }),
+  };
+}
+
 const DIALOGS: Readonly<Record<string, () => Scene>> = {
-  invite: () => over({ kind: 'invite' }),
+  invite: () => over({ kind: 'invite' }, undecided()),
+  'invite-qr': () => ({ ...sceneOf('dialog-invite'), clicks: { names: [t.invite.qrCode] } }),
+  reach: () => over({ kind: 'reach' }, undecided()),
+  'reach-anywhere': () => over({ kind: 'reach' }, sceneOf('reach-uninformed')),
+  'reach-advanced': () => ({
+    ...over({ kind: 'reach' }, anywhere()),
+    clicks: { names: [t.reach.advanced] },
+  }),
   'invite-here': () => {
     const nearby = {
       ...NOBODY_NEARBY,
       incomingRequests: [{ id: 1, group: 'here', name: 'Edda', number: '4711' }],
     };
-    return over({ kind: 'invite' }, { app: appView({ groups: [groupCard()], nearby }) });
+    return over({ kind: 'invite' }, { app: appView({ nearby }) });
   },
-  'invite-elsewhere': () => {
-    const invites = [inviteView({ link: `${inviteView().link}&seed=${FAR}` })];
-    return over(
-      { kind: 'invite' },
-      { ...talk(14, { status: status({ natTraversal: 'on' }) }), invites },
-    );
-  },
+  'invite-elsewhere': () => over({ kind: 'invite' }, anywhere()),
   'invite-site': () => {
     const link = `https://chat.example/join/#${inviteView().link}&seed=${FAR}&relay=a.example`;
-    return over(
-      { kind: 'invite' },
-      { ...talk(14, { status: status({ natTraversal: 'on' }) }), invites: [inviteView({ link })] },
-    );
+    return over({ kind: 'invite' }, { ...anywhere(), invites: [inviteView({ link })] });
   },
   diagnostics: () => {
     const place = '10.0.0.5:6001';
@@ -330,7 +364,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
   'invite-enter-site': () => ({
     ...sceneOf('dialog-invite-elsewhere'),
-    clicks: { names: [t.phones.enterSite] },
+    clicks: { names: [t.invite.qrCode, t.phones.enterSite] },
   }),
   'invite-copied': () => ({ ...sceneOf('dialog-invite-here'), clicks: { names: [t.invite.copy] } }),
   'invite-options': () => ({
@@ -516,6 +550,11 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   conflict: () =>
     showing(fileRows().slice(0, 1), { conflict: true, conflictWith: [keyOf(2), keyOf(3)] }),
+  'reach-question': undecided,
+  'reach-uninformed': () =>
+    anywhere({ reach: { isAnywhere: true, at: 0, uninformed: [keyOf(4)] } }),
+  'by-mail': () => anywhere({ ...alone, pendingCount: 0 }),
+  'other-network': () => talk(14, { status: status({ ...alone, whereabouts: 'other-network' }) }),
   'no-quorum': () =>
     talk(1234, {
       status: status(alone),

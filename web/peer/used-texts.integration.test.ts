@@ -29,10 +29,10 @@ test('a bundle keeps, in both languages, the entries that it names and the secti
     import { setAppLanguage, t } from './texts.ts';
     import { touch } from './en/touch.ts';
     setAppLanguage(globalThis.choice, 'en');
-    console.log(t.status.explained.length, t.groupInfo[globalThis.key], touch);
+    console.log(t.status.copyAddress.length, t.groupInfo[globalThis.key], touch);
   `);
   for (const { groupInfo, status } of [english, german]) {
-    expect(code).toContain(status.explained);
+    expect(code).toContain(status.copyAddress);
     expect(code).toContain(groupInfo.adminsOnly);
     expect(code).not.toContain(status.slow);
   }

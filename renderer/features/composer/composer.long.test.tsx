@@ -175,11 +175,8 @@ describe('keys typed outside the composer', () => {
     expect(document.activeElement).toBe(invite);
     await userEvent.keyboard(' ');
     const dialog = screen.getByRole('dialog', { name: 'Invite people' });
-    act(() =>
-      within(dialog)
-        .getByRole('button', { name: /^Here with me/ })
-        .focus(),
-    );
+    const copy = await within(dialog).findByRole('button', { name: 'Copy invitation' });
+    act(() => copy.focus());
     await userEvent.keyboard('a');
     expect(composer.value).toBe('');
   });

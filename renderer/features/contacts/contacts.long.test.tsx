@@ -82,7 +82,6 @@ test('Invite adds people, takes an invitation back, and never offers its link', 
   await press(t.contacts.add(1), t.contacts.sent.takeBack('Ida'));
   expect(asked('addPeople')).toEqual([{ group: 'here', people: [inChoir(5)] }]);
   expect(asked('withdrawInvitation')).toEqual([{ id: 's1' }]);
-  await press(new RegExp(t.invite.places.here.name));
   await waitFor(() => expect(asked('makeInvite')).toHaveLength(1));
   expect(screen.queryByDisplayValue(personal.link)).toBeNull();
 });

@@ -181,7 +181,7 @@ function Invitation(props: {
       <InviteAccessHint invite={invite} />
       <PreviewPrompt link={link} />
       {isByMail && <OfflineJoinOptions link={link} isInviteCopied={copied === 'yes'} />}
-      {!isByMail && !isOnlyHere && (
+      {!isByMail && !isLanOnlyLink(link) && !isOnlyHere && (
         <p className="field-hint">
           <Hosts link={link} self={self.id} />
         </p>
@@ -233,9 +233,7 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
   const status = useChat((state) => state.status);
   const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
-  return others.length === 0
-    ? t.invite.onlyYou(isLanOnlyLink(link))
-    : t.invite.hosts(others, isLanOnlyLink(link));
+  return others.length === 0 ? t.invite.onlyYou : t.invite.hosts(others);
 }
 
 /** The raw link. It is long and opaque, so it is shown only among the other options. */

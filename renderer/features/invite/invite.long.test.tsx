@@ -7,7 +7,15 @@ import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, groupCard, inviteView, keyOf, status } from '../../testing/samples.ts';
+import {
+  appView,
+  groupCard,
+  inviteView,
+  keyOf,
+  openPhase,
+  snapshot,
+  status,
+} from '../../testing/samples.ts';
 import { sceneOf } from '../../testing/scenes.ts';
 
 const byMail = `${inviteView().link}&name=Choir&relay=a.example`;
@@ -27,10 +35,10 @@ async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
 
 test('with a site, the limit is in sight, the QR code a click away, and the invitation is one sentence', async () => {
   const fake = await inviteElsewhere({ link: onSite });
-  await userEvent.click(await screen.findByText(t.phones.showCode));
-  const code = await screen.findByRole('img', { name: t.phones.code });
+  await press(t.invite.qrCode);
+  await screen.findByRole('img', { name: t.phones.code });
   const limit = screen.getByRole('combobox', { name: t.invite.people });
-  expect([code.closest('details').open, limit.closest('details')]).toEqual([true, null]);
+  expect(limit.closest('details')).toBeNull();
   expect(limit.textContent).toBe('50 people');
   screen.getByText(t.mailbox.invite.trustWithoutPreview);
   await press(t.invite.copy);
@@ -63,7 +71,6 @@ test('narrower terms revoke every wider invitation that was made here and not co
   const fake = createFakeBridge({ invites: [] });
   renderApp(fake);
   await press(t.header.invite);
-  await userEvent.click(await screen.findByText('Here with me'));
   for (const [uses, open] of [
     [0, [50, 0]],
     [1, [1]],
@@ -84,8 +91,8 @@ test('a partly used invitation says how much room is left', async () => {
 
 test('without a site, the dialog says so and takes the address of one', async () => {
   const fake = await inviteElsewhere({ link: byMail });
+  await press(t.invite.qrCode);
   await screen.findByText(t.phones.withoutSite);
-  expect(screen.queryByRole('img', { name: t.phones.code })).toBeNull();
   await press(t.phones.enterSite);
   const field = screen.getByLabelText(t.invite.site.label);
   await userEvent.type(field, 'http://chat.example{Enter}');
@@ -95,27 +102,34 @@ test('without a site, the dialog says so and takes the address of one', async ()
   await userEvent.clear(field);
   await userEvent.type(field, 'https://chat.example/{Enter}');
   expect(asked(fake, 'saveSettings')).toMatchObject([{ args: { site: 'https://chat.example' } }]);
-  await screen.findByRole('img', { name: t.phones.code });
+  await waitFor(() => expect(screen.queryByText(t.phones.withoutSite)).toBeNull());
+  screen.getByRole('img', { name: t.phones.code });
 });
 
-test('without a site, one click invites the phones in this Wi-Fi', async () => {
-  const fake = await inviteElsewhere({ link: byMail });
-  await press(t.phones.inviteHere);
-  expect(asked(fake, 'setInviteReach')).toMatchObject([{ args: { reach: 'here' } }]);
-  await screen.findByRole('img', { name: t.phones.code });
-  expect(screen.queryByRole('button', { name: t.invite.copy })).toBeNull();
+test.each([
+  ['without a site', byMail, []],
+  ['with a site', onSite, [t.phones.inviteHere]],
+])('%s, the page server starts only for the code for this Wi-Fi', async (_, link, more) => {
+  const fake = await inviteElsewhere({ link });
+  await screen.findByRole('button', { name: t.invite.copy });
+  for (const name of [t.invite.qrCode, ...more]) {
+    expect(asked(fake, 'servePage')).toEqual([]);
+    await press(name);
+  }
+  await screen.findByText(t.phones.trust);
+  expect(asked(fake, 'servePage')).toHaveLength(1);
 });
 
 test('the join code stays until the group is reopened, which ends it', async () => {
-  const fake = createFakeBridge();
+  const phase = { ...openPhase(), self: { ...openPhase().self, host: '127.0.0.1' } };
+  const fake = createFakeBridge({ snapshot: snapshot({ phase }) });
   renderApp(fake);
   await press(t.header.invite);
   await screen.findByText('K7QF-M2XA-9RTBC');
-  await userEvent.click(screen.getByText(t.invite.places.here.name));
-  await userEvent.click(await screen.findByRole('tab', { name: t.invite.ways.address }));
-  await screen.findByText('K7QF-M2XA-9RTBC');
+  await act(async () => fake.emit('status-changed', status({ natTraversal: 'on' })));
   expect(asked(fake, 'makeJoinCode')).toHaveLength(1);
-  act(() => fake.emit('status-changed', status({ natTraversal: 'on' })));
+  fake.answers.snapshot = snapshot();
+  act(() => fake.emit('phase-changed', openPhase()));
   await waitFor(() => expect(asked(fake, 'makeJoinCode')).toHaveLength(2));
 });
 

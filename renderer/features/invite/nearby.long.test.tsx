@@ -6,14 +6,7 @@ import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import {
-  appView,
-  firstView,
-  groupCard,
-  inviteView,
-  member,
-  status,
-} from '../../testing/samples.ts';
+import { appView, firstView, inviteView, member, status } from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -111,7 +104,7 @@ test('under the pointer the requests stand still, and “Let all in” takes tho
 });
 
 test('an invite request appears inside the open dialog, which then reports the join', async () => {
-  const fake = show({ app: appView({ groups: [groupCard({ reach: 'here' })] }) });
+  const fake = show({});
   await press('Invite');
   const request = { id: 3, group: 'here', name: 'Edda', number: '4711' };
   act(() =>
@@ -132,7 +125,6 @@ test('an invite request appears inside the open dialog, which then reports the j
 test('a copied invitation says that it works only in this Wi-Fi', async () => {
   const invite = inviteView({ uses: 50, until: Date.UTC(2099, 11, 31, 12) });
   const fake = show({
-    app: appView({ groups: [groupCard({ reach: 'here' })] }),
     invites: [invite],
   });
   await press('Invite');
@@ -145,7 +137,6 @@ test('a copied invitation says that it works only in this Wi-Fi', async () => {
 
 test('diagnostics name each problem and offer its remedy', async () => {
   const fake = show({
-    app: appView({ groups: [groupCard({ reach: 'here' })] }),
     findings: [
       {
         kind: 'not-linked',

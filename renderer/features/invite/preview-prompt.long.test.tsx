@@ -41,10 +41,6 @@ describe.each([
     });
     renderApp(fake);
     await userEvent.click(await screen.findByRole('button', { name: t.header.invite }));
-    if (link !== byMail && app.capabilities.listens) {
-      await userEvent.click(await screen.findByText(t.invite.change));
-      await userEvent.click(await screen.findByText(t.invite.places.here.name));
-    }
     await screen.findByRole('button', { name: t.invite.copy });
     return fake;
   }

@@ -208,10 +208,10 @@ test('an admin of an undecided group can accept the offer, or decline it', async
 
 test('the consent to the mailbox covers the file servers, so no offer follows it', async () => {
   const fake = show({ status: alone(null) });
+  await chooseInGroupMenu(t.reach.menu);
   await screen.findByText(t.mailbox.explainedWithFiles, { exact: false });
   await click(t.mailbox.switchOn);
   act(() => fake.emit('status-changed', alone({})));
-  await chooseInGroupMenu(t.mailbox.settings);
   await screen.findByText(t.mailbox.standing.on);
   await click(t.common.close);
   expect(offer()).toBeNull();
@@ -219,7 +219,7 @@ test('the consent to the mailbox covers the file servers, so no offer follows it
 
 test('in the settings an admin names own servers, or switches them off', async () => {
   const fake = show({});
-  await chooseInGroupMenu(t.mailbox.settings);
+  await chooseInGroupMenu(t.reach.menu);
   await userEvent.click(screen.getByText(t.mailbox.files.own.title));
   await userEvent.type(screen.getByLabelText(t.mailbox.files.own.field), 'x.example{Enter}');
   await click(t.mailbox.files.switchOff);
@@ -229,7 +229,7 @@ test('in the settings an admin names own servers, or switches them off', async (
 
 test('another member only sees the servers', async () => {
   show({ status: alone(ON, 2) });
-  await chooseInGroupMenu(t.mailbox.settings);
+  await chooseInGroupMenu(t.reach.menu);
   const section = within(screen.getByRole('region', { name: t.mailbox.files.title }));
   section.getByText('q.example');
   expect(section.queryByRole('button')).toBeNull();

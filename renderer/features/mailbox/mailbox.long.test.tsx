@@ -1,6 +1,6 @@
 /** Tests that the window's words about the mailbox are true, and that only admins are offered the group's choices. */
 import userEvent from '@testing-library/user-event';
-import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
+import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -186,49 +186,24 @@ test('going on is offered after 14 days without a quorum, and not before', () =>
 
 test('the settings say whom mail does not reach, and why', async () => {
   show({ status: alone({ mailbox: mailbox({ unreachable: [ben.key, chiara.key] }) }) });
-  await chooseInGroupMenu(t.mailbox.settings);
+  await chooseInGroupMenu(t.reach.menu);
   await screen.findByText(t.mailbox.unreachable([ben.name, chiara.name]));
 });
 
 test('a member who is no admin can stay out, but not decide for the group', async () => {
   const fake = show({ status: alone({ mailbox: mailbox() }, 2) });
-  await chooseInGroupMenu(t.mailbox.settings);
+  await chooseInGroupMenu(t.reach.menu);
   screen.getByText(t.mailbox.onlyAdmins([ben.name]));
   expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
   await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));
   expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: true } }]);
 });
 
-test('“Somewhere else” explains the mailbox first, and says so if no relay passes', async () => {
-  const fake = show({ status: alone() }, { mailbox: 'undecided' });
+test('the settings say so if no relay passes', async () => {
+  const fake = show({ status: alone() });
   const message = t.mailbox.nonePasses;
   fake.answers.relayChoice = err({ code: 'NOT_READY', message, fatal: false });
-  await click(t.header.invite);
-  const elsewhere = screen.getByRole('button', { name: RegExp(t.invite.places.elsewhere.name) });
-  expect(elsewhere.textContent).toContain(t.mailbox.explained);
-  await userEvent.click(elsewhere);
-  const dialog = screen.getByRole('dialog');
-  await waitFor(() => expect(dialog.textContent).toContain(message));
-  expect(dialog.textContent).not.toContain(t.mailbox.explained);
-  expect(fake.asked('chooseRelays')).toHaveLength(1);
-});
-
-test('“Somewhere else” tells a member who is no admin who can switch the mailbox on', async () => {
-  const fake = show({ status: alone({}, 2) }, { mailbox: 'undecided' });
-  await click(t.header.invite);
-  await click(RegExp(t.invite.places.elsewhere.name));
-  await screen.findByText(t.mailbox.askAdmin([ben.name]));
-  expect(fake.asked('chooseRelays')).toEqual([]);
-});
-
-test.each([
-  ['an admin of a group on the internet', alone({ natTraversal: 'on' }), 'undecided', true],
-  ['an admin who has answered', alone({ natTraversal: 'on' }), 'decided', false],
-  ['another member', alone({ natTraversal: 'on' }, 2), 'undecided', false],
-  ['a group for one network', alone(), 'undecided', false],
-  ['an app without the mailbox', alone({ natTraversal: 'on' }), undefined, false],
-])('the offer to %s', async (_, now, decision, isOffered) => {
-  show({ status: now }, { mailbox: decision });
-  await screen.findByRole('log');
-  expect(screen.queryByRole('button', { name: t.mailbox.switchOn }) !== null).toBe(isOffered);
+  await chooseInGroupMenu(t.reach.menu);
+  await click(t.mailbox.switchOn);
+  await screen.findByText(message);
 });

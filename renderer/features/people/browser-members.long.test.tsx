@@ -78,6 +78,6 @@ test('an admin forbids browsers, and the switch says that this is not in force y
 test('other members have no such switch', async () => {
   renderGroup(2, 3);
   await chooseInGroupMenu(t.groupInfo.title);
-  await screen.findByRole('checkbox', { name: t.invite.natTraversal });
+  await screen.findByRole('dialog');
   expect(screen.queryByRole('checkbox', { name: t.browser.allow })).toBeNull();
 });

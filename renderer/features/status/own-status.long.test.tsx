@@ -27,7 +27,7 @@ const factsIn = (region) =>
 test('every tab shows the own name, id, role, leader and address; members show id and state', async () => {
   const now = status({ peers: [peer(2, { connected: false }), peer(3)] });
   renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
-  const facts = ['Follower', 'Yes, 2 of 3', '192.168.1.11:6001'];
+  const facts = ['Follower', 'Yes, 2 of 3', '192.168.1.11:6001', 'In this network'];
   expect((await panel()).textContent).toContain('Ann (id 1)Chiara leads highest id online: 3');
   expect(factsIn(await panel())).toEqual(facts);
   const roster = within(screen.getByRole('tabpanel', { name: 'People' })).getAllByRole('listitem');
@@ -75,12 +75,13 @@ test('a narrow lab tile keeps the panel visible, and its title follows the role'
   await waitFor(() => expect(document.title).toBe('Ann · leader'));
 });
 
-test('“Invite” shows address and code at once; a used code names the new member, and offers another', async () => {
+test('“Invite” has address and code; a used code names the new member, and offers another', async () => {
   const fake = createFakeBridge();
   renderApp(fake);
   await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-  const part = await screen.findByRole('region', { name: 'For “Join by address”' });
-  await within(part).findByText(/^They type this address in the same network/);
+  const part = await screen.findByRole('dialog');
+  within(part).getByText(/^In this network they can type/);
+  await within(part).findByText('K7QF-M2XA-9RTBC');
   expect(factsIn(part)).toEqual(['192.168.1.11:6001', 'K7QF-M2XA-9RTBC']);
   const came = (invitedWith) => {
     const members = [...status().members, { ...member(4), voter: true, invitedWith }];
@@ -100,7 +101,7 @@ test('the panel and “Invite” follow a change of network, with the other addr
   renderApp(fake);
   const parts = [await panel()];
   await userEvent.click(screen.getByRole('button', { name: 'Invite' }));
-  parts.push(await screen.findByRole('region', { name: 'For “Join by address”' }));
+  parts.push(await screen.findByRole('dialog'));
   await within(parts[1]).findByText('192.168.1.11:6001');
   expect(screen.queryByText('Other addresses')).toBeNull();
   const address = `10.5.0.7:6002,10.8.0.2:6002,${'a'.repeat(64)}.dht.alt:1`;
@@ -140,4 +141,14 @@ test('the panel follows an election, a slow network and a lost quorum, and copie
   await within(region).findByText('The network is slow.');
   await userEvent.click(within(region).getByRole('button', { name: 'Copy address' }));
   expect(asked(fake, 'copyText')).toMatchObject([{ text: '192.168.1.11:6001' }]);
+});
+
+test('the panel names the absent members once, and leaves the waiting messages to the composer', async () => {
+  const fake = createFakeBridge();
+  renderApp(fake);
+  const region = await panel();
+  act(() => fake.emit('status-changed', status({ established: false, leader: null, peers: [] })));
+  await within(region).findByText('No, 1 of 3');
+  expect(region.textContent.match(/Ben Okafor or Chiara/g)).toHaveLength(1);
+  expect(screen.getAllByText(/^Your messages are sent as soon as/)).toHaveLength(1);
 });

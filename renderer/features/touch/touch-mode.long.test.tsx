@@ -202,7 +202,7 @@ test('whom the mailbox does not reach is said in its settings, in the group’s 
   const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
   onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
   const missed = t.mailbox.unreachable([member(2).name]);
-  await chooseInGroupMenu(t.group.manage, t.mailbox.settings);
+  await chooseInGroupMenu(t.group.manage, t.reach.menu);
   await screen.findByText(missed);
 });
 

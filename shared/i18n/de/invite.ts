@@ -45,11 +45,10 @@ export const invite = {
     forEver: 'für immer',
     renew: 'Neuen Link erstellen',
     noCode: 'Dieser Link ist zu lang für einen QR-Code.',
-    onlyYou: (isNear: boolean) =>
-      `Sie können beitreten, solange du ${isNear ? 'in diesem Netz ' : ''}online bist.`,
+    onlyYou: 'Sie können beitreten, solange du online bist.',
     stayOnline: 'Lockstep mit diesem Computer starten',
-    hosts: (others: readonly string[], isNear: boolean) =>
-      `Sie können beitreten, solange jemand von euch ${isNear ? 'in diesem Netz ' : ''}online ist: ${or(['du', ...others])}.`,
+    hosts: (others: readonly string[]) =>
+      `Sie können beitreten, solange jemand von euch online ist: ${or(['du', ...others])}.`,
     trust: 'Wer beitritt, kann alles lesen, was hier gesagt wurde.',
     more: 'Weitere Möglichkeiten',
     all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,

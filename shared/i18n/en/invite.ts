@@ -47,11 +47,10 @@ export const invite = {
     forEver: 'for ever',
     renew: 'Make a new link',
     noCode: 'This link is too long for a QR code.',
-    onlyYou: (isNear: boolean) =>
-      `They can join while you are online${isNear ? ' in this network' : ''}.`,
+    onlyYou: 'They can join while you are online.',
     stayOnline: 'Start Lockstep with this computer',
-    hosts: (others: readonly string[], isNear: boolean) =>
-      `They can join while ${or(['you', ...others])} is online${isNear ? ' in this network' : ''}.`,
+    hosts: (others: readonly string[]) =>
+      `They can join while ${or(['you', ...others])} is online.`,
     trust: 'Whoever joins can read everything that was said here.',
     more: 'More options',
     all: (invites: number) => `All open invitations (${count(invites)})`,
