@@ -399,6 +399,11 @@ function StatusLine(props: {
   }
   if (warning !== '') return <p role="status">{warning}</p>;
   if (typingText !== '') return <p>{typingText}</p>;
-  if (props.hint !== '') return <p title={props.hint}>{props.hint}</p>;
+  if (props.hint !== '')
+    return (
+      <p className="composer-reason" aria-live="polite" title={props.hint}>
+        {props.hint}
+      </p>
+    );
   return props.text === '' ? null : <FormatHelp />;
 }

@@ -179,7 +179,7 @@ function Invitation(props: {
       )}
       <TermsLine invite={invite} onChange={invites.make} />
       <InviteAccessHint invite={invite} />
-      <PreviewPrompt link={link} />
+      <PreviewPrompt link={link} look="link" />
       {isByMail && <OfflineJoinOptions link={link} isInviteCopied={copied === 'yes'} />}
       {!isByMail && !isLanOnlyLink(link) && !isOnlyHere && (
         <p className="field-hint">

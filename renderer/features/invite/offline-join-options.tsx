@@ -22,7 +22,7 @@ export function OfflineJoinOptions({
   );
   if (useChat(hasServerMember)) return null;
   if (!isOffered || !isSiteLink(link))
-    return <p className="invite-hosts">{t.mailbox.invite.anyTime}</p>;
+    return <p className="field-hint">{t.mailbox.invite.anyTime}</p>;
   const add = (): void => {
     void createPairingLink({ medium: 'site' });
     openDialog({ kind: 'devices', returnTo: 'invite' });

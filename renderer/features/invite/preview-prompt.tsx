@@ -21,7 +21,13 @@ export function previewKindOf(state: ChatState): 'intro' | 'info' | 'empty' {
   return description !== undefined || pins.length > 0 ? 'info' : 'empty';
 }
 
-export function PreviewPrompt({ link }: { readonly link: string }) {
+export function PreviewPrompt({
+  link,
+  look = 'plain',
+}: {
+  readonly link: string;
+  readonly look?: 'plain' | 'link';
+}) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
   const isOffered = useChat(
     (state) => mayEditInfo(state.status) && previewKindOf(state) === 'empty',
@@ -32,7 +38,10 @@ export function PreviewPrompt({ link }: { readonly link: string }) {
   return (
     <>
       {isOffered && isMailLink(link) && (
-        <Button onClick={({ currentTarget }) => setInviteDialog(currentTarget.closest('dialog'))}>
+        <Button
+          look={look}
+          onClick={({ currentTarget }) => setInviteDialog(currentTarget.closest('dialog'))}
+        >
           {t.mailbox.invite.welcome}
         </Button>
       )}

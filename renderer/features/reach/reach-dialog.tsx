@@ -33,10 +33,10 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       {mayChoose && listens && !isLocal && (
         <div className="reach-line">
-          <p className="field-hint">{no.problem ?? t.reach.noHint}</p>
           <Button aria-disabled={no.isBusy} onClick={() => no.choose(false)}>
             {t.reach.no}
           </Button>
+          <p className="field-hint">{no.problem ?? t.reach.noHint}</p>
         </div>
       )}
       <details className="reach-advanced">

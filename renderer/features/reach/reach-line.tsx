@@ -18,18 +18,16 @@ export function ReachLine({ command }: { readonly command: ReturnType<typeof use
   return (
     <div className="reach-line">
       <p role="status">
-        <strong>{t.reach.standing[reach]}</strong>{' '}
+        <strong>{t.reach.standing[isOpen && reach === 'anywhere' ? 'together' : reach]}</strong>{' '}
         {asksAdmin && t.reach.askAdmin(adminNames(status))}
-        {isOpen && mayChoose && <span className="field-hint">{t.reach.wouldReveal}</span>}
-        {!isBusy && status.reach?.lacksMailbox === true && (
-          <span className="field-hint">{t.reach.lacksMailbox}</span>
-        )}
+        {!isBusy && status.reach?.lacksMailbox === true && t.reach.lacksMailbox}
       </p>
       {mayChoose && (isOpen || isBusy) && (
         <Button aria-disabled={isBusy} onClick={() => choose(true)}>
           {isBusy ? t.reach.preparing : t.reach.yes}
         </Button>
       )}
+      {isOpen && mayChoose && <p className="field-hint">{t.reach.yesReveals}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
     </div>
   );

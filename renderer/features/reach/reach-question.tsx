@@ -1,5 +1,4 @@
 /** Asks an admin, once another person has joined, whether the group is to work from anywhere. */
-import { Globe } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
@@ -27,7 +26,6 @@ export function ReachQuestion() {
   return (
     <Banner kind="reach">
       <div className="reach-question" role="group" aria-label={t.reach.title}>
-        <Globe size={16} aria-hidden />
         <p>
           <strong>{t.reach.question}</strong> {problem ?? t.reach.wouldReveal}
         </p>

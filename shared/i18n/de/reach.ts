@@ -10,18 +10,21 @@ export const reach = {
   reach: {
     title: 'Wo die Gruppe funktioniert',
     menu: 'Wo sie funktioniert …',
-    works: 'Geht',
+    works: 'Funktioniert',
     short: { local: 'In diesem Netz', anywhere: 'Von überall', out: 'Ohne dich' },
     change: 'Ändern, wo die Gruppe funktioniert',
     standing: {
       local: 'Funktioniert nur in diesem Netz.',
       anywhere: 'Funktioniert von überall.',
+      together: 'Funktioniert zwischen Netzen nur, solange ihr gleichzeitig online seid.',
       out: 'Du machst nicht mit und erreichst nur Leute in deinem Netz.',
     },
     reveals:
       'Öffentliche Server und Mitglieder sehen deine Internetadresse, aber kein Server sieht deine Nachrichten.',
     wouldReveal:
       'Öffentliche Server und Mitglieder sehen dann die Internetadresse jedes Mitglieds, aber kein Server sieht die Nachrichten.',
+    yesReveals:
+      'Damit sie von überall funktioniert, sehen Mitglieder und öffentliche Server eure Internetadressen. Kein Server sieht die Nachrichten.',
     question: 'Soll diese Gruppe auch von zu Hause funktionieren?',
     yes: 'Von überall nutzen',
     notNow: 'Jetzt nicht',

@@ -16,11 +16,15 @@ export const reach = {
     standing: {
       local: 'Works in this network only.',
       anywhere: 'Works from anywhere.',
+      together: 'Works between networks only while you are online together.',
       out: 'You stay out, so you reach only people in your network.',
     },
     reveals: 'Members and public servers see your internet address. No server sees your messages.',
     wouldReveal:
       'Members and public servers then see everybody’s internet address. No server sees the messages.',
+    /** Beside the yes, where no question precedes it. */
+    yesReveals:
+      'To work from anywhere, it shows everybody’s internet address to members and public servers. No server sees the messages.',
     question: 'Should this group also work from home?',
     yes: 'Work from anywhere',
     notNow: 'Not now',
