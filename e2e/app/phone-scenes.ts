@@ -8,7 +8,7 @@ export const SMALL_PHONE = { width: 360, height: 740 };
 
 /** Scenes that a browser never shows. */
 const DESKTOP_ONLY =
-  /nearby|-request$|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|enter-site|copied))/;
+  /nearby|-request$|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|enter-site|copied|qr))/;
 
 export const PHONE_SCENES = SCENE_NAMES.filter((name) => !DESKTOP_ONLY.test(name));
 
