@@ -391,10 +391,11 @@ describe('chats of two', () => {
       await until(() => expect(ada.people('Lab')).toContain(other.name));
       await other.untilSettled('Lab');
       await startChat('Lab', ada, other);
-      await untilMailing(other.name, [ada]);
-      await expect.poll(() => ada.status(other.name).mailbox.unreachable).toEqual([]);
       await other.quit();
     }
+    // A chat stays in the DHT until mail reaches the other person.
+    const unreachable = () => others.flatMap(({ name }) => ada.status(name).mailbox.unreachable);
+    await expect.poll(unreachable, { timeout: 10 * MINUTE_MS }).toEqual([]);
     ada.session.select(ada.group('Lab').ref);
     await ada.quit();
     goHome([ada]);
