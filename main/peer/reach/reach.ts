@@ -33,8 +33,6 @@ export class Reach implements StatusExtension {
   readonly #deps: ReachDeps;
   readonly #restAlarm: Alarm;
   #awakeUntil = -Infinity;
-  /** The stored pending records, which may hold a chat's relays and mail keys, are applied in the first turn. */
-  #hasHadTurn = false;
 
   constructor(deps: ReachDeps) {
     this.#deps = deps;
@@ -92,8 +90,7 @@ export class Reach implements StatusExtension {
 
   afterTurn({ events }: Ready, hasStatusChanged: boolean): void {
     if (this.#deps.group.roster.direct !== null && events.some(isNewContent)) this.wake();
-    if (!hasStatusChanged && this.#hasHadTurn) return;
-    this.#hasHadTurn = true;
+    if (!hasStatusChanged) return;
     // An earlier opt-out is in the mailbox's settings, which are not loaded while the mailbox is off.
     if (this.#mayFollow && !this.#deps.mailbox.hasSettings) this.#deps.guard(() => this.open());
     else this.refresh();
@@ -173,7 +170,6 @@ export class Reach implements StatusExtension {
     const { files, group, mailbox, options } = this.#deps;
     if (options.followsReach !== true || group.roster.direct === null) return false;
     if (monotonicNow() < this.#awakeUntil || files.undelivered > 0) return false;
-    if (!this.#hasHadTurn) return true;
     return mailbox.isOn && mailbox.isParticipating && mailbox.topology.unreachable.length === 0;
   }
 
