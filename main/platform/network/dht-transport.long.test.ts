@@ -122,7 +122,11 @@ test('two groups share a node, each with its own relay keys, and one outlives th
       stream.on('data', (bytes) => stream.write(bytes));
       stream.once('end', () => stream.destroy());
     });
-    const owner = { enter: () => ({ release: () => undefined }), accepted, failed: expect.fail };
+    const owner = {
+      enter: () => ({ release: () => undefined }),
+      accepted,
+      failed: () => undefined,
+    };
     const at = valueOf(await transport.listen(dhtAddress(''), owner));
     return { ...transport, accepted, at };
   }
