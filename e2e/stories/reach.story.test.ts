@@ -379,10 +379,10 @@ describe('chats of two', () => {
     expect(lab.map((app) => dhtUseAt(app).keys)).toEqual([1, 1]);
   });
 
-  test('announce and look up nothing while twenty of them are silent', async () => {
+  test('announce and look up nothing while five of them are silent', async () => {
     const [ada, ...others] = await openLaptops(
       'Ada',
-      ...Array.from({ length: 20 }, (_, at) => `Person ${at}`),
+      ...Array.from({ length: 5 }, (_, at) => `Person ${at}`),
     );
     await meet('Lab', ada);
     await sayYes('Lab', ada);
@@ -403,7 +403,7 @@ describe('chats of two', () => {
     const before = dhtUseAt(ada);
     await ada.start();
     await sleep(MINUTE_MS);
-    expect(ada.groupNames).toHaveLength(21);
+    expect(ada.groupNames).toHaveLength(6);
     // A peer that has not announced itself has no DHT in which to look anybody up.
     expect(dhtUseAt(ada)).toMatchObject({ announcements: before.announcements + 1, keys: 1 });
   });

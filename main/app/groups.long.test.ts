@@ -1150,7 +1150,7 @@ describe('an open group', () => {
     expect(order).toEqual(['node has left', 'may end']);
   });
 
-  test('a sole voter’s group stays listed until the handover is posted', async () => {
+  test('a sole voter who leaves is asked to keep the app open until the handover is posted', async () => {
     const ref = await openGroup();
     const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 };
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), mailbox } });
@@ -1160,10 +1160,11 @@ describe('an open group', () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const twice = [manager.leavePermanently(session), manager.leavePermanently(session)];
     await vi.advanceTimersByTimeAsync(15_000);
-    const wasListed = manager.get(ref) !== null;
+    const meanwhile = [manager.get(ref), manager.debt];
     posted.open();
     await Promise.all(twice);
-    expect([wasListed, manager.get(ref)]).toEqual([true, null]);
+    expect(meanwhile).toEqual([null, 'actions']);
+    await vi.waitFor(() => expect(manager.debt).toBeNull());
   });
 
   test('a fork waits for a slow peer to close, and a request waits for the fork', async () => {
