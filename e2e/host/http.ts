@@ -8,6 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import type { Route } from '../../main/platform/route.ts';
 import { isPublicName } from '../../main/util/public-name.ts';
 import { connectedStreams, LOOPBACK } from './connections.ts';
+import { behindLine } from './slow-line.ts';
 
 export { USER_AGENT } from '../../main/platform/route.ts';
 
@@ -59,7 +60,7 @@ function agentFor({ hostname, port, protocol }: URL): Agent {
     const server = servers.get(`${hostname}:${port || 443}`);
     if (server === undefined) far.destroy();
     else server.emit('connection', far);
-    return near;
+    return behindLine(near);
   };
   return Object.assign(new Agent(), { createConnection, protocol });
 }

@@ -27,6 +27,7 @@ import { resetOutages, whenDiskRuns } from './outages.ts';
 import { installRandomness } from './randomness.ts';
 import { resetRelays } from './relays.ts';
 import { memoryTransport, resetListeners } from './transport.ts';
+import { resetLine } from './slow-line.ts';
 
 const realFiles = { ...files };
 const quickCrypto: Partial<Crypto> = {
@@ -46,6 +47,7 @@ export function installPlatform(seed: number): void {
   syncBuiltinESMExports();
   installHttp();
   resetOutages();
+  resetLine();
   resetListeners();
   resetNetworks();
   resetDht();

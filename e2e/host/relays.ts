@@ -3,6 +3,7 @@ import { FakeRelay } from '../../main/peer/mailbox/nostr/testing/fake-relays.ts'
 import type { WebSockets } from '../../main/peer/platform/websocket.ts';
 import type { TestRelay, TestRelayOptions } from '../../main/server/testing/test-relay.ts';
 import { nextPort, passesGuard } from './http.ts';
+import { socketBehindLine } from './slow-line.ts';
 
 /** By URL, without a query or a last slash. */
 export const relays = new Map<string, FakeRelay>();
@@ -15,7 +16,8 @@ export function resetRelays(): WebSockets {
     connect(dialled, { isPublicOnly }, listener) {
       const isForbidden = isPublicOnly && !passesGuard(new URL(dialled));
       const relay = relays.get(dialled.replace(/\/?(?:\?.*)?$/, ''));
-      if (relay !== undefined && !isForbidden) return relay.connect(listener);
+      if (relay !== undefined && !isForbidden)
+        return socketBehindLine((near) => relay.connect(near), listener);
       const timer = setTimeout(() => listener.ended(isForbidden ? 'forbidden' : 'lost'));
       return { send: () => undefined, close: () => clearTimeout(timer) };
     },

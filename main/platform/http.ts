@@ -2,6 +2,7 @@
 import { Agent, type IncomingMessage, request as plainRequest } from 'node:http';
 import { Agent as SecureAgent, request as secureRequest } from 'node:https';
 import type { HttpFailure, HttpOutcome, HttpRequest } from '../peer/platform/http.ts';
+import { trackConnectError } from './connect-attempts.ts';
 import { routeTo, USER_AGENT } from './route.ts';
 import { isCertificateError, type Trust, withSystemAuthorities } from './system-authorities.ts';
 
@@ -15,6 +16,7 @@ export function httpRequest(request: HttpRequest): Promise<HttpOutcome> {
 }
 
 function failureOf(error: NodeJS.ErrnoException | undefined): HttpFailure {
+  trackConnectError(error);
   const code = error?.code ?? '';
   if (code === 'ENOTFOUND') return 'no-name';
   // A proxy that has no certificate for the name ends the handshake, which is EPROTO.
@@ -39,7 +41,7 @@ async function send(request: HttpRequest, trust: Trust): Promise<HttpOutcome> {
   for await (const chunk of response as AsyncIterable<Buffer>) {
     if ((length += chunk.length) > responseBytesMax) return 'lost';
     chunks.push(chunk);
-    onData();
+    onData(chunk.length);
   }
   // A server may answer without reading the body.
   if (!outgoing.writableFinished) outgoing.destroy();

@@ -1,18 +1,17 @@
 /** How a request reaches a relay, a file server or a push service: directly or through a proxy, and past the SSRF guard. */
 import type { LookupAddress } from 'node:dns';
 import { lookup } from 'node:dns/promises';
-import { isIP, type LookupFunction, setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
+import { isIP, type LookupFunction } from 'node:net';
 import type { Agent } from 'node:http';
 import { isPublicName } from '../util/public-name.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
+// oxlint-disable-next-line import/no-unassigned-import -- it sets Node's timeout for each address
+import './connect-attempts.ts';
 import { proxyFor } from './proxy.ts';
 import { isPublicIpAddress } from './ssrf-guard.ts';
 
 /** A network with a proxy may never answer DNS queries for outside names. */
 const LOOKUP_BEHIND_PROXY_MS = 2_000;
-
-// By default Node abandons each of a host's addresses except the last after 250 ms, less than a round trip to a distant relay.
-setDefaultAutoSelectFamilyAttemptTimeout(2_000);
 
 /** Cloudflare challenges a request without this header. It has no version, which would help to tell members apart. */
 export const USER_AGENT = { 'User-Agent': 'Lockstep' } as const;

@@ -1,6 +1,7 @@
 /** `WebSockets` on the `ws` package, which is loaded by the first connection. */
 import { once } from 'node:events';
 import type { WebSocket } from 'ws';
+import { trackConnectError } from './connect-attempts.ts';
 import { watchNetwork } from './network/network-watch.ts';
 import { routeTo, USER_AGENT } from './route.ts';
 import { type Trust, withSystemAuthorities } from './system-authorities.ts';
@@ -34,9 +35,10 @@ class NodeWebSocket implements WebSocketClient {
 
   constructor(url: string, options: WebSocketOptions, listener: WebSocketListener) {
     this.#listener = listener;
-    withSystemAuthorities((trust) => this.#connect(url, options, trust)).catch(() =>
-      this.#end('lost'),
-    );
+    withSystemAuthorities((trust) => this.#connect(url, options, trust)).catch((error: unknown) => {
+      trackConnectError(error);
+      this.#end('lost');
+    });
   }
 
   get #isClosed(): boolean {

@@ -10,6 +10,7 @@ export function guardedRelays(pool: Relays, guard: Guard): Relays {
     return value;
   };
   return {
+    line: pool.line,
     subscribe: (filter, listener) =>
       pool.subscribe(filter, {
         since: (relay, key) => valueOr(wallNow(), () => listener.since(relay, key)),

@@ -15,6 +15,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromBearerInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
+import { SharedLine } from '../network/shared-line.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
@@ -68,6 +69,7 @@ async function adaAndEve() {
       return { id: randomUUID(), storedAt: RELAYS };
     },
     lacks: () => Promise.resolve(null),
+    line: new SharedLine(),
     tokensOf: () => 10,
     retrySoon: () => undefined,
     statusOf: (url) => ({ url, state: 'ok' }),

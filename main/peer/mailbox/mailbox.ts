@@ -141,8 +141,9 @@ export class Mailbox implements StatusExtension {
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const { allowed = [], dial } = this.#deps.mailboxOptions?.fileServers ?? {};
+    const line = (await this.#deps.mailboxOptions?.relays())?.line;
     return Promise.all(
-      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, dial)),
+      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, dial, line)),
     );
   }
 
@@ -256,6 +257,11 @@ export class Mailbox implements StatusExtension {
   }
 
   close(): Promise<void> {
+    // A removed peer stays open for reading, and this status is its last.
+    if (this.#status !== null) {
+      const { isFetching: _fetching, isTransferring: _transferring, ...idle } = this.#status;
+      this.#status = idle;
+    }
     return this.#mailboxLifecycle.close();
   }
 

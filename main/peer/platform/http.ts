@@ -11,8 +11,8 @@ export interface HttpRequest {
   readonly responseBytesMax: number;
   /** The caller's timeout. */
   readonly signal: AbortSignal;
-  /** Called whenever a piece of the response's body arrives. */
-  readonly onData: () => void;
+  /** Called whenever a piece of the response's body arrives, with its length. */
+  readonly onData: (bytes: number) => void;
 }
 
 export interface HttpResponse {

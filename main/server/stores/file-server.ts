@@ -15,7 +15,7 @@ import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { INCOMING_FOLDER, SERVED_BLOBS_FOLDER } from '../../platform/server-folder.ts';
 import { type BlossomToken, parseToken } from './blossom-token.ts';
-import { BLOB_READS, BLOB_WRITES, CHUNK_BYTES, TRANSFER_MS_MAX } from './limits.ts';
+import { BLOB_READS, BLOB_WRITES, CHUNK_BYTES, TRANSFER_PROGRESS_MIN } from './limits.ts';
 import { isPass } from './pass.ts';
 import type { StoreThread } from './store-thread.ts';
 
@@ -101,7 +101,12 @@ export class FileServer {
 
   async #serve(exchange: Exchange, hash: string | undefined): Promise<void> {
     const { request, response } = exchange;
-    const deadline = setTimeout(() => response.destroy(), TRANSFER_MS_MAX);
+    const moved = (): number => request.socket.bytesRead + request.socket.bytesWritten;
+    let movedBefore = moved();
+    const deadline = setInterval(() => {
+      if (moved() < movedBefore + TRANSFER_PROGRESS_MIN.bytes) response.destroy();
+      movedBefore = moved();
+    }, TRANSFER_PROGRESS_MIN.periodMs);
     // Node discards an unread body, so that a client that is still sending gets its answer. An oversized one is cut off.
     if ('transfer-encoding' in request.headers || lengthOf(request) > SEALED_PART_BYTES_MAX)
       response.setHeader('connection', 'close');
@@ -112,7 +117,7 @@ export class FileServer {
     });
     if (refusal !== null && !response.headersSent)
       response.writeHead(refusal[0], { 'x-reason': refusal[1], 'content-length': 0 }).end();
-    clearTimeout(deadline);
+    clearInterval(deadline);
     this.#running.delete(response);
   }
 

@@ -65,7 +65,7 @@ export const BLOB_READS = {
   aSecond: 3_000,
   aSecondPerSource: 1_500,
 };
-/** A client gives up on a part after two minutes. */
-export const TRANSFER_MS_MAX = 150_000;
+/** A transfer is cut off unless it moves this many bytes in each period: 3.5 kbit/s, as a few downloads may share a slow line. */
+export const TRANSFER_PROGRESS_MIN = { bytes: 64 * KIB, periodMs: 150_000 };
 /** The quota counts a smaller blob as this much, for its inode and its row. A client's smallest has 17 KiB. */
 export const BLOB_CHARGE_BYTES_MIN = 16 * KIB;

@@ -40,6 +40,8 @@ interface FileServerFaults {
   bodyBytesMax?: number;
   /** Added to the server's clock, also in its `Date` header. */
   clockOffsetMs?: number;
+  /** Judges a token only after the body has arrived, as behind a buffering proxy. */
+  buffers?: boolean;
   /** Counts down. At zero, the server destroys the connection of each request. */
   requestsLeft?: number | undefined;
   /** For each body, in both directions. */
@@ -88,6 +90,7 @@ class FileServerCore {
   readonly requests: { readonly method: string; readonly path: string; status: number }[] = [];
   readonly faults: FileServerFaults = {};
   readonly #owners = new Map<string, Set<string>>();
+  readonly #arrivalsS = new WeakMap<IncomingMessage, number>();
 
   /** Rejects if the connection ends early. */
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -100,6 +103,7 @@ class FileServerCore {
     }
     if (faults.requestsLeft !== undefined) faults.requestsLeft--;
     if (faults.stalls === true) return;
+    if (faults.buffers !== true) this.#arrivalsS.set(request, this.#nowS);
     const closed = new AbortController();
     response.on('close', () => closed.abort());
     const bytes = await buffer(this.#throttle(request, closed.signal));
@@ -189,19 +193,21 @@ class FileServerCore {
   }
 
   #authorize(
-    { headers }: IncomingMessage,
+    request: IncomingMessage,
     { hash, verb }: { readonly verb: string; readonly hash: string },
     act: (key: string) => Reply,
   ): Reply {
+    const { headers } = request;
+    const nowS = this.#arrivalsS.get(request) ?? this.#nowS;
     if (headers.authorization === undefined) return refusal(401, 'Missing token');
     const token = parseToken(headers.authorization);
     if (token === null) return refusal(400, 'Bad encoding, kind or signature of the token');
     if (token.content === '') return refusal(400, 'Token without a description');
-    if (token.created_at > this.#nowS) return refusal(400, 'Token from the future');
-    if (this.#nowS - token.created_at > TOKEN_AGE_S_MAX) return refusal(400, 'Token too old');
+    if (token.created_at > nowS) return refusal(400, 'Token from the future');
+    if (nowS - token.created_at > TOKEN_AGE_S_MAX) return refusal(400, 'Token too old');
     const expiration = tagValue(token, 'expiration') ?? '';
     if (!/^\d+$/.test(expiration)) return refusal(400, 'Token without an expiration');
-    if (Number(expiration) <= this.#nowS) return refusal(401, 'Token expired');
+    if (Number(expiration) <= nowS) return refusal(401, 'Token expired');
     const has = (name: string, value: string): boolean =>
       token.tags.some((tag) => tag[0] === name && tag[1] === value);
     // Rejects any token with a `server` tag, as blossom-server 5.2 does unless its `publicDomain` is set.

@@ -30,7 +30,7 @@ async function send(request: HttpRequest): Promise<HttpOutcome> {
       return 'lost';
     }
     chunks.push(next.value);
-    onData();
+    onData(next.value.length);
   }
   const date = Date.parse(response.headers.get('date') ?? '');
   return { status: response.status, date, body: concatBytes(...chunks) };

@@ -4,12 +4,9 @@ import { wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import type { BlobState, UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
-import { hashOfPart, HEDGE_MS } from './blossom-client.ts';
+import { hashOfPart } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
-
-/** Once two uploads of a blob have started, a further server is tried only after this long without progress. */
-const SPARE_SERVER_DELAY_MS = 30_000;
 
 export interface BlobSource {
   readonly partCount: number;
@@ -42,24 +39,28 @@ export class BlobUploader {
   }
 
   /**
-   * Checks which parts the servers have, and uploads the rest. It uploads to one server after another, so that a slow uplink completes
-   * one copy early; the next one also starts when a server stalls. Resolves with whether there are enough copies.
+   * Checks which parts the servers have, and uploads the rest. The second copy is queued once the first is complete or makes no progress,
+   * and a further server is tried only in place of one that has failed. Resolves with whether there are enough copies.
    */
   async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { isClosed, topology, mailStore } = this.#context;
+    const { client, isClosed, topology, mailStore } = this.#context;
     const partsAt = (server: string): number => upload.served[server] ?? 0;
     const progress = (): number => Object.values(upload.served).reduce((a, b) => a + b, 0);
-    const copying: Promise<void>[] = [];
+    const copying = new Set<Promise<void>>();
     let copies = 0;
     for (const server of topology.fileServers.toSorted((a, b) => partsAt(b) - partsAt(a))) {
+      while (copying.size > 0 && copies + copying.size >= this.copiesNeeded)
+        await Promise.race(copying);
       if (copies >= this.copiesNeeded) break;
-      const copy = this.#copyTo(server, upload, source).then(
-        (isWhole) => void (copies += Number(isWhole)),
-      );
-      copying.push(copy);
-      const stallMs =
-        copying.length < COPIES ? HEDGE_MS * Math.min(3, source.partCount) : SPARE_SERVER_DELAY_MS;
-      for (let before = -1; before < progress(); await waitAtMost(Promise.all(copying), stallMs))
+      const isSecondCopy = copies + copying.size > 0;
+      const copy = this.#copyTo(server, upload, source, isSecondCopy).then((isWhole) => {
+        copies += Number(isWhole);
+        copying.delete(copy);
+      });
+      copying.add(copy);
+      if (isSecondCopy) continue;
+      const stallMs = client.hedgeMs * Math.min(3, source.partCount);
+      for (let before = -1; before < progress(); await waitAtMost(copy, stallMs))
         before = progress();
     }
     await Promise.all(copying);
@@ -70,7 +71,12 @@ export class BlobUploader {
   }
 
   /** Copies a blob to one server. While a part is sent, the previous one is read back and the next one is sealed. */
-  async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
+  async #copyTo(
+    server: string,
+    upload: UploadState,
+    source: BlobSource,
+    isSecondCopy: boolean,
+  ): Promise<boolean> {
     const { client, isClosed, mailStore } = this.#context;
     const sealedPart = withReadAhead(source.partCount, async (index) => {
       const part = await source.sealedPart(index);
@@ -88,7 +94,13 @@ export class BlobUploader {
     };
     let confirmed = Promise.resolve(true);
     for (let index = 0; index < source.partCount; index++) {
-      const outcome = await this.#sendPart(server, index, upload, { ...source, sealedPart });
+      const outcome = await this.#sendPart(
+        server,
+        index,
+        upload,
+        { ...source, sealedPart },
+        isSecondCopy,
+      );
       if (!(await confirmed) || outcome === 'failed') return false;
       confirmed = confirm(index, outcome);
     }
@@ -101,6 +113,7 @@ export class BlobUploader {
     index: number,
     upload: UploadState,
     source: BlobSource,
+    isSecondCopy: boolean,
   ): Promise<Uint8Array | 'failed' | 'present'> {
     const { client, isClosed, topology, mailStore } = this.#context;
     let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
@@ -116,7 +129,9 @@ export class BlobUploader {
     if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
     mailStore.scheduleSave();
     part ??= await source.sealedPart(index);
-    return part !== null && (await client.upload(server, hash, part)) === null ? part : 'failed';
+    return part !== null && (await client.upload(server, hash, part, isSecondCopy)) === null
+      ? part
+      : 'failed';
   }
 
   /** Queues the deletion of a blob whose upload has ended. */

@@ -1,6 +1,7 @@
 import { startTestFileServer } from '../../../server/testing/test-file-server.ts';
 import { relayUrlOf } from '../../../../shared/mailbox/club-server.ts';
-import { BlossomClient, hashOfPart, probeFileServer, HEDGE_MS } from './blossom-client.ts';
+import { BlossomClient, hashOfPart, probeFileServer } from './blossom-client.ts';
+import { HEDGE_MS } from './timed-request.ts';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

@@ -1,6 +1,6 @@
 /** A client for Blossom servers (BUD-01 and BUD-02). It trusts only bytes with the right hash, and bounds each request's time and size. */
 import { crypto } from '#platform/crypto';
-import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
+import type { HttpOutcome, HttpRequest } from '#platform/http';
 import {
   type ClubServer,
   clubServersIn,
@@ -14,6 +14,8 @@ import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
+import { SharedLine } from '../../network/shared-line.ts';
+import type { UploadTurn } from '../../network/upload-queue.ts';
 import { BLOSSOM_TOKEN_KIND, secondsOf, signEvent } from '../nostr/event.ts';
 import {
   BLOB_KEY_BYTES,
@@ -21,19 +23,14 @@ import {
   SEALED_PART_BYTES_MAX,
   sealPart,
 } from './sealed-blob.ts';
+import { HEDGE_MS, timedRequest } from './timed-request.ts';
 
 /** Some servers refuse a token from the future, and route96 one that is three minutes old. */
 const TOKEN_BACKDATE_MS = 60_000;
-const TOKEN_EXPIRY_MS = 300_000;
-/** A request ends after this long without a byte of the response. */
-const SILENCE_MS = 10_000;
-/** The minimum throughput, 80 kbit/s. A slower request is aborted. */
-const BYTES_PER_MS_MIN = 10;
-/** The delay without data before a hedged request to the next server. It is short because a phone may be open only for seconds. */
-export const HEDGE_MS = 2_000;
+/** Longer than the slowest upload. */
+const TOKEN_EXPIRY_MS = 900_000;
 /** After a timeout the server is skipped for this long, so that not every file waits for it. */
 const COOLDOWN_MS = 30_000;
-const PROBE_MS = 10_000;
 /** A larger part may exceed a proxy's limit. nginx takes 1 MiB, and a full part has that much content plus its tag. */
 const SAFE_BODY_BYTES = 1_000_000;
 
@@ -51,13 +48,18 @@ export class BlossomClient {
   readonly #secret: Uint8Array;
   readonly #relays: () => readonly string[];
   readonly #dial: ReadonlyMap<string, string> | undefined;
-  readonly #running = new Set<AbortController>();
+  readonly #line: SharedLine;
+  readonly #closing = new AbortController();
   readonly #timedOutAt = new Map<string, number>();
   /** How long each server's last download took; Infinity if it failed. */
   readonly #downloadMs = new Map<string, number>();
   /** The club servers that have taken a part only in halves. */
   readonly #needHalves = new Set<string>();
-  #isClosed = false;
+  /** The parts, as `server hash`, that were acknowledged but not read back yet. A retry does not send them again. */
+  readonly #unconfirmed = new Set<string>();
+  /** The servers that judge a token's age after the body has arrived, as they do behind a buffering proxy. */
+  readonly #judgeLate = new Map<string, { readonly msPerByte: number }>();
+  #hasHeard = false;
 
   /**
    * `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads.
@@ -68,7 +70,9 @@ export class BlossomClient {
     secret: Uint8Array,
     relays: () => readonly string[] = () => [],
     dial?: ReadonlyMap<string, string>,
+    line: SharedLine = new SharedLine(),
   ) {
+    this.#line = line;
     this.#dial = dial;
     this.#allowed = allowed;
     this.#secret = secret;
@@ -81,25 +85,35 @@ export class BlossomClient {
     const untried = servers.toSorted((a, b) => msOf(a) - msOf(b) || 0);
     const running = new Map<string, Promise<void>>();
     const answers: (Uint8Array | Failure)[] = [];
-    let chunksReceived = 0;
+    const won = new AbortController();
     const downloadFrom = async (server: string): Promise<void> => {
       const start = monotonicNow();
       if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
-      const answer = await this.#getVerified(server, hash, () => chunksReceived++);
+      const answer = await this.#getVerified(server, hash, won.signal);
       this.#downloadMs.set(server, typeof answer === 'string' ? Infinity : monotonicNow() - start);
       answers.push(answer);
       running.delete(server);
     };
+    // Data of any download counts: this one may be queued behind it, or share the line with it.
+    let since = monotonicNow();
+    const isSilent = (server: string): boolean => this.#line.fileServer(server).heardAt <= since;
     while (answers.length < servers.length) {
-      const next = chunksReceived === 0 || running.size === 0 ? untried.shift() : undefined;
+      const next = [...running.keys()].every(isSilent) ? untried.shift() : undefined;
       if (next !== undefined) running.set(next, downloadFrom(next));
-      chunksReceived = 0;
-      await waitAtMost(Promise.race(running.values()), HEDGE_MS);
+      since = monotonicNow();
+      await waitAtMost(Promise.race(running.values()), this.hedgeMs);
       const part = answers.find((answer) => typeof answer !== 'string');
-      if (part !== undefined) return part;
+      if (part === undefined) continue;
+      won.abort();
+      return part;
     }
     if (!answers.includes('dropping')) return 'unreachable';
     return answers.includes('unreachable') ? 'in-doubt' : 'missing';
+  }
+
+  /** How long a server may be silent before the next one is tried too. */
+  get hedgeMs(): number {
+    return HEDGE_MS + 2 * this.#line.roundTripMs;
   }
 
   /** Whether the server says that it has the part; null if it does not answer. */
@@ -109,15 +123,22 @@ export class BlossomClient {
   }
 
   /** Resolves with null if the server has acknowledged the part. Only {@link readBack} shows that it is kept. */
-  async upload(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
+  async upload(
+    server: string,
+    hash: string,
+    body: Uint8Array,
+    isSecondCopy = false,
+  ): Promise<Failure | null> {
+    if (this.#unconfirmed.has(`${server} ${hash}`)) return null;
+    const put: Put = (name, bytes, tags) => this.#put(server, name, bytes, isSecondCopy, tags);
     const canHalve = body.length > SAFE_BODY_BYTES && this.#clubAt(server) !== undefined;
     if (!canHalve || !this.needsHalves(server)) {
-      const answer = await this.#put(server, hash, body);
+      const answer = await put(hash, body);
       // A proxy's 413 is lost if it closes the connection first, and in a browser for lack of CORS headers.
       const mayBeTooLarge = typeof answer === 'string' ? answer === 'lost' : answer.status === 413;
       if (!canHalve || !mayBeTooLarge) return failureOf(answer);
     }
-    return this.#uploadInHalves(server, hash, body);
+    return this.#uploadInHalves(server, hash, body, put);
   }
 
   needsHalves(server: string): boolean {
@@ -126,20 +147,33 @@ export class BlossomClient {
 
   async readBack(server: string, hash: string, part: Uint8Array): Promise<ServerProbe['result']> {
     const responseBody = await this.#get(server, hash);
+    this.#unconfirmed[responseBody === null ? 'add' : 'delete'](`${server} ${hash}`);
     if (responseBody === null) return 'unreachable';
     return crypto.timingSafeEqual(responseBody, part) ? 'keeps' : 'dropping';
   }
 
   /** Resolves with whether the server's response is definitive, so that no retry is needed. The server may keep the part all the same. */
   async delete(server: string, hash: string): Promise<boolean> {
+    this.#unconfirmed.delete(`${server} ${hash}`);
     const answer = await this.#signedRequest(server, hash, { method: 'DELETE', headers: {} });
     return typeof answer !== 'string' && !isTransient(answer.status);
   }
 
-  /** Uploads a part, reads it back and deletes it. After `timeoutMs` it closes this client. */
-  async probe(server: string, part: Uint8Array, timeoutMs: number): Promise<ServerProbe['result']> {
+  /**
+   * Uploads a part, reads it back and deletes it. After `timeoutMs` it closes this client; if it `waitsForSlow`, only for a server that
+   * has not answered at all.
+   */
+  async probe(
+    server: string,
+    part: Uint8Array,
+    timeoutMs: number,
+    waitsForSlow = false,
+  ): Promise<ServerProbe['result']> {
     const hash = await hashOfPart(part);
-    const deadline = setTimeout(() => this.close(), timeoutMs);
+    const timing = this.#line.fileServer(server);
+    const deadline = setTimeout(() => {
+      if (!waitsForSlow || !(this.#hasHeard || timing.measuredMs !== null)) this.close();
+    }, timeoutMs);
     const result =
       (await this.upload(server, hash, part)) ?? (await this.readBack(server, hash, part));
     if (result === 'keeps') await this.delete(server, hash);
@@ -148,22 +182,26 @@ export class BlossomClient {
   }
 
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#closing.signal.aborted;
   }
 
   close(): void {
-    this.#isClosed = true;
-    for (const request of this.#running) request.abort();
+    this.#closing.abort();
   }
 
   /** The server joins the halves, so every version downloads the part as usual. */
-  async #uploadInHalves(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
+  async #uploadInHalves(
+    server: string,
+    hash: string,
+    body: Uint8Array,
+    put: Put,
+  ): Promise<Failure | null> {
     const first = body.subarray(0, body.length >> 1);
     const prefix = await hashOfPart(first);
-    const refusal = failureOf(await this.#put(server, prefix, first));
+    const refusal = failureOf(await put(prefix, first));
     if (refusal !== null) return refusal;
     const failure = failureOf(
-      await this.#put(server, hash, body.subarray(first.length), { [PREFIX_TAG]: prefix }),
+      await put(hash, body.subarray(first.length), { [PREFIX_TAG]: prefix }),
     );
     await this.delete(server, prefix);
     if (failure === null) this.#needHalves.add(server);
@@ -171,9 +209,25 @@ export class BlossomClient {
     return failure;
   }
 
-  #put(server: string, hash: string, body: Uint8Array, tags?: Tags): Promise<HttpOutcome> {
+  async #put(
+    server: string,
+    hash: string,
+    body: Uint8Array,
+    isSecondCopy: boolean,
+    tags?: Tags,
+  ): Promise<HttpOutcome> {
+    if (this.#isCoolingDown(server)) return 'lost';
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
-    return this.#signedRequest(server, hash, { method: 'PUT', headers, body }, tags);
+    const answer = await this.#line.uploads.run({
+      server,
+      bytes: body.length,
+      isSecondCopy,
+      signal: this.#closing.signal,
+      send: (turn) =>
+        this.#signedRequest(server, hash, { method: 'PUT', headers, body, turn }, tags),
+      isSuccess: (outcome) => failureOf(outcome) === null,
+    });
+    return answer ?? 'lost';
   }
 
   #clubAt(server: string): ClubServer | undefined {
@@ -183,22 +237,25 @@ export class BlossomClient {
   async #getVerified(
     server: string,
     hash: string,
-    onData: () => void,
+    signal: AbortSignal,
   ): Promise<Uint8Array | Failure> {
-    const responseBody = await this.#get(server, hash, onData);
+    const responseBody = await this.#get(server, hash, signal);
     if (responseBody === null) return 'unreachable';
     return (await hashOfPart(responseBody)) === hash ? responseBody : 'dropping';
   }
 
   /** The unverified body; null if the server does not answer. */
-  async #get(server: string, hash: string, onData?: () => void): Promise<Uint8Array | null> {
-    const answer = await this.#request(server, hash, { method: 'GET', headers: {} }, onData);
+  async #get(server: string, hash: string, signal?: AbortSignal): Promise<Uint8Array | null> {
+    const answer = await this.#line.download(server, this.#closing.signal, () =>
+      this.#request(server, hash, { method: 'GET', headers: {} }, signal),
+    );
     return typeof answer === 'string' || isTransient(answer.status) ? null : answer.body;
   }
 
   /**
    * Sends a signed request. A 400 or 401 may be due to a wrong clock, so it is retried once with the server's time. If that time is
    * unknown, as it may be in a browser, the retry uses a token with a wide validity margin, for servers that accept an old one.
+   * After a slow upload the token may have aged on its way, so the retry's is dated for the end of the upload.
    */
   async #signedRequest(
     server: string,
@@ -231,51 +288,55 @@ export class BlossomClient {
       const headers = { ...request.headers, Authorization: `Nostr ${token}` };
       return this.#request(server, verb === 'upload' ? verb : hash, { ...request, headers });
     };
-    const answer = await send(wallNow());
+    const bytes = request.body?.length ?? 0;
+    const lateMs = (): number => bytes * (this.#judgeLate.get(server)?.msPerByte ?? 0);
+    const start = monotonicNow();
+    const answer = await send(wallNow() + lateMs());
     if (typeof answer === 'string' || ![400, 401].includes(answer.status)) return answer;
-    return Number.isNaN(answer.date)
-      ? send(wallNow(), CLOCK_ERROR_MS, CLOCK_ERROR_MS)
-      : send(answer.date);
+    const tookMs = monotonicNow() - start;
+    if (bytes > 0 && tookMs > TOKEN_BACKDATE_MS)
+      this.#judgeLate.set(server, { msPerByte: tookMs / bytes });
+    else this.#judgeLate.delete(server);
+    if (!Number.isNaN(answer.date)) return send(answer.date + lateMs());
+    return lateMs() > 0
+      ? send(wallNow() + lateMs())
+      : send(wallNow(), CLOCK_ERROR_MS, CLOCK_ERROR_MS);
+  }
+
+  #isCoolingDown(server: string): boolean {
+    return monotonicNow() < (this.#timedOutAt.get(server) ?? -Infinity) + COOLDOWN_MS;
   }
 
   async #request(
     server: string,
     path: string,
     fields: RequestFields,
-    onData?: () => void,
+    signal?: AbortSignal,
   ): Promise<HttpOutcome> {
-    const start = monotonicNow();
-    if (this.#isClosed || start < (this.#timedOutAt.get(server) ?? -Infinity) + COOLDOWN_MS)
-      return 'lost';
-    const abort = new AbortController();
-    const timeOut = (): void => {
-      this.#timedOutAt.set(server, monotonicNow());
-      abort.abort();
-    };
-    const deadline = start + SILENCE_MS + SEALED_PART_BYTES_MAX / BYTES_PER_MS_MIN;
-    let timer = setTimeout(timeOut, SILENCE_MS + (fields.body?.length ?? 0) / BYTES_PER_MS_MIN);
+    if (this.#isCoolingDown(server)) return 'lost';
     const allowed = this.#allowed;
-    this.#running.add(abort);
-    const answer = await httpRequest({
+    const timing = this.#line.fileServer(server);
+    const answer = await timedRequest({
       ...fields,
       url: `${this.#dial?.get(server) ?? server}/${path}`,
       isPublicOnly: !(allowed instanceof RegExp ? allowed.test(server) : allowed.includes(server)),
       responseBytesMax: SEALED_PART_BYTES_MAX,
-      signal: abort.signal,
-      onData: () => {
-        onData?.();
-        clearTimeout(timer);
-        if (monotonicNow() > deadline) timeOut();
-        else timer = setTimeout(timeOut, SILENCE_MS);
-      },
+      line: this.#line,
+      timing,
+      signals: [this.#closing.signal, signal ?? [], fields.turn?.signal ?? []].flat(),
+      onData: () => void (timing.heardAt = monotonicNow()),
     });
-    clearTimeout(timer);
-    this.#running.delete(abort);
-    return answer;
+    this.#hasHeard ||= typeof answer !== 'string';
+    if (answer !== 'timeout') return answer;
+    this.#timedOutAt.set(server, monotonicNow());
+    return 'lost';
   }
 }
 
-type RequestFields = Pick<HttpRequest, 'body' | 'headers' | 'method'>;
+type RequestFields = Pick<HttpRequest, 'body' | 'headers' | 'method'> & {
+  readonly turn?: UploadTurn;
+};
+type Put = (hash: string, body: Uint8Array, tags?: Tags) => Promise<HttpOutcome>;
 type Tags = Readonly<Record<string, string>>;
 
 function failureOf(answer: HttpOutcome): Failure | null {
@@ -290,19 +351,23 @@ function isTransient(status: number): boolean {
 
 /**
  * Tests whether a server accepts encrypted uploads from an unknown user, and serves them back: the smallest part, and then the largest,
- * which a proxy may refuse. `relays` may hold the server's pass.
+ * which a proxy may refuse. `relays` may hold the server's pass. The probe does not queue behind the uploads of the `line`, and only takes its round trip.
  */
 export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
   relays: readonly string[] = [],
   dial?: ReadonlyMap<string, string>,
+  line?: Pick<SharedLine, 'roundTripMs'>,
 ): Promise<ServerProbe> {
-  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES), () => relays, dial);
+  const own = new SharedLine();
+  own.relay('').trackAnswer(line?.roundTripMs ?? 0);
+  const secret = secureRandomBytes(BLOB_KEY_BYTES);
+  const client = new BlossomClient(allowed, secret, () => relays, dial, own);
   const probe = (bytes: number): Promise<ServerProbe['result']> => {
     const key = secureRandomBytes(BLOB_KEY_BYTES);
     const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(bytes));
-    return client.probe(url, part, PROBE_MS);
+    return client.probe(url, part, own.fileServer(url).silenceMs, bytes === 0);
   };
   const smallest = await probe(0);
   if (smallest !== 'keeps') return { url, result: smallest };

@@ -16,6 +16,7 @@ import type { Guard } from '../../../util/guard.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { FileServerPort, LocalFiles } from '../../files/file-server-port.ts';
+import type { Relays } from '../../network/nostr-relays.ts';
 import type { MailboxOptions } from '../../peer-options.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import { deviceStateIn } from '../blob-state.ts';
@@ -45,6 +46,7 @@ export interface FileServerTransfersDeps
     Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly guard: Guard;
+  readonly relays: Pick<Relays, 'line'>;
   readonly folder: string;
   readonly mailboxOptions: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */
@@ -88,7 +90,13 @@ export class FileServerTransfers implements FileServerPort {
       logger,
       topology,
       mailStore,
-      client: new BlossomClient(allowed, identity.privateKey, () => topology.relays, dial),
+      client: new BlossomClient(
+        allowed,
+        identity.privateKey,
+        () => topology.relays,
+        dial,
+        deps.relays.line,
+      ),
       directory: directories.blobPointers,
       self: group.self,
       announce: () => {

@@ -2,17 +2,21 @@
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { RelayReply } from './reply.ts';
 
-const SILENCE_MS = 10_000;
+export interface AwaitedRepliesOwner {
+  /** How long the relay may be silent now. */
+  readonly silenceMs: () => number;
+  readonly onStalled: () => void;
+}
 
 export class AwaitedReplies {
-  readonly #onStalled: () => void;
+  readonly #owner: AwaitedRepliesOwner;
   readonly #waiting = new Map<string, (reply: RelayReply | null) => void>();
   readonly #watchdog = new Alarm(() => this.#watch());
   #silentSince = 0;
   #isClosed = false;
 
-  constructor(onStalled: () => void) {
-    this.#onStalled = onStalled;
+  constructor(owner: AwaitedRepliesOwner) {
+    this.#owner = owner;
   }
 
   /** Null if no reply comes. */
@@ -54,8 +58,8 @@ export class AwaitedReplies {
   }
 
   #watch(): void {
-    const deadline = this.#silentSince + SILENCE_MS;
-    if (monotonicNow() >= deadline) this.#onStalled();
+    const deadline = this.#silentSince + this.#owner.silenceMs();
+    if (monotonicNow() >= deadline) this.#owner.onStalled();
     else this.#watchdog.set(deadline);
   }
 }

@@ -18,6 +18,7 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
+import { SharedLine } from '../../network/shared-line.ts';
 import { distinctBy, serverOf } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
@@ -53,6 +54,7 @@ export function createRelayPool(options: RelayPoolOptions): Relays {
 }
 
 class RelayPool implements Relays {
+  readonly line = new SharedLine();
   readonly #isAllowed: (url: string) => boolean;
   readonly #logger: Logger;
   readonly #webSockets: WebSockets;
@@ -166,6 +168,7 @@ class RelayPool implements Relays {
             isPublicOnly,
             webSockets: this.#webSockets,
             budget: new RelayReadBudget(),
+            timing: this.line.relay(url),
             frames,
           },
       limiter,

@@ -138,14 +138,17 @@ export class PostQueue {
       const written = previous.then(() => write(relay, event, signer));
       this.#writes.set(relay, written);
       const isPlaced =
-        (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event.id)));
+        (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event)));
       if (isPlaced && ++copies === 1) request.onFirstCopy?.();
       if (isPlaced) return [relay.url];
       usedAddresses.delete(addressOf(relay.url));
       const [substitute] = this.#readyRelays(
         relays.filter(
           (other) =>
-            !tried.has(other) && !usedAddresses.has(addressOf(other.url)) && accepts(other, kind),
+            other.isUsable &&
+            !tried.has(other) &&
+            !usedAddresses.has(addressOf(other.url)) &&
+            accepts(other, kind),
         ),
       );
       if (substitute === undefined) return [];
@@ -194,10 +197,10 @@ async function write(
 }
 
 /** Whether the relay serves an event that it has acknowledged. */
-async function readBack(relay: RelayConnection, id: string): Promise<boolean> {
+async function readBack(relay: RelayConnection, { content, id }: NostrEvent): Promise<boolean> {
   const { session } = relay;
   if (session === null) return false;
-  const isStored = await session.readBack(id);
+  const isStored = await session.readBack(id, content.length);
   if (isStored === null) return false;
   if (isStored) relay.lastStored = id;
   relay.reportWrite(isStored ? null : { state: 'dropping' });

@@ -4,6 +4,7 @@
  */
 import { crypto } from '#platform/crypto';
 import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
+import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import { eventOf, randomSigner, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { RelaySession } from './relay-session.ts';
@@ -11,7 +12,8 @@ import type { RelayEndpoint } from './relay-socket.ts';
 import { relayRefusalOf } from './reply.ts';
 import type { WriteFault } from './write-limiter.ts';
 
-const PROBE_MS = 10_000;
+/** Two sockets, a write and a read, each with as much again to spare. */
+const ROUND_TRIPS = 8;
 const CONTENT_BYTES = 1_024;
 
 type Outcome = Omit<ServerProbe, 'url'>;
@@ -28,11 +30,21 @@ export class Prober {
   async run(): Promise<ServerProbe> {
     const { endpoint, url } = this.#relay;
     if (endpoint === null) return { url, result: 'forbidden' };
-    const deadline = setTimeout(() => this.cancel(), PROBE_MS);
+    const { timing } = endpoint;
+    const start = monotonicNow();
+    const checkDeadline = (): void => {
+      const silenceMs = timing.roundTripMs === 0 ? timing.grownSilenceMs : timing.silenceMs;
+      const at = start + Math.max(silenceMs, ROUND_TRIPS * timing.roundTripMs);
+      if (monotonicNow() < at) return deadline.set(at);
+      this.#session?.timeOut();
+      this.cancel();
+    };
+    const deadline = new Alarm(checkDeadline);
+    checkDeadline();
     try {
       return { url, ...(await this.#writeAndRead(endpoint)) };
     } finally {
-      clearTimeout(deadline);
+      deadline.clear();
       this.cancel();
     }
   }

@@ -11,7 +11,7 @@ import {
 import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
-import { RelaySession, type RelaySessionEnd } from './relay-session.ts';
+import { RelaySession, type RelaySessionEnd, UNKNOWN_EVENT_ID } from './relay-session.ts';
 import type { RelayEndpoint } from './relay-socket.ts';
 import { findObstacle } from './server-obstacle.ts';
 import type { WriteFault, WriteLimiter } from './write-limiter.ts';
@@ -53,6 +53,8 @@ export class RelayConnection {
   #dialledAt = 0;
   #retryAt = 0;
   #wasAbusive = false;
+  /** A session has timed out without any answer, and none has answered since. Later ones wait longer, so no post may depend on them. */
+  #isMute = false;
   /** {@link retrySoon} was called since the last dial. */
   #isUrgent = false;
   #isClosed = false;
@@ -70,7 +72,8 @@ export class RelayConnection {
   get status(): RelayStatus {
     const fault = this.#state === 'ok' || this.#state === 'connecting' ? this.limiter.fault : null;
     const obstacle = this.#obstacle;
-    return { url: this.url, state: this.#state, ...fault, ...(obstacle && { obstacle }) };
+    const state = this.#isMute && this.#state !== 'forbidden' ? 'unreachable' : this.#state;
+    return { url: this.url, state, ...fault, ...(obstacle && { obstacle }) };
   }
 
   /** Null unless the connection is open. */
@@ -80,7 +83,8 @@ export class RelayConnection {
 
   /** Whether this relay can be expected to take a post, which may still have to wait for the rate limiter. */
   get isUsable(): boolean {
-    return (this.#state === 'ok' || this.#state === 'connecting') && !this.limiter.isBackingOff;
+    const isUp = this.#state === 'ok' || this.#state === 'connecting';
+    return isUp && !this.#isMute && !this.limiter.isBackingOff;
   }
 
   /** Keeps the connection open until the returned function is called, once. */
@@ -159,6 +163,12 @@ export class RelayConnection {
       onOpen: () => {
         this.#state = 'ok';
         this.#obstacle = null;
+        if (this.#isMute) void this.#session?.holds(UNKNOWN_EVENT_ID, 'read-back');
+        this.#onChange();
+      },
+      onFirstAnswer: () => {
+        if (!this.#isMute) return;
+        this.#isMute = false;
         this.#onChange();
       },
       onEnd: (cause) => this.#onSessionEnd(cause),
@@ -166,6 +176,7 @@ export class RelayConnection {
   }
 
   #onSessionEnd(cause: RelaySessionEnd): void {
+    this.#isMute ||= cause === 'stalled' && this.#session?.hasAnswered === false;
     this.#session = null;
     if (cause === 'closed') {
       if (this.#state === 'ok') this.#state = 'connecting';

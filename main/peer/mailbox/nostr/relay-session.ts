@@ -16,17 +16,20 @@ import { type RelayEndpoint, RelaySocket } from './relay-socket.ts';
 import { asksForAuth, type RelayReply } from './reply.ts';
 import { type RequestPurpose, RequestQueue } from './request-queue.ts';
 
-/** The timeout for an OK or a lookup from a relay that is not silent. Replies may queue behind a page of stored events. */
-const REPLY_TIMEOUT_MS = 30_000;
-/** nostream can drop a connection's first frames, so those are repeated once after this time. */
+/** An OK or a lookup may take this many times the relay's timeout, if it is not silent. Replies may queue behind a page of stored events. */
+const REPLY_TIMEOUTS = 3;
+/** nostream can drop a connection's first frames, so those are repeated once. This and the other short waits grow with the round trip. */
 const FIRST_REPLY_TIMEOUT_MS = 3_000;
 const CHALLENGE_MS = 5_000;
+/** An event's bytes lengthen the timeouts, as if it had 8 kbit/s: a slow line also carries its second copy, and a file. */
+const BYTES_PER_MS_MIN = 1;
 /** The delay before a query is repeated. A relay may acknowledge an event before it serves it. */
 const QUERY_RETRY_DELAY_MS = 1_000;
 const QUERY_ATTEMPTS = 3;
 /** Where the platform has no keepalive, a socket that was silent for this long is tested. */
 const IDLE_MS = 60_000;
 const LIVENESS_TIMEOUT_MS = 5_000;
+export const UNKNOWN_EVENT_ID = '0'.repeat(64);
 
 export type RelaySessionEnd =
   | WebSocketEnd
@@ -38,6 +41,7 @@ export type RelaySessionEnd =
 
 export interface RelaySessionListener {
   readonly onOpen?: () => void;
+  readonly onFirstAnswer?: () => void;
   readonly onEnd?: (cause: RelaySessionEnd) => void;
 }
 
@@ -53,7 +57,8 @@ interface Request {
   readonly filters: readonly NostrFilter[];
   readonly receive: Receive;
   readonly purpose: RequestPurpose;
-  readonly timeoutMs?: number;
+  /** A page of stored events may take any time, as long as events keep coming. */
+  readonly isPage?: boolean;
   /** The subscription stays open after its EOSE. */
   readonly isLive?: boolean;
   hasAuthenticated?: boolean;
@@ -68,7 +73,10 @@ export class RelaySession {
   readonly #queue: RequestQueue;
   readonly #requests = new Map<string, Request>();
   /** The keys are `open`, `auth`, `ok ID`, `end ID` and `pause N`. */
-  readonly #replies = new AwaitedReplies(() => this.close('stalled'));
+  readonly #replies = new AwaitedReplies({
+    silenceMs: () => this.#silenceMs,
+    onStalled: () => this.timeOut(),
+  });
   readonly #idle = new Alarm(() => this.#checkLivenessIfIdle());
   #serial = 0;
   #challenge: string | null = null;
@@ -76,6 +84,8 @@ export class RelaySession {
   #notice = '';
   #heardAt = monotonicNow();
   #hasAnswered = false;
+  /** The sizes of the events that are being published or read back, by id. */
+  readonly #eventBytes = new Map<string, number>();
   readonly #livenessDeadline = new Alarm(() => this.close('stalled'));
   #end: RelaySessionEnd | null = null;
 
@@ -83,9 +93,11 @@ export class RelaySession {
     this.#endpoint = endpoint;
     this.#listener = listener;
     this.#queue = new RequestQueue(endpoint.frames);
+    const dialledAt = monotonicNow();
     this.opening = this.#replies.wait('open').then(() => this.#end === null);
     this.#socket = new RelaySocket(endpoint, {
       onOpen: () => {
+        endpoint.timing.trackAnswer(monotonicNow() - dialledAt);
         this.#replies.settle('open', null);
         if (!endpoint.webSockets.hasKeepalive) this.#checkLivenessIfIdle();
         listener.onOpen?.();
@@ -97,6 +109,10 @@ export class RelaySession {
 
   get end(): RelaySessionEnd | null {
     return this.#end;
+  }
+
+  get hasAnswered(): boolean {
+    return this.#hasAnswered;
   }
 
   /** Publishes an event, and authenticates as `signer` if the relay demands it. Null if the session ended without an answer. */
@@ -113,10 +129,9 @@ export class RelaySession {
       filters,
       receive,
       purpose: 'reading',
-      timeoutMs: REPLY_TIMEOUT_MS,
       isLive: true,
     });
-    if (id === null) this.close('stalled');
+    if (id === null) this.timeOut();
     return id;
   }
 
@@ -128,7 +143,8 @@ export class RelaySession {
   async query(filters: readonly NostrFilter[], receive: Receive): Promise<boolean> {
     for (let attempt = 0; attempt < QUERY_ATTEMPTS; attempt++) {
       if (attempt > 0) await this.#pause();
-      if ((await this.#request({ filters, receive, purpose: 'reading' })) !== null) return true;
+      if ((await this.#request({ filters, receive, purpose: 'reading', isPage: true })) !== null)
+        return true;
     }
     this.close('unreadable');
     return false;
@@ -147,7 +163,6 @@ export class RelaySession {
       filters: [{ ids: [...ids] }],
       receive,
       purpose,
-      timeoutMs: REPLY_TIMEOUT_MS,
     });
     if (missing.size === 0) return [];
     if (answered === null) return null;
@@ -162,17 +177,22 @@ export class RelaySession {
   }
 
   /** As {@link holds}, for an event that the relay has only just acknowledged. */
-  async readBack(id: string): Promise<boolean | null> {
-    if ((await this.holds(id, 'read-back')) === true) return true;
-    await this.#pause();
-    return this.holds(id, 'read-back');
+  async readBack(id: string, bytes = 0): Promise<boolean | null> {
+    this.#eventBytes.set(id, bytes);
+    let isHeld = await this.holds(id, 'read-back');
+    if (isHeld !== true) {
+      await this.#pause();
+      isHeld = await this.holds(id, 'read-back');
+    }
+    this.#eventBytes.delete(id);
+    return isHeld;
   }
 
   /** Liveness probe: ends the session if no reply arrives. A browser can't ping, so this asks for an event that no relay has. */
   checkLiveness(): void {
     if (this.#end !== null || this.#livenessDeadline.isSet) return;
-    this.#livenessDeadline.within(LIVENESS_TIMEOUT_MS);
-    void this.holds('0'.repeat(64), 'read-back');
+    this.#livenessDeadline.within(this.#stretched(LIVENESS_TIMEOUT_MS));
+    void this.holds(UNKNOWN_EVENT_ID, 'read-back');
   }
 
   /**
@@ -184,6 +204,12 @@ export class RelaySession {
     return false;
   }
 
+  /** Ends the session, and gives the next one more time. */
+  timeOut(): void {
+    if (this.#end === null) this.#endpoint.timing.trackTimeout();
+    this.close('stalled');
+  }
+
   close(cause: RelaySessionEnd = 'closed'): void {
     if (this.#end !== null) return;
     this.#end = cause;
@@ -193,6 +219,39 @@ export class RelaySession {
     this.#replies.close();
     this.#queue.close();
     this.#listener.onEnd?.(cause);
+  }
+
+  /**
+   * Earlier timeouts count only where no measurement can help: before the first answer, and for a page, whose events have unknown sizes.
+   * So a relay that swallows posts does not hold them ever longer.
+   */
+  get #silenceMs(): number {
+    const { grownSilenceMs, silenceMs } = this.#endpoint.timing;
+    const isPaging = [...this.#requests.values()].some(({ isPage }) => isPage === true);
+    return (isPaging || !this.#hasAnswered ? grownSilenceMs : silenceMs) + this.#transferMs;
+  }
+
+  get #replyTimeoutMs(): number {
+    return Math.max(
+      REPLY_TIMEOUTS * this.#endpoint.timing.silenceMs + this.#transferMs,
+      this.#silenceMs,
+    );
+  }
+
+  get #transferMs(): number {
+    return [...this.#eventBytes.values()].reduce((a, b) => a + b, 0) / BYTES_PER_MS_MIN;
+  }
+
+  #stretched(ms: number): number {
+    return ms + 2 * this.#endpoint.timing.roundTripMs + this.#transferMs;
+  }
+
+  /** Waits for a reply, and measures the round trip. */
+  async #replyTo(key: string, timeoutMs?: number): Promise<RelayReply | null> {
+    const sentAt = monotonicNow();
+    const reply = await this.#replies.wait(key, timeoutMs);
+    if (reply !== null) this.#endpoint.timing.trackAnswer(monotonicNow() - sentAt);
+    return reply;
   }
 
   #checkLivenessIfIdle(): void {
@@ -207,13 +266,17 @@ export class RelaySession {
   }
 
   async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<RelayAcknowledgement | null> {
-    const answer = this.#replies.wait(`ok ${event.id}`, REPLY_TIMEOUT_MS);
+    this.#eventBytes.set(event.id, event.content.length);
+    const answer = this.#replyTo(`ok ${event.id}`, this.#replyTimeoutMs);
     const send = (): void => this.#socket.send(type, event);
-    const repeat = this.#hasAnswered ? undefined : setTimeout(send, FIRST_REPLY_TIMEOUT_MS);
+    const repeat = this.#hasAnswered
+      ? undefined
+      : setTimeout(send, this.#stretched(FIRST_REPLY_TIMEOUT_MS));
     this.#notice = '';
     send();
     const reply = await answer;
     clearTimeout(repeat);
+    this.#eventBytes.delete(event.id);
     if (reply?.kind === 'ok') return reply;
     // Some relays refuse with a NOTICE instead of an OK.
     return this.#end !== null && this.#notice === ''
@@ -230,9 +293,10 @@ export class RelaySession {
       isFirst = mayRepeat && !this.#hasAnswered;
       this.#requests.set(id, request);
       this.#socket.send('REQ', id, ...request.filters);
-      const end = await this.#replies.wait(
+      const timeoutMs = request.isPage === true ? undefined : this.#replyTimeoutMs;
+      const end = await this.#replyTo(
         `end ${id}`,
-        isFirst ? FIRST_REPLY_TIMEOUT_MS : request.timeoutMs,
+        isFirst ? this.#stretched(FIRST_REPLY_TIMEOUT_MS) : timeoutMs,
       );
       if (end?.kind !== 'eose' || request.isLive !== true) this.unsubscribe(id);
       return end;
@@ -244,7 +308,7 @@ export class RelaySession {
   }
 
   async #authenticate(signer: Uint8Array): Promise<RelayAcknowledgement | null> {
-    if (this.#challenge === null) await this.#replies.wait('auth', CHALLENGE_MS);
+    if (this.#challenge === null) await this.#replies.wait('auth', this.#stretched(CHALLENGE_MS));
     if (this.#challenge === null) return null;
     return this.#send('AUTH', authEventOf(this.#endpoint.url, this.#challenge, signer));
   }
@@ -276,7 +340,10 @@ export class RelaySession {
     this.#heardAt = monotonicNow();
     this.#replies.trackHeard();
     this.#livenessDeadline.clear();
-    this.#hasAnswered ||= reply.kind !== 'auth' && reply.kind !== 'notice';
+    if (!this.#hasAnswered && reply.kind !== 'auth' && reply.kind !== 'notice') {
+      this.#hasAnswered = true;
+      this.#listener.onFirstAnswer?.();
+    }
     switch (reply.kind) {
       case 'event':
         this.#requests.get(reply.subscription)?.receive(reply.event);

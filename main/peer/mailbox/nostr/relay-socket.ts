@@ -4,6 +4,7 @@ import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websoc
 import { clubServersIn, SENDS_PASS_QUERY } from '../../../../shared/mailbox/club-server.ts';
 import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
+import type { ServerTiming } from '../../network/server-timing.ts';
 import { coalesced } from './coalesced.ts';
 import type { RelayReadBudget } from './relay-read-budget.ts';
 import { parseReply, type RelayReply } from './reply.ts';
@@ -20,6 +21,7 @@ export interface RelayEndpoint {
   readonly isPublicOnly: boolean;
   readonly webSockets: WebSockets;
   readonly budget: RelayReadBudget;
+  readonly timing: ServerTiming;
   /** Counts the frames sent to the server, across sockets. */
   readonly frames: TokenBucket;
 }

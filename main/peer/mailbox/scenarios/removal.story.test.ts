@@ -28,3 +28,18 @@ test('a removed member opens only its notice among what was posted after its sen
   expect(notices.length).toBeLessThanOrEqual(2);
   expect(notices.join()).not.toMatch(/for (?:Ada|Ben|all)/);
 });
+
+test('a member who finds its removal in the mail is no longer fetching', async () => {
+  const world = await World.create();
+  const [ada, , cleo] = await world.threeVoters();
+  const { identity } = await cleo.keys();
+  const admin = await ada.start();
+  valueOf(await admin.membership.removeMember({ who: identity.publicKey }));
+  await quit(admin);
+  const peer = await cleo.start({ staysOpenIfExcluded: true });
+  expect(peer.status().mailbox?.isFetching).toBe(true);
+  await until(() => expect(peer.status().mailbox?.isFetching).toBeUndefined());
+  expect(cleo.events.findLast(({ kind }) => kind === 'status').status.mailbox).toEqual(
+    peer.status().mailbox,
+  );
+});
