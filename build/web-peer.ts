@@ -29,11 +29,38 @@ const POLICY = [
   "form-action 'none'",
 ].join('; ');
 
+/** Adds the policy, and the one inline script that it allows: web/peer/page/load-guard.ts. */
 function contentSecurityPolicy(): Plugin {
-  const attrs = { 'http-equiv': 'Content-Security-Policy', content: POLICY };
   return {
     name: 'content-security-policy',
-    transformIndexHtml: () => [{ tag: 'meta', attrs, injectTo: 'head-prepend' }],
+    async transformIndexHtml() {
+      const children = await classicScript(`${root}web/peer/page/load-guard.ts`, 'es2015');
+      const hash = createHash('sha256').update(children).digest('base64');
+      const content = POLICY.replace("script-src 'self'", `$& 'sha256-${hash}'`);
+      const attrs = { 'http-equiv': 'Content-Security-Policy', content };
+      return [
+        { tag: 'meta', attrs, injectTo: 'head-prepend' },
+        // The script's texts need the encoding, which must be declared within the first kilobyte.
+        { tag: 'meta', attrs: { charset: 'utf-8' }, injectTo: 'head-prepend' },
+        { tag: 'script', children, injectTo: 'head-prepend' },
+      ];
+    },
+  };
+}
+
+/** Routes each `import()` of a chunk through web/peer/part-loader.ts. It runs last, since Vite finds a chunk's styles by that call. */
+function retriedImports(): Plugin {
+  const call = /\bimport\((["'`]\.\/[\w.-]+\.js["'`])\)/g;
+  return {
+    name: 'retried-imports',
+    generateBundle: {
+      order: 'post',
+      handler(_options, bundle) {
+        for (const part of Object.values(bundle))
+          if (part.type === 'chunk')
+            part.code = part.code.replaceAll(call, 'importPart(new URL($1,import.meta.url).href)');
+      },
+    },
   };
 }
 
@@ -162,11 +189,18 @@ export const webPeerConfig: InlineConfig = {
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),
+    retriedImports(),
     progressiveWebApp(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [entryIsNotImported(), noiseAtStart(), withoutEntities(), onlyUsedTexts()],
+    plugins: () => [
+      entryIsNotImported(),
+      noiseAtStart(),
+      withoutEntities(),
+      onlyUsedTexts(),
+      retriedImports(),
+    ],
     rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
   },
   build: {

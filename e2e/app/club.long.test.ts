@@ -21,6 +21,8 @@ import { launcher } from './launcher-per-test.ts';
 import { workFromAnywhere } from './mailbox-steps.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
+declare const lockstep: LockstepBridge;
+
 const DESCRIPTION = 'We paddle on Tuesdays.';
 const HELLO = 'Welcome, everybody!';
 const PIN = 'The regatta is on 12 June.';
@@ -55,7 +57,7 @@ withWebKit(
     await ada.app.closeUnasked();
 
     const mia = await greet(await club.joinInWebKit('Mia', url), 'Hello from Mia');
-    // WebKit keeps the page that is left in its back-forward cache. It is idle, so no write is under way.
+    // WebKit keeps the page that is left in its back-forward cache, with its Web Lock.
     await mia.reopen();
     await mia.reads('Hello from Mia');
     const ben = await greet(await club.joinInChromium('Ben', url), 'Hello from Ben');
@@ -91,7 +93,7 @@ withWebKit(
 withWebKit(
   'WebKit joins by the QR code’s link on plain http, reloads and sends a photo',
   async () => {
-    const { ada, url } = await groupAtPageServer('plain.test');
+    const { ada, origin, url } = await groupAtPageServer('plain.test');
     await ada.messages.sendText({ text: 'Good morning' });
     const phone = await WebKit.open(launcher, url);
     expect(await phone.evaluate(() => isSecureContext)).toBe(false);
@@ -118,6 +120,17 @@ withWebKit(
     expect(sizeOfWebp((await files())[0].thumbnail)).toEqual({ width: 256, height: 192 });
     await expect.poll(() => widthsAt(phone, '[role=log]')).toContain(SNAPSHOT.width);
     expect(ada.status().members).toHaveLength(2);
+
+    // The page goes into the back-forward cache in the middle of its writes.
+    await phone.evaluate(async () => {
+      const { selected: group } = await lockstep.getApp({});
+      const send = () => lockstep.sendText({ group, text: 'Busy', replyTo: null });
+      const keepSending = () => void send().then(keepSending);
+      await send();
+      keepSending();
+    });
+    for (const address of ['about:blank', origin]) await phone.go(address);
+    await phone.read('Busy');
   },
 );
 

@@ -13,6 +13,7 @@ const PRIORITY = [
   'error',
   'install-steps',
   // Faults.
+  'overdue',
   'damage',
   'restore-refused',
   'stopped',

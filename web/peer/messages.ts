@@ -94,8 +94,11 @@ export type PageMessage =
 
 /** Why the chat cannot run in this tab. */
 export type TabObstacle =
-  | { readonly kind: 'other-tab' | 'bad-parcel' | 'disk-full' }
-  | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
+  | { readonly kind: 'other-tab' | 'storage-held' | 'late-start' | 'bad-parcel' | 'disk-full' }
+  | {
+      readonly kind: 'no-storage' | 'not-loaded' | 'newer-data' | 'crashed';
+      readonly reason: string;
+    };
 
 export type WorkerMessage =
   | NotificationMessage
@@ -104,6 +107,8 @@ export type WorkerMessage =
   | { readonly kind: 'retired' }
   /** The browser has closed the worker's files, and only a new worker can open them. IndexedDB may still take the drafts. */
   | { readonly kind: 'files-closed' }
+  /** A lazy chunk of the worker is late or has failed, or has arrived after all. */
+  | { readonly kind: 'part'; readonly url: string; readonly isMissing: boolean }
   | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }
   | { readonly kind: 'webrtc'; readonly command: WebRtcCommand }
   /** The page sends these to the forwarder: its requests outlive a closed tab, and a worker's do not. */

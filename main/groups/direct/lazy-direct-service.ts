@@ -56,7 +56,7 @@ export class LazyDirectService {
   /** A group's members or its mailbox have changed. `isFirst`: this is the peer's first status. */
   async onMembersChanged(peer: Peer, status: PeerStatus, isFirst: boolean): Promise<void> {
     const { afterFirstScreen, logger, manager, settingsStore } = this.#deps;
-    const isNeeded = this.loaded !== null || status.direct !== undefined;
+    const isNeeded = this.loaded !== null || this.#service.isMissing || status.direct !== undefined;
     if (!isNeeded && !isFirst) return;
     // Load without delay while a chat is being joined: its screen shows the inviter's first texts, which the service holds.
     const isJoining = settingsStore

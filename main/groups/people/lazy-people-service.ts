@@ -45,7 +45,7 @@ export class LazyPeopleService {
   /** A group's members or its mailbox have changed. `isFirst`: this is the peer's first status. */
   async onMembersChanged(peer: Peer, isFirst: boolean): Promise<void> {
     const { afterFirstScreen, logger, manager, settingsStore } = this.#deps;
-    if (this.loaded === null) {
+    if (this.loaded === null && !this.#service.isMissing) {
       if (!isFirst) return;
       await afterFirstScreen();
       const isNeeded =

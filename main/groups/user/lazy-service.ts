@@ -9,6 +9,8 @@ export type LazyHandlers<Table> = {
 
 export class LazyService<Service> {
   loaded: Service | null = null;
+  /** It was needed, and could not be loaded. */
+  isMissing = false;
   readonly #make: () => Promise<Service>;
   #loading: Promise<Service> | null = null;
 
@@ -19,8 +21,11 @@ export class LazyService<Service> {
   /** Rejects if the code can't be fetched, as in a page whose server has gone. The next call tries again. */
   async load(): Promise<Service> {
     try {
-      return (this.loaded = await (this.#loading ??= this.#make()));
+      this.loaded = await (this.#loading ??= this.#make());
+      this.isMissing = false;
+      return this.loaded;
     } catch (error) {
+      this.isMissing = true;
       this.#loading = null;
       throw error;
     }

@@ -31,6 +31,8 @@ export interface PageFile {
   readonly type: string;
   readonly etag: string;
   readonly plain: Uint8Array;
+  /** The hash sources by which a page's own content security policy allows its inline scripts. */
+  readonly inlineScripts: readonly string[];
   readonly encoded: Readonly<Record<(typeof ENCODINGS)[number], () => Promise<Uint8Array>>>;
 }
 
@@ -91,5 +93,6 @@ async function load(
     br: lazy(() => promisify(brotliCompress)(plain, BROTLI)),
     gzip: lazy(() => promisify(gzip)(plain)),
   };
-  return { type, etag, plain, encoded };
+  const hashes = path.endsWith('.html') ? stored.toString().match(/sha256-[\w+/]{43}=/g) : null;
+  return { type, etag, plain, encoded, inlineScripts: (hashes ?? []).map((hash) => `'${hash}'`) };
 }

@@ -27,10 +27,13 @@ export function originOf(host: string | undefined, own: AllowedHosts): string | 
 }
 
 /** The page loads and connects to nothing but its own server. Older Safaris don't count WebSockets as `'self'`. */
-export function securityHeaders(origin: string): Record<string, string> {
+export function securityHeaders(
+  origin: string,
+  inlineScripts: readonly string[],
+): Record<string, string> {
   const policy = [
     "default-src 'none'",
-    "script-src 'self' 'wasm-unsafe-eval'",
+    ["script-src 'self' 'wasm-unsafe-eval'", ...inlineScripts].join(' '),
     "style-src 'self'",
     "img-src 'self' data: blob:",
     "media-src 'self' blob:",

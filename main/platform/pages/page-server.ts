@@ -169,9 +169,9 @@ export class PageServer {
     if (fragment !== undefined)
       return void response.writeHead(302, { location: `/#${fragment}` }).end();
     if (load === undefined) return void response.writeHead(404).end();
-    const { encoded, etag, plain, type } = await load();
+    const { encoded, etag, inlineScripts, plain, type } = await load();
     const common = {
-      ...securityHeaders(this.#options.publicOrigin ?? origin),
+      ...securityHeaders(this.#options.publicOrigin ?? origin, inlineScripts),
       'cache-control': 'no-cache',
       vary: 'accept-encoding',
       etag,

@@ -185,7 +185,7 @@ export const onboarding = {
     damaged: (file: string) =>
       `Lockstep konnte seine Datei ${file} nicht lesen. Es hat sie aufbewahrt und macht ohne sie weiter. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
     notSaved:
-      'Dieser Browser konnte deine letzten Änderungen nicht speichern, etwa Entwürfe und Einstellungen. Schaff Platz, bevor du die Seite schließt.',
+      'Dieser Browser konnte deine letzten Änderungen nicht speichern, etwa Entwürfe und Einstellungen. Schaff Platz, bevor du die Seite schließt, aber lösche nicht die Daten dieser Seite.',
     noAddress: (address: string) =>
       `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
     fileDamaged:

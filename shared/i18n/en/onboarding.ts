@@ -173,7 +173,7 @@ export const onboarding = {
     damaged: (file: string) =>
       `Lockstep couldn’t read its file ${file}. It has kept the file, and goes on without it. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
     notSaved:
-      'This browser couldn’t store your latest changes, such as drafts and settings. Free some space before you close the page.',
+      'This browser couldn’t store your latest changes, such as drafts and settings. Free some space before you close the page, but don’t clear this site’s data.',
     noAddress: (address: string) =>
       `Others don’t reach this computer yet, because it doesn’t have the address ${address}. Still waiting for it.`,
     fileDamaged:

@@ -1,5 +1,6 @@
 /** The texts of the page around the chat, in a browser. */
 import type { english } from './en.ts';
+import { NOT_LOADED } from './not-loaded.ts';
 
 export const german: typeof english = {
   obstacles: {
@@ -8,9 +9,20 @@ export const german: typeof english = {
       text: 'Es läuft immer nur in einem Tab. Deine Gruppen und Nachrichten sind in beiden dieselben.',
       action: 'Hier verwenden',
     },
+    'storage-held': {
+      title: 'Ein anderer Tab hat noch deine Gruppen',
+      text: 'Schließe alle anderen Tabs von Lockstep, und versuche es noch einmal. Findest du keinen, schließe den Browser und öffne ihn wieder. Deine Gruppen und Nachrichten sind sicher.',
+      action: 'Noch einmal versuchen',
+    },
+    'late-start': {
+      title: 'Lockstep startet nur langsam',
+      text: 'Es versucht es weiter. Prüfe die Verbindung, und schließe andere Tabs von Lockstep. Deine Gruppen und Nachrichten sind sicher.',
+      action: 'Neu laden',
+    },
+    'not-loaded': { ...NOT_LOADED.de, title: NOT_LOADED.de.failed },
     'no-storage': {
       title: 'Dieser Browser kann nichts speichern',
-      text: 'Lockstep bewahrt deine Gruppen auf diesem Gerät auf. Schaffe Platz, erlaube dieser Seite das Speichern oder öffne den Link in deinem gewohnten Browser. Eine Einladung wird dadurch nicht verbraucht.',
+      text: 'Lockstep bewahrt deine Gruppen auf diesem Gerät auf. Erlaube dieser Seite das Speichern, oder öffne den Link in deinem gewohnten Browser. Lösche nicht die Daten dieser Seite: Das würde deine Gruppen löschen. Eine Einladung wird dadurch nicht verbraucht.',
       action: 'Noch einmal versuchen',
     },
     'disk-full': {
@@ -30,7 +42,7 @@ export const german: typeof english = {
     },
     crashed: {
       title: 'Lockstep wurde unterbrochen',
-      text: 'Was du gesendet hast, ist sicher. Lade die Seite neu, um weiterzumachen. Ist dieses Gerät voll, schaffe zuerst Platz.',
+      text: 'Was du gesendet hast, ist sicher. Lade die Seite neu, um weiterzumachen. Ist dieses Gerät voll, schaffe zuerst Platz, aber lösche nicht die Daten dieser Seite.',
       action: 'Neu laden',
     },
   },
@@ -111,6 +123,10 @@ export const german: typeof english = {
       yes: 'Ja, sie ist da',
       no: 'Nein',
     },
+  },
+  overdue: {
+    start: 'Lockstep startet nur langsam. Schließe andere Tabs davon.',
+    part: 'Ein Teil von Lockstep wurde nicht geladen. Prüfe die Verbindung.',
   },
   update: { ready: 'Für diese Seite gibt es ein Update.', take: 'Aktualisieren' },
   notifications: {

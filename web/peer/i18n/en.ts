@@ -1,4 +1,6 @@
 /** The texts of the page around the chat, in a browser. */
+import { NOT_LOADED } from './not-loaded.ts';
+
 export const english = {
   obstacles: {
     'other-tab': {
@@ -6,9 +8,20 @@ export const english = {
       text: 'It runs in one tab at a time. Your groups and messages are the same in both.',
       action: 'Use it here',
     },
+    'storage-held': {
+      title: 'Another tab still has your groups',
+      text: 'Close all other tabs of Lockstep, and try again. If you find none, close the browser and open it again. Your groups and messages are safe.',
+      action: 'Try again',
+    },
+    'late-start': {
+      title: 'Lockstep is slow to start',
+      text: 'It keeps trying. Check the connection, and close any other tab of Lockstep. Your groups and messages are safe.',
+      action: 'Load again',
+    },
+    'not-loaded': { ...NOT_LOADED.en, title: NOT_LOADED.en.failed },
     'no-storage': {
       title: 'This browser can’t store anything',
-      text: 'Lockstep keeps your groups on this device. Free some space, allow this site to store data, or open the link in your usual browser. An invitation is not used up by this.',
+      text: 'Lockstep keeps your groups on this device. Allow this site to store data, or open the link in your usual browser. Don’t clear this site’s data: that would erase your groups. An invitation is not used up by this.',
       action: 'Try again',
     },
     'disk-full': {
@@ -28,7 +41,7 @@ export const english = {
     },
     crashed: {
       title: 'Lockstep has stopped',
-      text: 'What you have sent is safe. Load the page again to go on. If this device is full, make room first.',
+      text: 'What you have sent is safe. Load the page again to go on. If this device is full, make room first, but don’t clear this site’s data.',
       action: 'Load again',
     },
   },
@@ -107,6 +120,10 @@ export const english = {
       yes: 'Yes, it is there',
       no: 'No',
     },
+  },
+  overdue: {
+    start: 'Lockstep is slow to start. Close any other tab of it.',
+    part: 'A part of Lockstep didn’t load. Check the connection.',
   },
   update: { ready: 'This page has an update.', take: 'Update' },
   notifications: {

@@ -1,6 +1,7 @@
 /** Mounts the renderer on the bridge to the worker, and adds the banners and prompts that only a browser needs. */
 import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
+import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { App } from '../../../renderer/app.tsx';
 import { isIphoneHomeScreenApp, isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { Banner } from '../../../renderer/ui/banner.tsx';
@@ -19,7 +20,7 @@ import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
-import { holdUntilOpen, restoreDeferredTexts } from './deferred-requests.ts';
+import { holdUntilOpen, restoreDeferredTexts, type WorkerPort } from './deferred-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
 import {
@@ -30,6 +31,7 @@ import {
 } from './invitation.ts';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
+import { useOverdue } from './overdue.ts';
 import { SaveQuestion } from './save-file.tsx';
 import { PageLoading } from './screens.tsx';
 import { StorageHint } from './storage-hint.tsx';
@@ -45,6 +47,7 @@ type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
 
 /** Upper estimate of the storage per message, kilobytes. */
 const MESSAGE_KB = 2;
+const CLOSE_WAIT_MS = 3_000;
 
 /** `questions` are the open prompts about loading a very long history; each is shown in its own group. */
 const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdateReady: false }));
@@ -53,20 +56,27 @@ export function askAboutHistory(question: LongHistory): void {
   usePage.setState(({ questions }) => ({ questions: [...questions, question] }));
 }
 
-/** Connects the renderer's store to the worker, and returns the page's root element. */
+/** Stores the drafts and closes the groups before a reload. A worker that hangs does not prevent it. */
+export function closeWorker(worker: WorkerPort): Promise<void> {
+  const closed = saveDrafts().then(() => worker.ask({ kind: 'close' }));
+  return waitAtMost(Promise.allSettled([closed]), CLOSE_WAIT_MS);
+}
+
+/** Connects the renderer's store to the worker, and returns the page's root element. `onOpen` gets the wait for the first live screen. */
 export function openChat(
   worker: WorkerClient,
   notifications: PageNotifications,
   lastScreen: LastScreen | null,
+  onOpen: (opened: Promise<unknown>) => void,
 ): ReactElement {
-  const port = lastScreen === null ? worker : holdUntilOpen(worker, lastScreen.app.selected);
+  const held = lastScreen && holdUntilOpen(worker, lastScreen.app.selected);
+  const port = held ?? worker;
   if (lastScreen === null) void restoreDeferredTexts(worker);
   const link = invitationInAddress();
   const updates = new PageUpdates();
   void updates.watch(link !== null, () => usePage.setState({ isUpdateReady: true }));
   const installUpdate = async (): Promise<void> => {
-    await saveDrafts();
-    await port.ask({ kind: 'close' });
+    await closeWorker(port);
     updates.accept();
   };
   const bridge = createBridge(port, forgetInvitation);
@@ -77,6 +87,7 @@ export function openChat(
       if (selected !== null) forgetInvitation();
     });
   Object.assign(window, { lockstep: bridge });
+  onOpen(held?.opened ?? bridge.getApp({}));
   notifications.watch();
   // Selected before the store loads, so that the last visit's group is neither shown nor marked as read.
   const tapped = tapTargetIn(location.hash);
@@ -130,6 +141,7 @@ function ChatPage(props: {
   const hints = <ComposerHints worker={props.worker} onNotify={props.onNotify} />;
   return (
     <div className="page-chat">
+      <OverdueNote onReload={props.onUpdate} />
       {warnsOfStorage && (
         <Banner kind="storage">
           <StorageHint retention={retention} />
@@ -169,6 +181,20 @@ function ChatPage(props: {
       </div>
       <SaveQuestion />
     </div>
+  );
+}
+
+function OverdueNote({ onReload }: { readonly onReload: () => void }) {
+  const { isStartLate, missingParts } = useOverdue();
+  if (!isStartLate && missingParts.length === 0) return null;
+  const { obstacles, overdue } = pageTexts();
+  return (
+    <Banner kind="overdue">
+      <aside className="page-note" role="alert">
+        {missingParts.length > 0 ? overdue.part : overdue.start}
+        <Button onClick={onReload}>{obstacles['late-start'].action}</Button>
+      </aside>
+    </Banner>
   );
 }
 

@@ -47,13 +47,17 @@ export async function restoreDeferredTexts(worker: WorkerPort): Promise<void> {
 }
 
 /** Wraps the worker so that requests wait until `group` is open. Events from before that are dropped: they would blank the screen. */
-export function holdUntilOpen(worker: WorkerPort, group: GroupRef): WorkerPort {
+export function holdUntilOpen(
+  worker: WorkerPort,
+  group: GroupRef,
+): WorkerPort & { readonly opened: Promise<void> } {
   let isOpen = false;
   const opened = worker.ask({ kind: 'open', group }).then(() => {
     isOpen = true;
     forgetTexts();
   });
   return {
+    opened,
     ask(call) {
       if (!isOpen) holdText(call);
       return opened.then(() => worker.ask(call));

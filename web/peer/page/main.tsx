@@ -7,22 +7,23 @@ import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
-import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { stopCaretWhenIdle } from '../../../renderer/idle-caret.ts';
-import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
+import { createPartLoader } from '../part-loader.ts';
 import { StorageAdviceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
-import { askAboutHistory, openChat } from './chat.tsx';
+import { askAboutHistory, closeWorker, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
 import { type LaunchDecision, type Launch, launch } from './launch.ts';
 import { PageNotifications } from './notifications.ts';
-import type { WorkerClient } from './worker-client.ts';
+import { trackPart, useOverdue, watchStart } from './overdue.ts';
 
-/** How long a restart waits for the worker to store the drafts. */
-const RESTART_WAIT_MS = 3_000;
+// A component that has failed to load says so itself.
+Object.assign(globalThis, {
+  importPart: createPartLoader((url, state) => trackPart(url, state === 'late')),
+});
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
@@ -31,10 +32,13 @@ function reloadWith(decision: LaunchDecision | null): void {
   location.reload();
 }
 
-async function restart(worker: WorkerClient): Promise<void> {
-  const closed = saveDrafts().then(() => worker.ask({ kind: 'close' }));
-  await waitAtMost(Promise.allSettled([closed]), RESTART_WAIT_MS);
-  location.reload();
+/** Shown until the worker has started, which may still happen after the notice. */
+function Starting({ name }: { readonly name: string }) {
+  return useOverdue(({ isStartLate }) => isStartLate) ? (
+    <ObstacleScreen obstacle={{ kind: 'late-start' }} onContinue={() => reloadWith(null)} />
+  ) : (
+    <PageLoading name={name} />
+  );
 }
 
 /** Shows why the chat cannot run in this tab. Every remedy reloads the page. */
@@ -47,40 +51,43 @@ function showObstacle(obstacle: TabObstacle): void {
 }
 
 function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat' }>): void {
-  if (arrival.inviteLink !== null)
-    root.render(<PageLoading name={groupNameIn(arrival.inviteLink)} />);
+  root.render(<Starting name={groupNameIn(arrival.inviteLink)} />);
+  let onOpen!: (opened: Promise<unknown>) => void;
+  watchStart(new Promise((resolve) => (onOpen = resolve)));
   const notifications = new PageNotifications(worker);
   let isWaiting = true;
   void lastScreen.then((screen) => {
     if (screen === null || !isWaiting) return;
     isWaiting = false;
-    root.render(openChat(worker, notifications, screen));
+    root.render(openChat(worker, notifications, screen, onOpen));
   });
   worker.listen((event) => {
     const wasWaiting = isWaiting;
     if (['started', 'stopped', 'retired'].includes(event.kind)) isWaiting = false;
     if (event.kind === 'stopped') showObstacle(event.obstacle);
-    else if (event.kind === 'files-closed') void restart(worker);
+    else if (event.kind === 'files-closed') void closeWorker(worker).then(() => reloadWith(null));
+    else if (event.kind === 'part') trackPart(event.url, event.isMissing);
     else if (event.kind === 'long-history') askAboutHistory(event);
     else if (event.kind === 'retired')
       root.render(<RetiredScreen onResume={() => reloadWith('resumes')} />);
     else if (event.kind === 'started') {
       if (arrival.parcel !== null) forgetInvitation();
       forgetDeviceLink();
-      if (wasWaiting) root.render(openChat(worker, notifications, null));
+      if (wasWaiting) root.render(openChat(worker, notifications, null, onOpen));
     } else notifications.handle(event);
   });
 }
 
-// In an unsupported browser, old-browser.ts shows its message instead.
+// Without the styles, load-guard.ts shows its message instead, and in an unsupported browser old-browser.ts.
+const isComplete = !('incomplete' in document.documentElement.dataset);
 if (launch.kind !== 'unsupported') {
   watchInstallPrompt();
   enableDeviceWording();
   setAppLanguage('system', navigator.language);
   stopCaretWhenIdle(document.documentElement);
 }
-if (launch.kind === 'chat') showChat(launch);
-if (launch.kind === 'storage-advice') {
+if (isComplete && launch.kind === 'chat') showChat(launch);
+if (isComplete && launch.kind === 'storage-advice') {
   const { inviteLink, place } = launch;
   const stay = (): void => reloadWith('stays');
   addEventListener('hashchange', () => reloadWith(null));

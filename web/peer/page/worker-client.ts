@@ -38,7 +38,7 @@ export class WorkerClient {
     });
     // Stop on any error, because the peers' state cannot be trusted after an uncaught exception. A failed script download has no `message`.
     this.#worker.addEventListener('error', ({ message = '' }: Partial<ErrorEvent>) =>
-      this.stop({ kind: 'crashed', reason: message }),
+      this.stop({ kind: message === '' ? 'not-loaded' : 'crashed', reason: message }),
     );
   }
 

@@ -7,10 +7,12 @@ import { errorCodeOf } from '../../../main/peer/storage/storage-errors.ts';
 import { ContainedBug } from '../../../main/util/guard.ts';
 import { LAST_SCREEN_FILE } from '../last-screen.ts';
 import type { PageInfo, PageMessage, TabObstacle, WorkerMessage } from '../messages.ts';
+import { createPartLoader } from '../part-loader.ts';
 import { sql } from '../platform/sql.ts';
 import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
+import { StorageHeldError } from '../platform/storage/retry.ts';
 import { BrowserHost } from './browser-host.ts';
 import { consoleLogger } from './console-logger.ts';
 import { staysRetired, importParcel } from './legacy-parcel.ts';
@@ -18,9 +20,17 @@ import { DATA_ROOT, loadBackups } from './system-requests.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
-/** Loads while the page takes the tab lock. `start` reports a failure. */
+Object.assign(globalThis, {
+  importPart: createPartLoader((url, state) =>
+    post({ kind: 'part', url, isMissing: state !== 'loaded' }),
+  ),
+});
+
+/** Loads while the page takes the tab lock. */
 const sqlite = startSqlite();
-sqlite.catch(() => undefined);
+sqlite.catch((error: unknown) =>
+  post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: String(error) } }),
+);
 
 /** Null without OPFS. */
 let areFilesOpen: (() => boolean) | null = null;
@@ -95,6 +105,7 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
 
 function obstacleOf(error: unknown): TabObstacle {
   if (errorCodeOf(error) === 'ENOSPC') return { kind: 'disk-full' };
+  if (error instanceof StorageHeldError) return { kind: 'storage-held' };
   const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';
   return { kind, reason: String(error) };
 }

@@ -20,11 +20,20 @@ export async function retry<Opened>(
   }
 }
 
+/** Another worker, such as a frozen tab's, does not release the OPFS files. */
+export class StorageHeldError extends Error {
+  override readonly name = 'StorageHeldError';
+}
+
+function isHeld(error: unknown): boolean {
+  return /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
+}
+
 /** Retries while another worker holds the OPFS files: after a reload, the old worker may briefly outlive its page's tab lock. */
 export function retryWhileLocked<Opened>(
   open: (attempt: number) => Promise<Opened>,
 ): Promise<Opened> {
-  const isHeld = (error: unknown): boolean =>
-    /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
-  return retry(TRIES_WHILE_HELD, isHeld, open);
+  return retry(TRIES_WHILE_HELD, isHeld, open).catch((cause: unknown) => {
+    throw isHeld(cause) ? new StorageHeldError(String(cause), { cause }) : cause;
+  });
 }
