@@ -39,7 +39,7 @@ export interface PaletteSection {
 
 /** Members are listed only for a non-empty query, since there may be many. */
 export function paletteSectionsFor(state: ChatState, query: string): readonly PaletteSection[] {
-  const matches = matcherFor(query);
+  const matches = ({ label }: PaletteItem): boolean => nameMatches(label, query);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
   const sections: readonly PaletteSection[] = [
     { title: t.groups.title, items: groupItems(state, others).filter(matches) },
@@ -52,14 +52,10 @@ export function paletteSectionsFor(state: ChatState, query: string): readonly Pa
 
 /** The groups to which a message can be forwarded. */
 export function forwardTargetsFor(state: ChatState, query: string): readonly PaletteSection[] {
-  const items = groupItems(state, otherGroups(state)).filter(matcherFor(query));
+  const items = groupItems(state, otherGroups(state)).filter(({ label }) =>
+    nameMatches(label, query),
+  );
   return items.length === 0 ? [] : [{ title: t.groups.title, items }];
-}
-
-/** A predicate for items that contain every word of the query. */
-function matcherFor(query: string): (item: PaletteItem) => boolean {
-  const words = query.split(/\s+/u).filter((word) => word !== '');
-  return (item) => words.every((word) => nameMatches(item.label, word));
 }
 
 function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly PaletteItem[] {
@@ -86,7 +82,7 @@ export function commandsFor(
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', label: t.commands[command], command }) as const)
-    .filter((item) => matcherFor(query)(item) || isSlashCommandFor(item.command, query))
+    .filter((item) => nameMatches(item.label, query) || isSlashCommandFor(item.command, query))
     .toSorted(
       (a, b) =>
         Number(isSlashCommandFor(b.command, query)) - Number(isSlashCommandFor(a.command, query)),

@@ -32,12 +32,22 @@ export function statusWithAdmin(admin: number, newest: Partial<MemberDevice> = {
 export function contact(id: number, part: Partial<ContactView> = {}): ContactView {
   const place = { group: 'choir', who: keyOf(id) };
   const { name } = member(id);
-  return { ...place, name, colour: id % 12, memberships: [place], adding: 'possible', ...part };
+  return {
+    ...place,
+    name,
+    colour: id % 12,
+    memberships: [{ ...place, name }],
+    adding: 'possible',
+    ...part,
+  };
 }
 
 /** Seven people, some of whom can't be added. */
 export function contacts(): readonly ContactView[] {
-  const memberships = ['choir', 'board'].map((group) => ({ group, who: keyOf(2) }));
+  const memberships = [
+    { group: 'choir', who: keyOf(2), name: 'Ben Okafor' },
+    { group: 'board', who: keyOf(2), name: 'Treasurer' },
+  ];
   return [
     contact(2, { memberships }),
     contact(3, { adding: 'too-old' }),

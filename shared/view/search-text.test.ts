@@ -1,5 +1,11 @@
 /** Parsing of search queries, and matching them in a text. */
-import { matchSearchTerms, nameMatches, parseSearch, normalizeForSearch } from './search-text.ts';
+import {
+  matchSearchTerms,
+  nameMatches,
+  nameMatchOf,
+  normalizeForSearch,
+  parseSearch,
+} from './search-text.ts';
 import { FINDS, partsOf } from './testing/search-cases.ts';
 import { expect, test } from 'vitest';
 
@@ -79,6 +85,24 @@ test('normalisation ignores case, accents and Unicode composition', () => {
   expect(nameMatches('Ada Lovelace', 'lace')).toBe(true);
   expect(nameMatches('Ada Lovelace', 'ce')).toBe(false);
   expect(nameMatches('Łukasz İnan', 'lukasz in')).toBe(true);
+});
+
+test.each([
+  ['Nora Marie Lindqvist', 'nora marie lindqvist', 'whole'],
+  ['Nora Marie Lindqvist', 'Nora M', 'start'],
+  ['Nora Marie Lindqvist', 'Nora Lindqvist', 'words'],
+  ['Nora Marie Lindqvist', 'Lindqvist, Nora', 'words'],
+  ['Nora Marie Lindqvist', 'no li', 'words'],
+  ['Nora Marie Lindqvist', 'qvist nora', 'part'],
+  ['Nora Marie Lindqvist', 'Nora Berg', null],
+  ['Nora Marie Lindqvist', 'Nora n', null],
+  ['Anna Adler', 'a an', 'words'],
+  ['山田太郎', '太郎', 'words'],
+  ['山田太郎', '太郎　山田', 'words'],
+  ['山田太郎', '郎太', null],
+  ['김철수', '철수', 'part'],
+])('the name %s matches “%s”: %s', (name, query, match) => {
+  expect(nameMatchOf(name, query)).toBe(match);
 });
 
 test('a kind that is a property of every object is no kind', () => {

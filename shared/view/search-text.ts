@@ -292,13 +292,36 @@ function rangeIn(
   return [markStart, markEnd];
 }
 
-/** Whether a name matches the typed text, by the same rules as a message. */
-export function nameMatches(name: string, query: string): boolean {
-  const phrase = phraseOf({ text: query, isExact: false });
+/**
+ * How well a name matches a query, the best first: the query is the `whole` name or its `start`, each of its words begins one of the
+ * name's `words`, or one of them is only a `part` of a word.
+ */
+export const NAME_MATCHES = ['whole', 'start', 'words', 'part'] as const;
+
+/**
+ * The one matcher for the names of people, groups, topics and commands. Each word of the query must match another part of the name, in
+ * any order, by the same rules as in a message. Null if one does not.
+ */
+export function nameMatchOf(name: string, query: string): (typeof NAME_MATCHES)[number] | null {
+  const [plainName, plainQuery] = [foldCaseAndDiacritics(name), foldCaseAndDiacritics(query)];
+  if (plainName.startsWith(plainQuery)) return plainName === plainQuery ? 'whole' : 'start';
   const tokens = tokenize(name);
-  return (
-    phrase.words.length === 0 || tokens.some((_, i) => matchAt(name, tokens, i, phrase) !== null)
-  );
+  const taken: HighlightRange[] = [];
+  const isFree = (mark: HighlightRange | null): mark is HighlightRange =>
+    mark !== null && taken.every(([from, to]) => to <= mark[0] || mark[1] <= from);
+  // The longest word chooses first, since it fits the fewest places.
+  for (const text of query.split(/\s+/u).sort((a, b) => b.length - a.length)) {
+    const phrase = phraseOf({ text, isExact: false });
+    if (phrase.words.length === 0) continue;
+    const mark = tokens.map((_, first) => matchAt(name, tokens, first, phrase)).find(isFree);
+    if (mark === undefined) return null;
+    taken.push(mark);
+  }
+  return taken.every(([from]) => tokens.some(({ at }) => at[0] === from)) ? 'words' : 'part';
+}
+
+export function nameMatches(name: string, query: string): boolean {
+  return nameMatchOf(name, query) !== null;
 }
 
 function tokenize(text: string): readonly Token[] {

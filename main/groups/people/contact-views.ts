@@ -6,7 +6,7 @@ import type { AddingState, ContactView } from '../../../shared/ipc/people.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { Contact } from '../user/through-carrier.ts';
-import { type LinkedContacts, personViewOf, placeOf } from './address-book.ts';
+import { type LinkedContacts, personViewOf } from './address-book.ts';
 import type { PeopleContext } from './people-context.ts';
 import { isSentToAny } from './sent-invitations.ts';
 
@@ -21,7 +21,7 @@ export function contactViewsOf(
     return {
       ...view,
       name: windowNamesOf(best.carrier.status.members).get(best.person) ?? view.name,
-      memberships: contacts.map(placeOf),
+      memberships: contacts.map(personViewOf),
       adding: addingStateOf(context, [best, ...contacts], target),
     };
   });

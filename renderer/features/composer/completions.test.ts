@@ -38,6 +38,36 @@ test('suggests @all first, then members by name, and no removed members', () => 
   ]);
 });
 
+test.each([
+  ['@太郎', ['山田太郎']],
+  ['@lindqvist no', ['Nora Marie Lindqvist']],
+  ['@Nora ', ['Nora Marie Lindqvist']],
+  ['@ris', ['Risa', 'Chris']],
+  ['@Lee', ['Lee', 'Anna Lee']],
+  ['@Ben', []],
+  ['@Ben ', []],
+  ['@Ben?', []],
+  ['@Ben b', []],
+  ['meet @ ', []],
+  ['meet @ Ben', []],
+])('“%s” suggests %j', (typed, expected) => {
+  const all = [
+    '山田太郎',
+    'Nora Marie Lindqvist',
+    'Chris',
+    'Risa',
+    'Anna Lee',
+    'Lee',
+    'Ben',
+    'Reuben',
+  ];
+  const members = all.map((name, i) => ({ id: i + 10, key: name, name, address: '', voter: true }));
+  const state = { status: status({ members }) } as ChatState;
+  expect(completionsFor(state, completionQueryIn(typed), []).map(({ name }) => name)).toEqual(
+    expected,
+  );
+});
+
 test.each(['ada@zo', 'example.org/@zo'])('%s starts no mention', (typed) => {
   expect(completionQueryIn(typed)).toBeNull();
 });

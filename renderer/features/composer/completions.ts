@@ -6,7 +6,7 @@ import { mentionCandidates } from '../../../shared/mentions.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
 import { isFormerMember, type Mention } from '../../../shared/model.ts';
-import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
+import { NAME_MATCHES, nameMatchOf } from '../../../shared/view/search-text.ts';
 import { REFERENCE_START, WIDE_AT_SIGNS } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -70,20 +70,25 @@ export function completionsFor(
   return commandsFor(state, typed);
 }
 
-/** The mention of everybody first, then members by name. Members who have left are omitted. */
+/** A query that begins or ends with a space or punctuation is probably prose, in which Enter must send the text. */
+const PROSE = /^[\s\p{P}\p{S}]|[\s\p{P}\p{S}]$/u;
+
+/** The best matches first; among equal ones the mention of everybody, then members by name. Members who have left are omitted. */
 function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
-  const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
   const formerMembers = new Set(
     personsOf(members).flatMap((member) => (isFormerMember(member) ? [member.key] : [])),
   );
-  const names = mentionCandidates(members)
+  const candidates = mentionCandidates(members)
     .filter(({ who }) => who === null || !(isSelfPerson(status, who) || formerMembers.has(who)))
-    .filter(({ name }) => ` ${foldCaseAndDiacritics(name)}`.includes(` ${wanted}`))
-    .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
-  // The name is already complete: suggest nothing.
-  if (names.length === 1 && foldCaseAndDiacritics(names[0]?.name ?? '') === wanted) return [];
-  return names.map((mention) => ({ kind: 'name', ...mention }));
+    .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)))
+    .map((mention) => ({ mention, match: nameMatchOf(mention.name, typed) }));
+  const accepted = PROSE.test(typed) ? ['whole', 'start'] : NAME_MATCHES;
+  const found = accepted.flatMap((wanted) => candidates.filter(({ match }) => match === wanted));
+  const [best, next] = found;
+  // The name is already complete, and begins no word of another: suggest nothing.
+  if (best?.match === 'whole' && (next === undefined || next.match === 'part')) return [];
+  return found.map(({ mention }) => ({ kind: 'name', ...mention }));
 }
 
 function emojisFor(typed: string, emojis: readonly NamedEmoji[]): readonly Completion[] {

@@ -1,9 +1,9 @@
 /** A list of people that renders a page of them at a time, with a filter field once it is long. */
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { nameMatches } from '../../../shared/view/search-text.ts';
 import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { Button } from '../../ui/button.tsx';
+import { isFoundBy } from './use-contacts.ts';
 import './contacts.css';
 
 /** The shortest list that gets a filter field. */
@@ -21,7 +21,7 @@ export function BoundedList<Person extends { readonly name: string }>(props: {
   const [limit, setLimit] = useState(PAGE_LENGTH);
   const isLong = people.length >= FILTERED_MIN;
   const found =
-    isLong && query !== '' ? people.filter(({ name }) => nameMatches(name, query)) : people;
+    isLong && query !== '' ? people.filter((person) => isFoundBy(query, person)) : people;
   return (
     <div
       className="contacts"

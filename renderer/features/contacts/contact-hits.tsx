@@ -1,12 +1,11 @@
 /** The contacts whose name matches the query in the group list. Each opens the chat of two. */
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { ContactSummary, SharedGroups } from './contact-row.tsx';
-import { placeKeyOf, placeOf, useContacts } from './use-contacts.ts';
+import { isFoundBy, placeKeyOf, placeOf, useContacts } from './use-contacts.ts';
 
 /** More would push the messages out of sight. */
 const HITS_MAX = 12;
@@ -15,7 +14,7 @@ export function ContactHits(props: { readonly query: string; readonly onOpened: 
   const { openDirectChat } = useActions();
   const { problem, run } = useCommand();
   const title = useId();
-  const found = (useContacts(null) ?? []).filter(({ name }) => nameMatches(name, props.query));
+  const found = (useContacts(null) ?? []).filter((contact) => isFoundBy(props.query, contact));
   if (found.length === 0) return null;
   return (
     <section className="contact-hits">

@@ -49,6 +49,15 @@ test('the search and the start card open a chat of two', async () => {
   expect(asked('openDirectChat')).toEqual([inChoir(2), inChoir(5)]);
 });
 
+test('the search and the list of people find a person by their name in any group', async () => {
+  open();
+  await userEvent.type(await screen.findByRole('searchbox', { name: t.allGroups.search }), 'trea');
+  await press('Ben Okafor Choir, Committee', t.common.newGroup);
+  const list = await screen.findByRole('group', { name: t.contacts.title });
+  await userEvent.type(within(list).getByLabelText(t.people.search), 'trea');
+  expect(within(list).getAllByRole('checkbox')).toEqual([await checkbox('Ben')]);
+});
+
 test('a group starts with the ticked people, and some can’t be ticked', async () => {
   const asked = open();
   await press(t.common.newGroup);

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ContactView, PersonInGroup } from '../../../shared/ipc/people.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
@@ -36,4 +37,12 @@ export function placeOf({ group, who }: PersonInGroup): PersonInGroup {
 
 export function placeKeyOf({ group, who }: PersonInGroup): string {
   return `${group} ${who}`;
+}
+
+/** Whether the query matches a name that the person has in any of the user's groups. */
+export function isFoundBy(
+  query: string,
+  person: Pick<ContactView, 'name'> & Partial<Pick<ContactView, 'memberships'>>,
+): boolean {
+  return [person, ...(person.memberships ?? [])].some(({ name }) => nameMatches(name, query));
 }
