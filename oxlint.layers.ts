@@ -12,7 +12,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['protocol/', 'status/', 'features.ts', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
     ['files/', 'fork-policy.ts', 'names.ts', 'succession.ts'],
-    ['mentions.ts', 'recovery/'],
+    ['announcements.ts', 'mentions.ts', 'recovery/'],
     ['record/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],

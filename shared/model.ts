@@ -64,6 +64,8 @@ export interface TopicView {
   readonly by: PersonKey;
   /** Apps no longer post to a closed topic. */
   readonly isClosed: boolean;
+  /** Only on a closed topic: admins still write in it (announcements.ts). */
+  readonly isForAnnouncements?: true;
 }
 
 /** [number, leaderId]; ordered by number, then by leader. [0, id] before the first election. */

@@ -10,7 +10,7 @@ import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { hasType, HIDDEN_ROW, idOf, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
-/** An unread message, and whether its record type can contain a mention or a reply. */
+/** An unread message, and whether it can be a mention, a reply or an announcement. */
 export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1];
 
 export class UnreadRows {
@@ -36,6 +36,7 @@ export class UnreadRows {
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       selfPerson: keyBytes(selfPerson),
       except: ids,
+      announcing: JSON.stringify(query.announcements?.topics ?? []),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       from: this.#rowIndexOf(after + 1),
       limit,
@@ -56,8 +57,8 @@ export class UnreadRows {
   }
 }
 
-/** A plain text has neither mentions nor a parent. */
-const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)}, 0)`;
+/** A plain text has neither mentions nor a parent, but counts as a mention if it is an announcement. */
+const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)} OR topic IN (SELECT value FROM json_each(@announcing)), 0)`;
 
 /**
  * SQL for messages by others, except those that the user read while they were pending, and those that precede a text that

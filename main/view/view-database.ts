@@ -4,6 +4,7 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
+import { isAnnouncement } from '../../shared/announcements.ts';
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
@@ -262,10 +263,10 @@ export class ViewDatabase {
 
   /** Unread messages by others. For a topic, `first` is a position within it. */
   unread(request: UnreadQuery): Unread {
-    const { muted = [], selfPerson, topic } = request;
+    const { muted = [], topic } = request;
     const found = this.#unread.find(request).flatMap(([rowIndex, mayMentionOrReply]) => {
       const [row] = mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
-      const isMention = row !== undefined && this.#isMention(row, selfPerson);
+      const isMention = row !== undefined && this.#isMention(row, request);
       const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
       return isMuted ? [] : [{ rowIndex, isMention }];
     });
@@ -415,10 +416,10 @@ export class ViewDatabase {
     return hasValidSignature ? row : { ...row, mayBeForged: true };
   }
 
-  /** Whether a message mentions `selfPerson` or replies to one of their messages. */
-  #isMention(row: Row, selfPerson: PersonKey): boolean {
+  /** Whether a message mentions `selfPerson`, replies to one of their messages, or is an announcement. */
+  #isMention(row: Row, { announcements, selfPerson }: UnreadQuery): boolean {
     if (row.kind !== 'text' || row.mayBeForged === true) return false;
-    if (isMentioned(row, selfPerson)) return true;
+    if (isMentioned(row, selfPerson) || isAnnouncement(row, announcements)) return true;
     return row.replyTo !== undefined && this.find([row.replyTo])[0]?.author === selfPerson;
   }
 

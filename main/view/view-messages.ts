@@ -1,4 +1,5 @@
 /** Messages between `ViewClient` and the view server. Both ends are in one process, so they are not validated. */
+import type { AnnouncementScope } from '../../shared/announcements.ts';
 import type {
   MessageId,
   PeerError,
@@ -182,6 +183,7 @@ export interface UnreadQuery {
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** In these topics, only mentions and replies count for the whole conversation. */
   readonly muted?: readonly TopicId[];
+  readonly announcements?: AnnouncementScope | undefined;
   /** Only the messages of this topic. */
   readonly topic?: TopicId;
 }

@@ -1,6 +1,7 @@
 /** Selectors for the selected group's topics. Pure. */
 import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
+import { personKeyOf } from '../../shared/persons.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
 import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selectors.ts';
@@ -26,9 +27,20 @@ export function shownTopic(state: ChatState): TopicView | undefined {
   return topicById(state, state.conversation.topic);
 }
 
+/** An announcement topic is closed for all but admins. */
+export function isClosedToUser(status: PeerStatus | null, topic: TopicView | undefined): boolean {
+  return topic?.isClosed === true && !(topic.isForAnnouncements === true && isAdmin(status));
+}
+
+/** Whether the user may make this an announcement topic. Its opener could always reopen it, and so must be an admin too. */
+export function mayReserveForAnnouncements(status: PeerStatus | null, { by }: TopicView): boolean {
+  const isOpenerAdmin = status?.members.some((one) => one.admin && personKeyOf(one) === by);
+  return canSendToGroup(status) && isAdmin(status) && isOpenerAdmin === true;
+}
+
 /** A closed topic accepts no new messages, but authors can still edit theirs. */
 export function isInClosedTopic(state: ChatState): boolean {
-  return shownTopic(state)?.isClosed === true && state.draftTarget?.kind !== 'edit';
+  return isClosedToUser(state.status, shownTopic(state)) && state.draftTarget?.kind !== 'edit';
 }
 
 export function unreadByTopic({ app }: ChatState): TopicUnreadState {

@@ -17,7 +17,7 @@ import {
   selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
-import { shownTopic } from './topics.ts';
+import { isClosedToUser, shownTopic } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -59,7 +59,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return (
         phase.kind === 'open' &&
         canSendToGroup(state.status) &&
-        shownTopic(state)?.isClosed !== true
+        !isClosedToUser(state.status, shownTopic(state))
       );
     case 'topic':
       return phase.kind === 'open' && canSendToGroup(state.status);

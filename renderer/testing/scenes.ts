@@ -160,6 +160,24 @@ const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
   isClosed: false,
 }));
 
+/** An announcement topic with an event, in a group whose only admin has this id. The user's is 1. */
+function announcing(adminId: number): Scene {
+  const topic = '0a'.repeat(8);
+  const by = keyOf(adminId);
+  const news = { id: topic, name: 'News', by, isClosed: true, isForAnnouncements: true as const };
+  const members = five.members.map((one) =>
+    one.id === adminId ? { ...one, admin: true as const } : one,
+  );
+  const rows = eventRows()
+    .slice(1, 2)
+    .map((row) => ({ ...row, rowIndex: 1, author: by, topic }));
+  const conversation = { ...conversationOf(rows), topic };
+  return {
+    far: rows,
+    snapshot: snapshot({ status: status({ members, topics: [news, ...TOPICS] }), conversation }),
+  };
+}
+
 /** A conversation of these rows, with all files downloaded. The user is an admin. */
 function showing(rows: readonly Row[], part: Partial<PeerStatus> = {}): Scene {
   const members = five.members.map((one) =>
@@ -431,6 +449,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
       { topics: TOPICS },
     ),
+  announcements: () => announcing(1),
+  'announcements-member': () => announcing(2),
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
   'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.common.more] } }),
   'touch-submenu': () => ({

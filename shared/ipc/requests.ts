@@ -399,6 +399,8 @@ export const TOPIC_REQUESTS = {
   /** Renaming and closing are for admins and the topic's creator only. */
   renameTopic: groupRequest({ topic, name: shortString }, orError<MessageId>),
   closeTopic: groupRequest({ topic, isClosed: v.boolean() }, orError<MessageId>),
+  /** For admins, and an admin's topic. `closeTopic` ends it. */
+  reserveForAnnouncements: groupRequest({ topic }, orError<MessageId>),
   /** Moves a message to a topic, or out of any for null. Its author or an admin only. */
   moveMessage: groupRequest({ message, topic: v.nullable(topic) }, orError<MessageId>),
 };

@@ -66,6 +66,8 @@ export type PushAlert = {
       readonly id: MessageId;
       readonly sentAt: number;
       readonly topic: TopicId;
+      /** Asked late, because the topic's records may come with the text. */
+      readonly isAnnouncement?: () => boolean;
       text: string;
       readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
@@ -133,7 +135,8 @@ interface OwnClaim {
 }
 
 function isMention(alert: PushAlert, { person }: PushSubscriber): boolean {
-  return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
+  if (alert.kind !== 'text' || alert.isAnnouncement?.() === true) return true;
+  return alert.mentioned.some((who) => who === null || who === person);
 }
 
 /** The alerts that pass the subscriber's notification settings, and that the subscriber doesn't know of yet. */

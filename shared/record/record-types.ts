@@ -119,7 +119,7 @@ export const LIST_CLOSING = define(76, 'member');
 export const ADMIN_LIST_CLOSING = define(77, 'admin');
 /** An admin moves another member's message to another topic. */
 export const ADMIN_TOPIC_MOVE = define(78, 'admin');
-/** Opens, renames, closes or reopens a topic. */
+/** Opens, renames, closes or reopens a topic, or makes a closed one an announcement topic. */
 export const TOPIC = define(79, 'member', ['catch-up', 'welcome']);
 /** An admin names the group's mailbox relays (mailbox.ts). */
 export const MAILBOX = define(80, 'admin-or-direct', ['welcome']);

@@ -26,6 +26,8 @@ const [closes, reopens] = [
   { topic, verb: 'reopen' },
 ] as const;
 
+const announces = { topic, verb: 'announce' } as const;
+
 function act(n: number, author: number, what: TopicAction): Message & { readonly seq: number } {
   return { ...messageOf(n, author), seq: n, body: unsigned(TOPIC, encodeTopicAction(what)) };
 }
@@ -109,4 +111,21 @@ test("a topic assignment applies to its author's next record, if that names it a
   take(6, BEN, 5, topic);
   expect(take(7, BEN, 5)).toBeUndefined();
   expect(topicAssignments).toEqual({});
+});
+
+test.each([
+  ['an admin’s word after closing', ADMIN, [closes, announces], [true, true]],
+  ['a rename', ADMIN, [closes, announces, renames], [true, true]],
+  ['a reopening', ADMIN, [closes, announces, reopens], [false, undefined]],
+  ['another closing', ADMIN, [closes, announces, closes], [true, undefined]],
+  ['a topic that older apps see open', ADMIN, [closes, reopens, announces], [false, undefined]],
+  ['an opener who is no admin', BEN, [closes, announces], [true, undefined]],
+])('announcements and %s, pending or final', (_, author, actions, expected) => {
+  const directory = new TopicDirectory(() => true);
+  const records = [opens, ...actions].map((action, i) => act(i + 1, author, action));
+  for (const stage of ['applyPending', 'applyFinal']) {
+    for (const record of records) directory[stage](record, rights);
+    const [{ isClosed, isForAnnouncements }] = directory.all;
+    expect([isClosed, isForAnnouncements]).toEqual(expected);
+  }
 });

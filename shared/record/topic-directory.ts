@@ -1,6 +1,7 @@
 /**
  * A group's topics, derived from its control records in log order. Any member can open a topic. That member and admins
- * can rename, close and reopen it. Pending records apply too, so that topics work without a quorum.
+ * can rename, close and reopen it. An admin's `announce` lets admins write in a closed topic, until the next `close` or `reopen`; an
+ * older app ignores that verb, and sees a closed topic. Pending records apply too, so that topics work without a quorum.
  */
 import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
@@ -100,7 +101,10 @@ function apply(topics: Map<TopicId, TopicView>, { action, author, isAdmin }: Top
     if (known !== undefined || topics.size >= TOPICS_MAX) return;
     topics.set(id, { id, name: action.name, by: author, isClosed: false });
   } else if (known !== undefined && (isAdmin || known.by === author)) {
-    const change = 'name' in action ? { name: action.name } : { isClosed: action.verb === 'close' };
-    topics.set(id, { ...known, ...change });
+    const { by, isClosed, name } = known;
+    if ('name' in action) topics.set(id, { ...known, name: action.name });
+    else if (action.verb !== 'announce')
+      topics.set(id, { id, name, by, isClosed: action.verb === 'close' });
+    else if (isAdmin && isClosed) topics.set(id, { ...known, isForAnnouncements: true });
   }
 }

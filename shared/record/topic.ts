@@ -22,7 +22,7 @@ import { nameIn } from './contents.ts';
 
 export const TOPIC_ID_BYTES = 8;
 
-const VERBS = ['open', 'rename', 'close', 'reopen'] as const;
+const VERBS = ['open', 'rename', 'close', 'reopen', 'announce'] as const;
 
 /** The author's next record belongs to this topic. */
 export interface TopicAssignment {
@@ -39,7 +39,7 @@ export interface Move {
 /** An operation on a topic. topic-directory.ts has the permissions. */
 export type TopicAction = { readonly topic: TopicId } & (
   | { readonly verb: 'open' | 'rename'; readonly name: string }
-  | { readonly verb: 'close' | 'reopen' }
+  | { readonly verb: 'close' | 'reopen' | 'announce' }
 );
 
 /** Each author's latest record, if that record is a topic assignment. Plain data, so that it can be persisted. */
@@ -125,7 +125,7 @@ export function decodeTopicAction(content: Uint8Array): TopicAction | null {
   const verb = VERBS[r.u8()];
   const rest = r.bytes(r.remaining);
   if (r.error !== null || verb === undefined) return null;
-  if (verb === 'close' || verb === 'reopen') return rest.length === 0 ? { topic, verb } : null;
+  if (verb !== 'open' && verb !== 'rename') return rest.length === 0 ? { topic, verb } : null;
   const name = nameIn(rest);
   return name === null ? null : { topic, verb, name };
 }

@@ -216,6 +216,7 @@ function listsAndTopics(): readonly Uint8Array[] {
     record(ADMIN_TOPIC_MOVE, encodeMove({ message, topic: null })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'open', name: 'Hütte' })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'close' })),
+    record(TOPIC, encodeTopicAction({ topic, verb: 'announce' })),
   ];
 }
 

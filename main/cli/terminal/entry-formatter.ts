@@ -161,6 +161,8 @@ export class EntryFormatter {
       case 'topic':
         if ('name' in payload)
           return ` ${payload.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(payload.name)}`;
+        if (payload.verb === 'announce')
+          return ` reserved the topic ${this.#topicName(payload.topic)} for announcements`;
         return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${this.#topicName(payload.topic)}`;
       case 'erased':
         return ': (deleted)';

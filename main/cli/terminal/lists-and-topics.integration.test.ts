@@ -81,6 +81,10 @@ test('a user creates a list in a topic, picks an option, and finds the result in
     await type('/rename-topic Lake', /renamed/);
     await type('/close-topic', /closed the topic Lake/);
     expect(await type('Too late', /^!!|Too late/)).toBe('!! that topic is closed [BAD_COMMAND]');
+    await type('/topic News', /you write in News/);
+    await type('/announce-topic', /reserved the topic News for announcements/);
+    await type('/topics', /News \(announcements\)/);
+    expect(await type('We start at ten', /^!!|We start at ten/)).toMatch(/News.*We start at ten/);
   } finally {
     await peer.close();
   }

@@ -29,6 +29,7 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /topic [NAME]      what you write goes into that topic from now on, or into none; /topics lists them
   /move #SEQ [NAME]  moves that message to a topic, or out of all
   /rename-topic NAME, /close-topic, /reopen-topic   for the topic that you write in
+  /announce-topic    only admins write in that topic, and it notifies like a mention; /reopen-topic ends that
 `;
 
 const MESSAGE_COMMANDS = [
@@ -41,7 +42,14 @@ const MESSAGE_COMMANDS = [
   '/move-event',
   '/cancel-event',
 ];
-const TOPIC_COMMANDS = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reopen-topic'];
+const TOPIC_COMMANDS = [
+  '/topic',
+  '/topics',
+  '/rename-topic',
+  '/close-topic',
+  '/reopen-topic',
+  '/announce-topic',
+];
 
 /** Runs the commands for lists and topics, and remembers the topic that the user writes in. */
 export class TerminalListsAndTopics {
@@ -139,6 +147,8 @@ export class TerminalListsAndTopics {
       return [`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`];
     }
     const currentTopic = this.#topic;
+    if (name === '/announce-topic' && currentTopic !== undefined)
+      return report(peer.topics.reserveForAnnouncements({ topic: currentTopic }));
     const topic =
       typeof currentTopic === 'object'
         ? findTopicByName(topics, currentTopic.name)?.id
@@ -188,6 +198,7 @@ function isSkippedByClocks(moment: string): boolean {
   return !Number.isNaN(date.getTime()) && !date.toTimeString().startsWith(time);
 }
 
-function topicLine({ isClosed, name }: TopicView): string {
-  return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
+function topicLine({ isClosed, isForAnnouncements, name }: TopicView): string {
+  const state = isForAnnouncements === true ? ' (announcements)' : isClosed ? ' (closed)' : '';
+  return `-- ${printable(name)}${state}`;
 }

@@ -1,4 +1,5 @@
 /** Selects the other members' records that the notifier needs: new messages, and corrections (edits, deletions and hidings). */
+import { isAnnouncement } from '../../../shared/announcements.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { MessageId, PersonKey, TopicId } from '../../../shared/model.ts';
@@ -20,7 +21,7 @@ export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
 /** A new message from another member. */
 export interface UnreadMessage extends MessageSummary {
   readonly message: MessageId;
-  /** The message mentions the user or replies to one of their messages. */
+  /** The message mentions the user, replies to one of their messages, or is an announcement. */
   readonly isMention: boolean;
   /** The message was sent while this peer was offline or partitioned. */
   readonly wasSentWhileOffline: boolean;
@@ -89,8 +90,12 @@ export class IncomingMessages {
     // The parent message may be outside the cached rows.
     if (!isMention && replyTo !== undefined)
       isMention = (await this.#conversation.authorOf(replyTo)) === selfPerson;
+    // The topic's records may have come in the same turn of the peer, which ends with its status.
+    if (row.topic !== undefined) await Promise.resolve();
+    const { announcements, muted } = this.#deps.readState.topics();
+    isMention ||= isAnnouncement(row, announcements);
     const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isMention && this.#deps.readState.topics().muted.includes(row.topic ?? '');
+    const isMuted = !isMention && muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
     if (isMention && this.#conversation.isPending(message))
       this.#conversation.unread.trackMention(message);

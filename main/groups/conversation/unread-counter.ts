@@ -1,4 +1,5 @@
 /** Counts the unread messages of one conversation, final and pending ones. `ReadState` persists the marks. */
+import type { AnnouncementScope } from '../../../shared/announcements.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
@@ -20,6 +21,7 @@ export interface TopicReadState {
   /** The read mark of each topic that was read on its own. */
   readonly readIn: Readonly<Record<TopicId, Seq>>;
   readonly muted: readonly TopicId[];
+  readonly announcements?: AnnouncementScope | undefined;
 }
 
 /** What the user has read. Plain fields are a snapshot from when the group was opened; the functions return current values. */

@@ -1,4 +1,5 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
+import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -48,7 +49,8 @@ export class ReadTracker {
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
       topics: () => {
         const { muted = [], readIn = {} } = context.groupSettings ?? {};
-        return { topics: context.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
+        const topics = context.lastStatus?.topics?.map(({ id }) => id) ?? [];
+        return { topics, readIn, muted, announcements: announcementScopeOf(context.lastStatus) };
       },
     };
   }

@@ -294,6 +294,7 @@ export function fakeListsAndTopics(
       getOrCreateTopic: answer,
       renameTopic: answer,
       closeTopic: answer,
+      reserveForAnnouncements: answer,
       moveMessage: answer,
     },
   };

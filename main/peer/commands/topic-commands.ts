@@ -26,7 +26,7 @@ import {
   topicIdIn,
 } from '../../../shared/record/topic.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { badCommand, type Rejected } from '../command-errors.ts';
+import { badCommand, onlyAdminsCan, type Rejected } from '../command-errors.ts';
 import { sha256 } from '../keys/identity.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -39,6 +39,7 @@ export type TopicRef = TopicId | { readonly name: string };
 export const NO_TOPIC = badCommand('unknown-topic', 'the group has no such topic');
 const NAME_TAKEN = badCommand('topic-name-taken', 'another topic has this name');
 const CLOSED = badCommand('topic-closed', 'that topic is closed');
+const ADMINS_ONLY = badCommand('not-admin', 'only admins can write in an announcement topic');
 
 export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
@@ -111,6 +112,24 @@ export class TopicCommands {
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
   }
 
+  /** Lets only admins write in a topic. Its opener must be an admin too, since every app lets the opener reopen it. */
+  async reserveForAnnouncements(change: { readonly topic: TopicRef }): Promise<SendOutcome> {
+    const { group } = this.#deps;
+    if (!group.isAdmin) return onlyAdminsCan('make an announcement topic');
+    const wanted = change.topic;
+    const found = typeof wanted === 'string' ? ok(wanted) : await this.getOrCreateTopic(wanted);
+    if (!found.ok) return found;
+    const existing = this.#find(found.value);
+    if (existing === undefined) return NO_TOPIC;
+    if (!group.roster.isAdminPerson(existing.by))
+      return badCommand(
+        'not-owner',
+        'only a topic that an admin has opened can be for announcements',
+      );
+    void this.#send({ topic: existing.id, verb: 'close' });
+    return this.#send({ topic: existing.id, verb: 'announce' });
+  }
+
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
   async moveMessage(move: {
     readonly message: MessageId;
@@ -136,6 +155,7 @@ export class TopicCommands {
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const existing = this.#find(topic.value);
     if (existing === undefined) return NO_TOPIC;
+    if (existing.isForAnnouncements === true) return this.#deps.group.isAdmin ? topic : ADMINS_ONLY;
     return existing.isClosed ? CLOSED : topic;
   }
 

@@ -16,6 +16,7 @@ import type { GroupParts } from '../group/parts.ts';
 const RECORDS_MAX = 2_000;
 
 export interface PushRecordTrackerDeps {
+  readonly directories: Pick<GroupParts['directories'], 'topics'>;
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
   readonly history: Pick<History, 'find' | 'hiderOf' | 'isTrusted'>;
   readonly status: Pick<GroupParts['status'], 'current'>;
@@ -137,7 +138,11 @@ export class PushRecordTracker {
       const { members, voters } = status.current();
       return members.some(({ id, key }) => key === record.author && voters.includes(id));
     };
-    const plain = this.#alertOf(record, { text: '' }, { sources: new Set() });
+    const { isAnnouncement: _, ...plain } = this.#alertOf(
+      record,
+      { text: '' },
+      { sources: new Set() },
+    );
     const mentioned = [group.personOf(personal.who)];
     const alert = { ...plain, personal, mentioned, isValid: () => isEntitled() && plain.isValid() };
     if (personal.kind === 'seat-notice') this.#lookUpLater(alert, personal.message);
@@ -153,8 +158,9 @@ export class PushRecordTracker {
     { file, mentions = [], replyTo, text }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
-    const { group, history } = this.#deps;
+    const { directories, group, history } = this.#deps;
     const { after, author, id, sentAt } = record;
+    const topic = this.#tracked.get(after ?? '')?.topic ?? '';
     let isTrusted: boolean | undefined;
     const alert: TextAlert = {
       kind: 'text',
@@ -163,7 +169,11 @@ export class PushRecordTracker {
       sentAt,
       text,
       ...(file && { file }),
-      topic: this.#tracked.get(after ?? '')?.topic ?? '',
+      topic,
+      isAnnouncement: () =>
+        topic !== '' &&
+        group.roster.admins.has(author) &&
+        directories.topics.all.some((one) => one.id === topic && one.isForAnnouncements),
       mentioned: mentions.map(({ who }) => who),
       isValid: () =>
         tracked.isHidden !== true &&

@@ -111,6 +111,7 @@ export class ControlDecisions {
       case 'browsers':
         return isAdmin();
       case 'topic':
+        if (payload.verb === 'announce') return isAdmin();
         return (
           isAdmin() ||
           directories.topics.all.some(({ by, id }) => id === payload.topic && by === person)

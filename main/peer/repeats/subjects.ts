@@ -3,6 +3,15 @@ import type { PersonKey } from '../../../shared/model.ts';
 import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { Payload } from '../../../shared/record/payload.ts';
 
+/** An announcement topic takes a `close` and an `announce`, so each has a subject by which it is repeated. */
+const TOPIC_SUBJECTS = {
+  open: [],
+  rename: ['name'],
+  close: ['state', 'writers'],
+  reopen: ['state', 'writers'],
+  announce: ['writers'],
+} as const;
+
 /** The subject of the option that a person has picked last. It matters only on a single-choice list. */
 export function choiceSubjectOf(list: string, person: PersonKey): string {
   return `choice ${list} ${person}`;
@@ -38,8 +47,7 @@ export function subjectsOf(payload: Payload, author: PersonKey): readonly string
     case 'group-info':
       return [infoSubjectOf(payload.change)];
     case 'topic':
-      if (payload.verb === 'open') return [];
-      return [`topic ${payload.topic} ${payload.verb === 'rename' ? 'name' : 'state'}`];
+      return TOPIC_SUBJECTS[payload.verb].map((subject) => `topic ${payload.topic} ${subject}`);
     default:
       return [];
   }

@@ -3,7 +3,8 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
-import type { PersonKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PersonKey, TopicView } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -168,3 +169,59 @@ test('a closed topic replaces the composer with a notice', async () => {
   await screen.findByText('This topic is closed. Its messages stay.');
   expect(screen.queryByRole('textbox', { name: 'Message' })).toBeNull();
 });
+
+/** The topic is visible. The user, Ann, has the id 1. */
+function showTopic(admins: readonly number[], topic: Partial<TopicView>, rows: Row[] = []): void {
+  const members = status().members.map((one) => ({
+    ...one,
+    ...(admins.includes(one.id) && { admin: true }),
+  }));
+  const topics = [{ id: TRIP, name: 'Trip', by: ben, isClosed: false, ...topic }];
+  show({
+    status: status({ members, topics }),
+    conversation: { ...conversationOf(rows), topic: TRIP },
+  });
+}
+
+const ANNOUNCING = { isClosed: true, isForAnnouncements: true } as const;
+
+test('in an announcement topic a member takes a seat, but has no composer', async () => {
+  showTopic([2], ANNOUNCING, [{ ...carRow([]), topic: TRIP }]);
+  await screen.findByText(t.topics.announcements.forMembers);
+  expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
+  await userEvent.click(await car());
+  expect(asked('pick')).toHaveLength(1);
+});
+
+test('an announcement topic stays in the bar, unlike a closed one', async () => {
+  const news = { id: 'bb'.repeat(8), name: 'News', by: ben, ...ANNOUNCING };
+  show({ status: status({ topics: [...withTrip(true).status.topics, news] }) });
+  await screen.findByRole('button', { name: /^News/ });
+  expect(screen.queryByRole('button', { name: /^Trip/ })).toBeNull();
+});
+
+test('an admin writes in an announcement topic, and can open it for everybody', async () => {
+  showTopic([1, 2], ANNOUNCING);
+  await screen.findByText(t.topics.announcements.forAdmins);
+  await userEvent.type(screen.getByRole('textbox', { name: t.composer.field }), 'Hi{Enter}');
+  expect(asked('sendText')).toMatchObject([{ text: 'Hi', topic: TRIP }]);
+  await userEvent.click(screen.getByRole('button', { name: t.topics.actions('Trip') }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.topics.announcements.end }));
+  expect(asked('closeTopic')).toEqual([{ group: 'here', topic: TRIP, isClosed: false }]);
+});
+
+test.each([
+  [[1, 2], 1],
+  [[1], 0],
+  [[2], 0],
+])(
+  'with the admins %j, Ben’s topic is offered for announcements %i times',
+  async (admins, count) => {
+    showTopic(admins, {});
+    await userEvent.click(await screen.findByRole('button', { name: t.topics.actions('Trip') }));
+    await screen.findByRole('menuitem', { name: t.topics.mute });
+    for (const item of screen.queryAllByRole('menuitem', { name: t.topics.announcements.begin }))
+      await userEvent.click(item);
+    expect(asked('reserveForAnnouncements')).toHaveLength(count);
+  },
+);

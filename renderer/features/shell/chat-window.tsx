@@ -8,7 +8,6 @@ import { describeGroupHealth, type GroupHealth } from '../../store/group-health.
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isInClosedTopic } from '../../store/topics.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
@@ -26,7 +25,7 @@ import { SoleAdminPrompt } from '../recovery/sole-admin-prompt.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
 import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
-import { TopicBar } from '../topics/topic-bar.tsx';
+import { TopicBar, TopicNotice } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
@@ -55,7 +54,6 @@ export function ChatWindow(props: {
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
   const isSelecting = useChat((state) => state.selection !== null);
-  const isClosed = useChat(isInClosedTopic);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
   const minute = useMinute();
@@ -95,7 +93,7 @@ export function ChatWindow(props: {
             isCovered={sides.isCovering}
           />
           {isSelecting && <SelectionBar />}
-          {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
+          {!isSelecting && <TopicNotice />}
           <ReplacedPartner />
           {!isRemoved && status?.isPartnerReplaced !== true && (
             <>

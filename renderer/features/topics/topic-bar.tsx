@@ -1,6 +1,6 @@
 /** The topic bar above the conversation. Hidden until the group has a topic. */
 import { Menu } from '@base-ui/react/menu';
-import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-react';
+import { Bell, BellOff, Settings2, Lock, LockOpen, Megaphone, PenLine, Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
@@ -9,7 +9,15 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { hasHiddenDraft, mayManage, unreadByTopic, topicsIn } from '../../store/topics.ts';
+import {
+  hasHiddenDraft,
+  isInClosedTopic,
+  mayManage,
+  mayReserveForAnnouncements,
+  shownTopic,
+  topicsIn,
+  unreadByTopic,
+} from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
@@ -28,7 +36,7 @@ export function TopicBar() {
   if (topics.length === 0) return null;
   const closed = topics
     .filter(({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined)
-    .filter((topic) => !withDraft.includes(topic));
+    .filter((topic) => topic.isForAnnouncements !== true && !withDraft.includes(topic));
   const current = topics.find(({ id }) => id === shown);
   return (
     <nav className="topics" aria-label={t.topics.title}>
@@ -75,9 +83,22 @@ export function TopicBar() {
   );
 }
 
+/** Says who can write in the visible topic, unless everybody can. */
+export function TopicNotice() {
+  const isClosed = useChat(isInClosedTopic);
+  const isForAnnouncements = useChat((state) => shownTopic(state)?.isForAnnouncements === true);
+  const { forAdmins, forMembers } = t.topics.announcements;
+  if (isClosed)
+    return <p className="topic-closed">{isForAnnouncements ? forMembers : t.topics.isClosed}</p>;
+  return isForAnnouncements ? <p className="field-hint topic-announcing">{forAdmins}</p> : null;
+}
+
 function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
   const { selectTopic } = useActions();
-  const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic.id));
+  const { isForAnnouncements = false } = topic;
+  const isMuted = useChat(
+    (state) => !isForAnnouncements && unreadByTopic(state).muted.includes(topic.id),
+  );
   // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
     isShown ? state.attention.unreadCount : (unreadByTopic(state).unread[topic.id] ?? 0),
@@ -96,7 +117,8 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       onClick={() => void selectTopic({ topic: topic.id })}
     >
       <bdi className="truncate">{sanitizeLine(topic.name)}</bdi>
-      {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
+      {isForAnnouncements && <Megaphone size={12} aria-label={t.topics.announcements.label} />}
+      {topic.isClosed && !isForAnnouncements && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
       <DraftMark topic={topic.id} />
       <UnreadCount unread={unread} />
@@ -120,21 +142,34 @@ function UnreadCount({ unread }: { readonly unread: number }) {
   );
 }
 
-/** Menu for the visible topic. */
-function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topic: TopicView }) {
-  const { closeTopic, muteTopic, openDialog } = useActions();
+/** Menu for the visible topic. An announcement passes a topic's mute like a mention, so none is offered for it. */
+function TopicMenu(props: { readonly topic: TopicView }) {
+  const { by, id: topic, isClosed, isForAnnouncements = false, name } = props.topic;
+  const { closeTopic, muteTopic, openDialog, reserveForAnnouncements } = useActions();
   const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic));
   const mayChange = useChat(({ status }) => mayManage(status, by));
+  const mayReserve = useChat(({ status }) => mayReserveForAnnouncements(status, props.topic));
+  if (isForAnnouncements && !mayChange) return null;
+  const reopenLabel = isForAnnouncements ? t.topics.announcements.end : t.topics.reopen;
   return (
     <MenuButton
       label={t.topics.actions(sanitizeLine(name))}
       icon={<Settings2 size={16} aria-hidden />}
     >
-      <MenuItem
-        Icon={isMuted ? Bell : BellOff}
-        label={isMuted ? t.topics.unmute : t.topics.mute}
-        onClick={() => void muteTopic({ topic, isMuted: !isMuted })}
-      />
+      {!isForAnnouncements && (
+        <MenuItem
+          Icon={isMuted ? Bell : BellOff}
+          label={isMuted ? t.topics.unmute : t.topics.mute}
+          onClick={() => void muteTopic({ topic, isMuted: !isMuted })}
+        />
+      )}
+      {!isForAnnouncements && mayReserve && (
+        <MenuItem
+          Icon={Megaphone}
+          label={t.topics.announcements.begin}
+          onClick={() => void reserveForAnnouncements({ topic })}
+        />
+      )}
       {mayChange && (
         <>
           <MenuItem
@@ -144,7 +179,7 @@ function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topi
           />
           <MenuItem
             Icon={isClosed ? LockOpen : Lock}
-            label={isClosed ? t.topics.reopen : t.topics.close}
+            label={isClosed ? reopenLabel : t.topics.close}
             onClick={() => void closeTopic({ topic, isClosed: !isClosed })}
           />
         </>

@@ -1,12 +1,13 @@
 /** Topic components outside the bar: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, FolderInput } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage, topicById, topicsIn } from '../../store/topics.ts';
+import { isClosedToUser, mayManage, topicById, topicsIn } from '../../store/topics.ts';
 import { Submenu } from '../../ui/menu/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
@@ -36,7 +37,11 @@ export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable
 export function MoveToTopicMenu(props: { readonly message: ShownText }) {
   const { author, id: message, topic = '' } = props.message;
   const { moveMessage, showWarning } = useActions();
-  const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);
+  const topics = useChat(
+    useShallow((state) =>
+      topicsIn(state).filter((one) => !isClosedToUser(state.status, one) || one.id === topic),
+    ),
+  );
   const mayMove = useChat(({ status }) => mayManage(status, author));
   if (!mayMove || topics.length === 0) return null;
 

@@ -112,6 +112,13 @@ export const listsAndTopics = {
     muted: 'stumm',
     closedOnes: 'Geschlossen',
     isClosed: 'Dieses Thema ist geschlossen. Seine Nachrichten bleiben.',
+    announcements: {
+      label: 'Ankündigungen',
+      begin: 'Für Ankündigungen nutzen',
+      end: 'Alle schreiben lassen',
+      forMembers: 'Hier schreiben nur Admins. Du kannst reagieren und Plätze nehmen.',
+      forAdmins: 'Hier schreiben nur Admins. Das benachrichtigt wie eine Erwähnung.',
+    },
     empty: 'In diesem Thema wurde noch nichts gesagt.',
     show: (topic: string) => `Nur ${topic} zeigen`,
     move: 'In ein Thema verschieben',

@@ -106,6 +106,13 @@ export const listsAndTopics = {
     muted: 'muted',
     closedOnes: 'Closed',
     isClosed: 'This topic is closed. Its messages stay.',
+    announcements: {
+      label: 'announcements',
+      begin: 'Use for announcements',
+      end: 'Let everybody write',
+      forMembers: 'Only admins write here. You can react and take seats.',
+      forAdmins: 'Only admins write here. It notifies like a mention.',
+    },
     empty: 'Nothing has been said in this topic yet.',
     show: (topic: string) => `Show only ${topic}`,
     move: 'Move to a topic',

@@ -82,6 +82,9 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
         return peer.topics.renameTopic({ topic, name: fields.name });
       },
     ),
+    'announce-topic': blockingCommand(v.object({ topic: text }, MISSING), ({ topic }, { peer }) =>
+      peer.topics.reserveForAnnouncements({ topic: topicRefOf(peer, topic) }),
+    ),
     'close-topic': blockingCommand(
       v.object({ topic: text, on }, MISSING),
       async (fields, { peer }) => {
