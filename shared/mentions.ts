@@ -4,7 +4,7 @@ import { parseText } from './markup/parse-text.ts';
 import { proseIn } from './markup/prose.ts';
 import { REFERENCE_START, WIDE_AT_SIGNS, wordEndAfter } from './markup/word-boundaries.ts';
 import type { MemberDevice, Mention, PersonKey } from './model.ts';
-import { displayNamesOf, windowNamesOf } from './names.ts';
+import { displayNamesOf, shortNameOf, windowNamesOf } from './names.ts';
 import { personOf } from './persons.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 
@@ -16,7 +16,18 @@ export const MENTION_BYTES_MAX = 96;
 /** The mention of all members. */
 const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
 
-/** All possible mentions, as typed after the `@`: without bidi control characters. */
+/** The suffix that disambiguates a name (names.ts). */
+const NAMESAKE_SUFFIX = /(?: \((?:id )?\d+\)){0,4}$/;
+
+/** A name as it is typed after the `@`: without bidi control characters, and shortened if it does not fit into a record. */
+function typedNameOf(displayName: string): string {
+  const name = displayName.replaceAll(/[\u2068\u2069]/g, '');
+  const suffixAt = name.search(NAMESAKE_SUFFIX);
+  const suffix = name.slice(suffixAt);
+  return shortNameOf(name.slice(0, suffixAt), MENTION_BYTES_MAX - suffix.length) + suffix;
+}
+
+/** All possible mentions. */
 export function mentionCandidates(
   members: readonly MemberDevice[],
   namesOf: typeof displayNamesOf = windowNamesOf,
@@ -25,7 +36,7 @@ export function mentionCandidates(
   return [
     EVERYBODY,
     ...names.map(([who, name]) => ({
-      name: name.replaceAll(/[\u2068\u2069]/g, ''),
+      name: typedNameOf(name),
       who: personOf(who, members),
     })),
   ];

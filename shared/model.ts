@@ -85,8 +85,11 @@ export const BODY_BYTES_MAX = TEXT_BYTES_MAX + 4_096;
 /** The latest time that a `Date` can represent, milliseconds since 1970. */
 export const TIME_MAX = 8.64e15;
 
-/** Longest display name in UTF-8 bytes. */
+/** Longest name of a group, a topic or a device in UTF-8 bytes, and of a member wherever older apps read it (`shortNameOf`). */
 export const NAME_BYTES_MAX = 64;
+
+/** Longest name of a member in UTF-16 units, which is at least 32 code points. */
+export const MEMBER_NAME_LENGTH_MAX = 64;
 
 /** Largest voter set; its longest encoding stays below 64 KiB, and so within {@link BODY_BYTES_MAX}. */
 export const VOTERS_MAX = 128;

@@ -1,7 +1,7 @@
 /** Mentions and the disambiguation of display names. */
 import { mentionCandidates, mentionsIn, resolveMentions } from './mentions.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
-import { displayNamesOf, seniorNamesakeOf, windowNamesOf } from './names.ts';
+import { displayNamesOf, seniorNamesakeOf, shortNameOf, windowNamesOf } from './names.ts';
 import { expect, test } from 'vitest';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
@@ -233,4 +233,18 @@ test('earlier persons have the name of their last heir, who needs no number', ()
   const heirs = ['Benjamin', 'Benjamin', 'Benjamin', 'Benjamin (2)'];
   expect(namesBy(displayNamesOf)).toEqual([...heirs, 'Ben', 'Ben (2)']);
   expect(namesBy(windowNamesOf)).toEqual([...heirs, 'Ben (1)', 'Ben']);
+});
+
+test.each([
+  ['x'.repeat(64), 'x'.repeat(64)],
+  ['ศรี'.repeat(8), `${'ศรี'.repeat(6)}ศ…`],
+  ['👩‍🚀'.repeat(6), `${'👩‍🚀'.repeat(5)}…`],
+])('the short form of %s is %s', (name, short) => {
+  expect(shortNameOf(name)).toBe(short);
+});
+
+test('namesakes whose name is too long for a mention can each be mentioned', () => {
+  const twins = members.slice(0, 2).map((member) => ({ ...member, name: '𠮷'.repeat(32) }));
+  for (const { name, who } of mentionCandidates(twins))
+    expect(mentionsIn(`@${name} hello`, twins)).toEqual([{ name, who }]);
 });

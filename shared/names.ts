@@ -1,6 +1,8 @@
 /** Display names. Equal or confusable names are disambiguated, so that no member can impersonate another. */
+import { truncateToBytes } from './markup/truncate.ts';
 import {
   APP_FOUNDER_ID,
+  NAME_BYTES_MAX,
   type DeviceOrPersonKey,
   firstDeviceOf,
   isFormerMember,
@@ -10,6 +12,7 @@ import {
   type PersonKey,
 } from './model.ts';
 import { personKeyOf, personsOf } from './persons.ts';
+import { encodeUtf8 } from './protocol/wire/utf8.ts';
 import { skeletonOf } from './util/confusables.ts';
 import { sanitizeLine } from './util/sanitize-line.ts';
 
@@ -19,6 +22,12 @@ export type DisplayNames = ReadonlyMap<DeviceOrPersonKey, string>;
 /** A member's name without disambiguation. */
 export function plainName({ id, name }: Pick<PeerInfo, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
+}
+
+/** The name if it fits, or else its beginning, cut at a grapheme boundary, and an ellipsis. */
+export function shortNameOf(name: string, bytesMax = NAME_BYTES_MAX): string {
+  if (encodeUtf8(name).length <= bytesMax) return name;
+  return `${truncateToBytes(name, bytesMax - encodeUtf8('…').length)}…`;
 }
 
 /** The group's mode: whether its founder has chosen the id in entry 1 by hand, as with `--id`. Random ids mean nothing to users. */

@@ -10,7 +10,7 @@ import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../util/addresses.ts';
 import { parseServerUrls, SERVER_OPTIONS, type ServerOption } from './server-urls.ts';
-import { nameError } from '../peer/peer-options.ts';
+import { memberNameError, nameError } from '../peer/peer-options.ts';
 import { type PagesOption, parsePages, parseServe, type ServeOption } from './pages.ts';
 import { INVITE_DEFAULTS, INVITE_MAXIMA } from './terminal/membership-commands.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
@@ -228,8 +228,8 @@ function parseOrThrow(
   if (hostText !== undefined && !parseAddress(`${hostText}:1`).ok) {
     throw new BadOption(`--host: "${host}" is no name or address to listen on`);
   }
-  checkName('--name', name);
-  checkName('--group-name', values['group-name']);
+  checkName('--name', name, memberNameError);
+  checkName('--group-name', values['group-name'], nameError);
   const heartbeat = { min: HEARTBEAT_MS_MIN, max: HEARTBEAT_MS_MAX };
   const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
   const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], DELAY_RANGE) ?? 30_000;
@@ -282,12 +282,12 @@ function minSuspicionDelayMs(config: ProtocolConfig): number {
   return config.heartbeatMs * config.floorIntervals * config.quietFactor;
 }
 
-function checkName(option: string, name: string | undefined): void {
+function checkName(option: string, name: string | undefined, errorOf: typeof nameError): void {
   if (name === undefined) return;
   // Node substitutes U+FFFD for bytes that it cannot decode.
   const problem = name.includes('\u{fffd}')
     ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
-    : nameError(name)?.message;
+    : errorOf(name)?.message;
   if (problem !== undefined) throw new BadOption(`${option}: ${problem}`);
 }
 

@@ -7,6 +7,7 @@ import { OWN_FEATURES } from '../../shared/features.ts';
 import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import {
   type Features,
+  MEMBER_NAME_LENGTH_MAX,
   NAME_BYTES_MAX,
   PEER_ID_MAX,
   type PeerError,
@@ -263,7 +264,8 @@ function idPortOrNameError({
     return { message: 'the port must be a whole number from 0 to 65535' };
   }
   return (
-    (name === null ? null : nameError(name)) ?? (groupName === null ? null : nameError(groupName))
+    (name === null ? null : memberNameError(name)) ??
+    (groupName === null ? null : nameError(groupName))
   );
 }
 
@@ -272,7 +274,7 @@ export const EMPTY_NAME: Required<CommandRejection> = {
   reason: 'name-invalid',
 };
 
-/** Validates a member's or a group's name. Null if it is valid. */
+/** Validates a group's or a topic's name. Null if it is valid. */
 export function nameError(name: string): Required<CommandRejection> | null {
   if (name.trim() === '') return EMPTY_NAME;
   if (/\p{Cc}/u.test(name)) {
@@ -283,6 +285,14 @@ export function nameError(name: string): Required<CommandRejection> | null {
   }
   if (runtime.utf8Length(name) <= NAME_BYTES_MAX) return null;
   return { message: `the name is longer than ${NAME_BYTES_MAX} bytes`, reason: 'name-too-long' };
+}
+
+/** Like {@link nameError}, but a member's name may have more bytes, so that it fits in any script. */
+export function memberNameError(name: string): Required<CommandRejection> | null {
+  const problem = nameError(name);
+  return problem?.reason === 'name-too-long' && name.length <= MEMBER_NAME_LENGTH_MAX
+    ? null
+    : problem;
 }
 
 export function badOption(message: string): { readonly ok: false; readonly error: PeerError } {

@@ -31,6 +31,7 @@ import {
   type Hiding,
   type Mention,
   type MessageId,
+  MEMBER_NAME_LENGTH_MAX,
   NAME_BYTES_MAX,
   type Reaction,
 } from '../model.ts';
@@ -203,10 +204,16 @@ export function decodeHiding(content: Uint8Array): Hiding | null {
   return decodeWhole(content, (r) => ({ message: r.uuid(), isHidden: r.flag() }));
 }
 
-/** Decodes a name. Null if it exceeds {@link NAME_BYTES_MAX} bytes, is blank, or has control characters. */
-export function nameIn(content: Uint8Array): string | null {
-  const name = content.length > NAME_BYTES_MAX ? null : decodeUtf8(content);
+/** Decodes a name. Null if it exceeds `bytesMax`, is blank, or has control characters. */
+export function nameIn(content: Uint8Array, bytesMax = NAME_BYTES_MAX): string | null {
+  const name = content.length > bytesMax ? null : decodeUtf8(content);
   return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
+}
+
+/** Like {@link nameIn}, for a member's name. A UTF-16 unit takes at most three bytes. */
+export function memberNameIn(content: Uint8Array): string | null {
+  const name = nameIn(content, 3 * MEMBER_NAME_LENGTH_MAX);
+  return name !== null && name.length <= MEMBER_NAME_LENGTH_MAX ? name : null;
 }
 
 /** Whether the text is one emoji as displayed: a flag, a family or a hand with a skin tone counts as one. */

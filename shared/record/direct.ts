@@ -5,6 +5,7 @@
  *     alias    tag 16 · signature 64
  */
 import type { InviteKey, PersonKey } from '../model.ts';
+import { shortNameOf } from '../names.ts';
 import type { Message } from '../protocol/types.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
@@ -35,7 +36,7 @@ export function encodeDirectTerms({ group, inviteKey, name, person }: DirectTerm
   w.key(inviteKey);
   w.bytes(group);
   w.key(person);
-  w.bytes(encodeUtf8(name));
+  w.bytes(encodeUtf8(shortNameOf(name)));
   return w.take();
 }
 

@@ -28,6 +28,7 @@ import {
   decodeReaction,
   decodeReducedPicture,
   decodeText,
+  memberNameIn,
   nameIn,
   type Text,
 } from './contents.ts';
@@ -338,7 +339,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return withKind('appointment', decodeAppointment(content));
     case types.GROUP_NAME:
     case types.MEMBER_NAME: {
-      const name = nameIn(content);
+      const name = type === types.GROUP_NAME ? nameIn(content) : memberNameIn(content);
       if (name === null) return UNKNOWN;
       return { kind: type === types.GROUP_NAME ? 'group-name' : 'member-name', name };
     }

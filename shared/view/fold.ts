@@ -5,6 +5,7 @@
 import {
   firstDeviceOf,
   type MessageId,
+  NAME_BYTES_MAX,
   type PeerInfo,
   type PeerKey,
   type PersonKey,
@@ -13,6 +14,7 @@ import {
 } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { isInfoChangePermitted } from '../record/group-info.ts';
 import {
   assignedTopicIn,
@@ -338,7 +340,7 @@ function foldFirstName(state: BatchState, member: PeerInfo): null {
   return null;
 }
 
-/** An unchanged name gets no row. */
+/** An unchanged name gets no row. Nor does a long name that follows its short form, or precedes that of a joining member. */
 function foldName(
   state: BatchState,
   entry: PersonEntry,
@@ -348,7 +350,12 @@ function foldName(
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const previousName = known.name;
   state.people[author] = { ...known, name: payload.name, hasOwnName: true };
-  return payload.name === previousName ? null : addRow(state, entry, { ...payload, previousName });
+  const isCompletion =
+    encodeUtf8(payload.name).length > NAME_BYTES_MAX &&
+    (previousName === '' ||
+      (previousName.endsWith('…') && payload.name.startsWith(previousName.slice(0, -1))));
+  if (payload.name === previousName || isCompletion) return null;
+  return addRow(state, entry, { ...payload, previousName });
 }
 
 /** Returns the content of a row for the new members, if any need one. */

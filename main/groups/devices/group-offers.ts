@@ -5,6 +5,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
@@ -50,7 +51,7 @@ export async function makeOffers(
           issued: { ...syncState.issued, [made.value.key]: device.id },
         });
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
-        const { origin, name } = settings;
+        const [origin, name] = [settings.origin, shortNameOf(settings.name)];
         const { offeredBy } = syncState;
         const current = marksAndMutesIn(deps, membership);
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];

@@ -1,8 +1,8 @@
 /** The notes of the channel `people`. They travel sealed, in a group that sender and addressee are both in. */
 import { integer, key, link } from '../../../shared/ipc/schemas.ts';
-import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
+import { TIME_MAX } from '../../../shared/model.ts';
 import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
-import { nameError } from '../../peer/peer-options.ts';
+import { memberNameError } from '../../peer/peer-options.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { chatId } from '../direct/direct-note.ts';
 import * as v from 'valibot';
@@ -13,8 +13,7 @@ export const LISTED_MAX = 150;
 const time = integer(0, TIME_MAX);
 const name = v.pipe(
   v.string(),
-  v.maxLength(NAME_BYTES_MAX),
-  v.check((text) => nameError(text) === null),
+  v.check((text) => memberNameError(text) === null),
 );
 /** A group's origin, or the random id of an invitation. */
 export const hexId = chatId;

@@ -8,11 +8,12 @@ import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
 import type { MemberDevice, PeerError } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
-import { nameError } from '../../peer/peer-options.ts';
+import { memberNameError } from '../../peer/peer-options.ts';
 import { base64UrlOf, bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -104,7 +105,7 @@ export class ProfileKeeper {
   }
 
   async setName(context: PeopleContext, value: string): Promise<Outcome> {
-    const problem = nameError(value);
+    const problem = memberNameError(value);
     if (problem !== null) return notReady(reasonText(problem.reason));
     const name = { value, at: timestampAfter(this.#profile.name, wallNow()) };
     return this.#edit(context, { name });
@@ -246,8 +247,8 @@ export class ProfileKeeper {
     const { name, picture } = this.#profile;
     const { direct, person } = group.status;
     const isLinked = person !== undefined;
-    if (!isLinked && direct === undefined && name !== undefined && ownNameIn(group) !== name.value)
-      this.#setKeepsName(group, true);
+    const isOther = name !== undefined && shortNameOf(ownNameIn(group)) !== shortNameOf(name.value);
+    if (!isLinked && direct === undefined && isOther) this.#setKeepsName(group, true);
     return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
   }
 

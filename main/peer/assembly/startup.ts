@@ -1,6 +1,7 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
 import { firstDeviceOf, type PeerInfo, type PeerError } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
 import { knownPeersAtStart } from '../../../shared/protocol/membership/known-peers.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
@@ -237,9 +238,12 @@ export class Startup {
       directories.profiles.announcedBy(group.self) ??
       (firstDeviceOf(group.selfPerson) === group.self ? nameInVoterSet : name);
     const self = status.current().members.find(isSelf);
-    if (announcedName !== name && self?.name !== name)
+    if (announcedName !== name && self?.name !== name) {
+      const short = shortNameOf(name);
+      if (short !== name && short !== announcedName)
+        void outbox.send(MEMBER_NAME, encodeUtf8(short));
       void outbox.send(MEMBER_NAME, encodeUtf8(name));
-    else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
+    } else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }
 

@@ -3,6 +3,7 @@ import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { type MessageId, type PeerError, type SendOutcome } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   DESCRIPTION_LENGTH_MAX,
@@ -28,7 +29,7 @@ import {
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import { wouldShowPlaceholder } from '../group/first-release.ts';
-import { nameError } from '../peer-options.ts';
+import { memberNameError, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 export interface InfoCommandsDeps extends Pick<
@@ -74,10 +75,12 @@ export class InfoCommands {
 
   /** Renames the user, in the group and for later starts. */
   async renameSelf({ name }: { readonly name: string }): Promise<SendOutcome> {
-    const problem = nameError(name);
+    const problem = memberNameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
+    const short = shortNameOf(name);
+    if (short !== name) void this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(short));
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 

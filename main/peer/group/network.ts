@@ -2,6 +2,7 @@
 import { network } from '#platform/network';
 import { asLearner } from '../../../shared/features.ts';
 import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { hasYielded } from '../../../shared/recovery/recovery.ts';
@@ -109,7 +110,12 @@ export class PeerNetwork {
   get member(): PeerInfo {
     const { identity, metadata } = this.#deps;
     const { name, selfId } = metadata.current;
-    return { id: selfId, key: identity.publicKey, name, address: this.#listening?.address ?? '' };
+    return {
+      id: selfId,
+      key: identity.publicKey,
+      name: shortNameOf(name),
+      address: this.#listening?.address ?? '',
+    };
   }
 
   /** Carries out the network part of a `Ready`. */
@@ -173,7 +179,7 @@ export class PeerNetwork {
     const { features } = checkedOptions;
     const connections = new ConnectionManager(
       {
-        self: { id: selfId, name, identity },
+        self: { id: selfId, name: shortNameOf(name), identity },
         nonce,
         group: group.knownGroup,
         keys: () => authoriser.knockKeys(),

@@ -42,7 +42,7 @@ describe('the initial mode', () => {
 describe('identity', () => {
   const cases: readonly (readonly [part: Partial<StartFormValues>, field: string])[] = [
     [{ name: '  ' }, 'name'],
-    [{ name: 'ä'.repeat(33) }, 'name'],
+    [{ name: 'ä'.repeat(65) }, 'name'],
     [{ groupName: 'ä'.repeat(33) }, 'groupName'],
     [{ id: '0' }, 'id'],
     [{ id: '2147483648' }, 'id'],

@@ -12,7 +12,7 @@ import type {
   StartView,
 } from '../../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../../shared/ipc/people.ts';
-import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
+import { MEMBER_NAME_LENGTH_MAX, NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasLink, typedAddress } from '../../../shared/invites/join-text.ts';
@@ -101,7 +101,7 @@ export function parseStartForm(form: StartFormValues): Result<StartForm, FormErr
 function parseIdentity(form: StartFormValues): Result<RequestedProfile, FormError> {
   const name = form.name.trim();
   if (name === '') return refuse('name', t.form.nameMissing);
-  if (isTooLong(name)) return refuse('name', t.form.nameTooLong);
+  if (name.length > MEMBER_NAME_LENGTH_MAX) return refuse('name', t.form.nameTooLong);
   const id = form.id.trim() === '' ? null : (wholeNumber(form.id) ?? 0);
   if (id !== null && (id < 1 || id > PEER_ID_MAX)) {
     return refuse('id', t.form.idWrong);

@@ -9,7 +9,7 @@ import { inviteIn } from '../../../shared/invites/join-text.ts';
 import type { InviteLinkFields } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
-import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 
@@ -78,7 +78,7 @@ function offerBrowser(invite: InviteLinkFields): void {
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     const name = field.value.trim();
-    const isTooLong = new TextEncoder().encode(name).length > NAME_BYTES_MAX;
+    const isTooLong = name.length > MEMBER_NAME_LENGTH_MAX;
     if (name !== '' && !isTooLong) {
       trackAccepted(invite.encodedInvite, name);
       openChat(invite);
