@@ -70,6 +70,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['assembly/'],
   ],
   'main/groups/': [
+    ['invitation-throttle.ts'],
     ['error-text.ts', 'group-folders.ts', 'group-title.ts', 'notifier.ts', 'discovery.ts'],
     ['conversation/', 'peer-handle/', 'settings/'],
     ['open-group/'],

@@ -6,6 +6,7 @@
 import { describeListNotification } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef, ListNotice, Settings } from '../../shared/ipc/contract.ts';
+import type { PersonView } from '../../shared/ipc/people.ts';
 import { plainOwnText } from '../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../shared/markup/truncate.ts';
 import type { MessageId, PersonKey } from '../../shared/model.ts';
@@ -13,6 +14,7 @@ import { type NotificationLevel, notifies } from '../../shared/mute.ts';
 import { bidiIsolate, sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import type { Correction } from '../../shared/view/changes.ts';
 import { Timeouts } from '../util/clock.ts';
+import { InvitationThrottle } from './invitation-throttle.ts';
 
 /** A new message from another member. */
 export interface NotifiableMessage {
@@ -59,6 +61,10 @@ export interface NotifierDeps {
   readonly hide: (ref: GroupRef | null) => void;
 }
 
+/** What a notification on screen is about. An invitation has its kind in `by`. */
+type Shown = Pick<NotifiableMessage, 'by' | 'message'>;
+type OpenInvitation = Pick<PersonView, 'group' | 'name' | 'who'> & { readonly id: string };
+
 /** Messages queued for one notification, the newest last. */
 type Batch = Map<MessageId, NotifiableMessage>;
 
@@ -83,7 +89,10 @@ export class Notifier {
   /** Where the user has last read anything; null before that. */
   #lastReadWhere: 'here' | 'elsewhere' | null = null;
   /** The messages whose text a notification currently shows, by group; the key null is the summary. */
-  readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
+  readonly #shown = new Map<GroupRef | null, Shown>();
+  /** The ids of the invitations that need no notification: already shown, or stored at startup. */
+  readonly knownInvitations = new Set<string>();
+  readonly #invitations = new InvitationThrottle();
   /** The groups in the summary on screen that the user has not read since. */
   #summarised = new Set<GroupRef>();
 
@@ -119,11 +128,11 @@ export class Notifier {
   onCorrection(ref: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
     if (kind === 'hiding' && !change.isHidden) return;
-    const isTarget = (incoming: NotifiableMessage | undefined): incoming is NotifiableMessage =>
-      incoming?.message === message && (kind === 'hiding' || incoming.by === author);
+    const isTarget = (incoming: Shown): boolean =>
+      incoming.message === message && (kind === 'hiding' || incoming.by === author);
     for (const batch of [this.#throttled.get(ref), this.#held.get(ref), this.#missed]) {
       const incoming = batch?.get(message);
-      if (!isTarget(incoming)) continue;
+      if (incoming === undefined || !isTarget(incoming)) continue;
       if (kind === 'edit') batch?.set(message, { ...incoming, text: change.text });
       else batch?.delete(message);
     }
@@ -149,22 +158,19 @@ export class Notifier {
     this.#showNotice(ref, title, t.nearby.wantsIn(shownName, sanitizeLine(title)));
   }
 
-  /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
-  onChatInvitation(ref: GroupRef, name: string): void {
-    this.#showInvitation(ref, name, t.direct.wantsToWrite);
-  }
-
-  /** Like {@link onChatInvitation}, for an invitation to a group. */
-  onGroupInvitation(ref: GroupRef, name: string): void {
-    this.#showInvitation(ref, name, t.contacts.invites);
-  }
-
-  #showInvitation(ref: GroupRef, name: string, textFor: (name: string) => string): void {
-    if (this.#deps.isFocused()) return;
-    const shownName = this.#deps.settings().notificationPreviews
-      ? sanitizeLine(name)
-      : t.common.somebody;
-    this.#showNotice(ref, 'Lockstep', textFor(shownName));
+  /** Takes all open invitations of one kind. Notifies of new ones, and withdraws the notifications of ended ones. */
+  onInvitations(kind: 'chat' | 'group', open: readonly OpenInvitation[]): void {
+    for (const [ref, { by, message }] of this.#shown)
+      if (by === kind && !open.some(({ id }) => id === message)) this.#hide(ref);
+    const textFor = kind === 'chat' ? t.direct.wantsToWrite : t.contacts.invites;
+    const { notificationPreviews } = this.#deps.settings();
+    for (const { group, id, name, who } of open) {
+      if (this.knownInvitations.has(id)) continue;
+      this.knownInvitations.add(id);
+      if (!this.#invitations.tryTake(`${kind} ${group} ${who}`) || this.#deps.isFocused()) continue;
+      const body = textFor(notificationPreviews ? sanitizeLine(name) : t.common.somebody);
+      this.#showNotice(group, 'Lockstep', body, { by: kind, message: id });
+    }
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
@@ -180,9 +186,10 @@ export class Notifier {
   }
 
   /** Shows a notification that is about no message, unless notifications are off. */
-  #showNotice(ref: GroupRef, title: string, body: string): void {
+  #showNotice(ref: GroupRef, title: string, body: string, invitation?: Shown): void {
     if (this.#deps.settings().notifications === 'off') return;
-    this.#shown.delete(ref);
+    if (invitation === undefined) this.#shown.delete(ref);
+    else this.#shown.set(ref, invitation);
     this.#deps.show({ title, body, group: ref, message: null, isSummary: false });
   }
 

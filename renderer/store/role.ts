@@ -121,9 +121,11 @@ export function ownAddresses({ key, members }: PeerStatus): readonly string[] {
   return addressesToType(members.find((member) => member.key === key)?.address ?? '');
 }
 
-/** The unread count of all groups, as the title and the app's icon show it. */
+/** The unread count of all groups, in which each unanswered invitation counts as a message, as the title and the app's icon show it. */
 export function totalUnreadOf(state: ChatState): number {
-  return state.app.groups.reduce((sum, group) => sum + titleUnreadCount(state, group), 0);
+  const { direct, groups, people } = state.app;
+  const invitations = (direct?.invitations.length ?? 0) + (people?.invitations.length ?? 0);
+  return groups.reduce((sum, group) => sum + titleUnreadCount(state, group), invitations);
 }
 
 /** The window title: the unread count of all groups and the app's name. A lab tile shows its peer and role instead. */

@@ -78,6 +78,9 @@ test('a chat begins while the addressee is away, and is found again from another
   await until(() => expect(ben.direct.view()?.invitations).toMatchObject([first]));
   valueOf(await answer(ben, 'accept'));
   expect(ben.direct.view()).toMatchObject({ invitations: [], chats: [first] });
+  expect([...ben.ringing.values()].map(({ body }) => body)).not.toContain(
+    t.direct.wantsToWrite('Ada'),
+  );
   await ben.quit();
   await ben.start();
   expect(ben.session.view().groups.find(({ name }) => name === 'Ada')).toMatchObject({

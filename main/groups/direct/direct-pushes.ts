@@ -7,7 +7,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStageOf } from './chat-finder.ts';
 import type { SentChatInvitation } from './direct-store.ts';
-import { InvitationThrottle } from './invitation-throttle.ts';
+import { InvitationThrottle } from '../invitation-throttle.ts';
 
 export class DirectPushes {
   readonly #settingsStore: Pick<SettingsStore, 'earlyMessages'>;

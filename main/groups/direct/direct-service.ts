@@ -45,7 +45,6 @@ import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
-import { InvitationThrottle } from './invitation-throttle.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { OpenWindows } from '../user/windows.ts';
@@ -56,7 +55,7 @@ export interface DirectServiceDeps {
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly windows: Pick<OpenWindows, 'isShown' | 'replace' | 'show'>;
-  readonly notifier: Pick<Notifier, 'onChatInvitation'>;
+  readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
   /** The page server for phones; null in a browser. */
   readonly pages: {
@@ -74,9 +73,6 @@ export class DirectService {
   readonly #inbox: DirectInbox;
   readonly #pushes: DirectPushes;
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
-  /** The chats whose invitations need no notification: already shown, or present at startup. */
-  readonly #notifiedChats: Set<string>;
-  readonly #notifications = new InvitationThrottle();
   readonly #reconciler: Reconciler;
   #isMerging = false;
 
@@ -96,10 +92,8 @@ export class DirectService {
       onBusyChanged: () => deps.manager.notifyChanged(),
       logger: deps.logger,
     });
-    const stored = Object.values(this.#directStore.data.inboxes).flatMap(
-      (inbox) => inbox.invitations,
-    );
-    this.#notifiedChats = new Set(stored.map(({ chat }) => chat));
+    for (const { invitations } of Object.values(this.#directStore.data.inboxes))
+      for (const { chat } of invitations) deps.notifier.knownInvitations.add(chat);
   }
 
   get view(): DirectView {
@@ -480,19 +474,15 @@ export class DirectService {
       if (!origins.has(group)) delete sentInvitations[chat];
   }
 
-  #notifyOfInvitation({ invitation, person, carrier }: ReceivedInvitation): void {
-    if (this.#notifiedChats.has(invitation.chat)) return;
-    this.#notifiedChats.add(invitation.chat);
-    if (!this.#notifications.tryTake(`${carrier.origin} ${person}`)) return;
-    this.#deps.notifier.onChatInvitation(carrier.session.ref, personNameOf(person, carrier.status));
-  }
-
   #updateView(): void {
     const finder = this.#finder();
     const before = this.#view;
-    const view = directViewOf(finder);
-    this.#view = view;
-    for (const received of finder.unanswered()) this.#notifyOfInvitation(received);
+    const view = (this.#view = directViewOf(finder));
+    const open = finder.unanswered().map(({ carrier, invitation, person: who }) => {
+      const name = personNameOf(who, carrier.status);
+      return { group: carrier.session.ref, id: invitation.chat, name, who };
+    });
+    this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();

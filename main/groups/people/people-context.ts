@@ -17,7 +17,7 @@ export interface PeopleServiceDeps extends Pick<
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
   readonly direct: Pick<LazyDirectService, 'load' | 'loaded'>;
-  readonly notifier: Pick<Notifier, 'onGroupInvitation'>;
+  readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
 }
 
 /** The dependencies, with a snapshot of the user's groups. */

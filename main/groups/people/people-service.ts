@@ -6,7 +6,7 @@ import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { InvitationThrottle } from '../direct/invitation-throttle.ts';
+import { InvitationThrottle } from '../invitation-throttle.ts';
 import { notReady } from '../error-text.ts';
 import {
   type ActiveMembership,
@@ -47,6 +47,7 @@ import {
   offersOf,
   offerViewOf,
   shownOffer,
+  subjectOf,
   tellAnswers,
   writeClaims,
 } from './received-invitations.ts';
@@ -65,9 +66,6 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   readonly #notes: NoteBus<PeopleNote>;
   readonly #reconciler: Reconciler;
   readonly #pushes = new InvitationThrottle();
-  readonly #notifications = new InvitationThrottle();
-  /** The invitations that need no notification: already shown, or present at startup. */
-  readonly #notified: Set<string>;
   #view: PeopleView = { invitations: [], sent: [], warnings: [] };
 
   constructor(deps: PeopleServiceDeps) {
@@ -91,8 +89,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       onLiveNote: () => this.reconcile(),
       logger,
     });
-    const stored = Object.values(store.data.inboxes).flatMap(({ invitations }) => invitations);
-    this.#notified = new Set(stored.map(({ id }) => id));
+    for (const { invitations } of Object.values(store.data.inboxes))
+      for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
   }
 
   get view(): PeopleView {
@@ -198,6 +196,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       const offer = shownOffer(context, id);
       if (offer === null) return notReady(t.direct.isGone);
       if (answer !== 'accept') {
+        for (const one of answer === 'ignore' ? offersOf(context) : [])
+          if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
         markAnswered(context, offer);
         if (answer === 'block')
           await context.direct.loaded?.block(context.book.everywhere(offer.sender));
@@ -307,17 +307,11 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     const context = this.#context();
     const before = this.#view;
     const offers = offersOf(context);
-    const invitations = offers.map((offer) => offerViewOf(context, offer));
+    const cards = new Map(offers.map((offer) => [subjectOf(offer), offer]));
+    const invitations = [...cards.values()].map((offer) => offerViewOf(context, offer));
     this.#view = { invitations, sent: sentViewsOf(context), warnings: lostWarningsOf(context) };
-    for (const {
-      invitations: [{ id }],
-      sender,
-    } of offers) {
-      const { group, name, who } = personViewOf(sender);
-      if (!this.#notified.has(id) && this.#notifications.tryTake(`${group} ${who}`))
-        context.notifier.onGroupInvitation(group, name);
-      this.#notified.add(id);
-    }
+    const open = offers.map((one) => ({ ...personViewOf(one.sender), id: one.invitations[0].id }));
+    context.notifier.onInvitations('group', open);
     if (!isDeepEqual(this.#view, before)) context.manager.notifyChanged();
   }
 }

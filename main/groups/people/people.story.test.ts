@@ -158,6 +158,20 @@ test('a committee starts by mail, with nobody online together', async () => {
   await until(() => expect(ben.texts('Committee')).toEqual(['Welcome']));
 });
 
+test('two people’s invitations to one group are one card, and one Ignore ends both', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben, cleo);
+  await meet('Trip', ada, cleo);
+  for (const app of [ada, cleo]) {
+    const people = await addable(app, ['Ben'], 'Trip');
+    valueOf(await requestsOf(app).addPeople({ group: app.group('Trip').ref, people }));
+    await until(() => expect(ben.ringing.get(ben.group('Club').ref).body).toContain(app.name));
+  }
+  expect(invitedTo(ben)).toEqual(['Trip']);
+  valueOf(await answerInvitation(ben, ['Trip'], 'ignore'));
+  expect([invitedTo(ben), ben.ringing.size]).toEqual([[], 0]);
+});
+
 test('an invitation can be taken back or ignored, and is bounded; a blocked person adds nobody', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   const otto = await TestApp.open('Otto', { features: OWN_FEATURES & ~(1 << FEATURE.people) });
@@ -181,6 +195,7 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
     [{ isRevoked: true }],
   ]);
   await until(() => expect(invitedTo(ben)).toEqual([]));
+  expect(ben.ringing.has(ben.group('Club').ref)).toBe(false);
 
   for (const name of ['B', 'C', 'D', 'E']) valueOf(await start(name, people));
   await until(() => expect(invitedTo(ben)).toEqual(['C', 'D', 'E']));

@@ -112,6 +112,13 @@ function offerIdOf({ invitations, sender }: Offer): string {
   return [sender.carrier.origin, ...invitations.map(({ id }) => id)].join();
 }
 
+/** Offers with one subject share a card. It is the group that the link leads to, since `group` is only the sender's word. */
+export function subjectOf(offer: Offer): string {
+  const [{ earlier, link = '' }] = offer.invitations;
+  const parsed = parseInvite(link);
+  return earlier === undefined && parsed.ok ? hexOf(parsed.value.groupId) : offerIdOf(offer);
+}
+
 /** What is still open of the offer that was shown under this id. Invitations arrive one by one, so it may have grown since. */
 export function shownOffer(context: PeopleContext, offerId: string): Offer | null {
   const [origin, ...ids] = offerId.split(',');

@@ -16,7 +16,7 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { InvitationThrottle } from '../direct/invitation-throttle.ts';
+import type { InvitationThrottle } from '../invitation-throttle.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import { personViewOf, recordedNameOf } from './address-book.ts';

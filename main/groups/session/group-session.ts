@@ -48,7 +48,7 @@ export interface GroupSessionDeps extends SessionContextDeps {
   readonly logger: Logger;
   /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
   readonly site: (clubSite: string | null) => string | null;
-  readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onGroupInvitation' | 'onInviteRequest'>;
+  readonly notifier: Omit<Notifier, 'knownInvitations' | 'onInvitations' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];
   /** A new group could not be opened: see `GroupOpener.failure`. */

@@ -59,7 +59,7 @@ export function createGroupFixture(
     logger: createLogger({ level: 'silent' }),
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
-    notifier: { onChatInvitation: nothing },
+    notifier: { knownInvitations: new Set(), onInvitations: nothing },
   });
   const controller: WindowController = openSession(manager, settingsStore, {
     drafts,

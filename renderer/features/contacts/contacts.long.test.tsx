@@ -7,7 +7,14 @@ import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts
 import { appWithPeople, contact, contacts } from '../../testing/people-samples.ts';
 import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { inviteView, keyOf } from '../../testing/samples.ts';
+import {
+  conversationOf,
+  foundedRow,
+  inviteView,
+  keyOf,
+  snapshot,
+  status,
+} from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -101,4 +108,28 @@ test.each([1200, 400])('at %i px an invitation is accepted with one tap', async 
   await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir', 'Regatta'));
   await press(t.direct.accept);
   expect(asked('answerGroupInvitation')).toEqual([{ id: 'i1', answer: 'accept' }]);
+});
+
+test('invitations to a group and to a chat count in the title', async () => {
+  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'] }];
+  const chat = { ...contact(3), chat: 'c1', own: contact(1), texts: [] };
+  const app = appWithPeople({ invitations });
+  const groups = app.groups.map((group) => ({ ...group, unread: 0 }));
+  open({ app: { ...app, groups, direct: { invitations: [chat], chats: [], blocked: [] } } });
+  await waitFor(() => expect(document.title).toBe(t.groups.windowTitle(2)));
+});
+
+test('a new group names the people who are invited to it', async () => {
+  const sent = ['Ida', 'Jon'].map((name, i) => ({
+    id: name,
+    group: 'here',
+    to: contact(9 + i, { name }),
+  }));
+  const alone = status({ members: status().members.slice(0, 1) });
+  open({
+    app: appWithPeople({ sent }),
+    snapshot: snapshot({ status: alone, conversation: conversationOf([foundedRow()]) }),
+  });
+  await screen.findByText(t.conversation.emptyAlone.invited(['Ida', 'Jon'], 0));
+  expect(screen.queryByText(t.conversation.emptyAlone.body)).toBeNull();
 });

@@ -9,10 +9,13 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { useInvitationsToSelectedGroup } from '../contacts/invitation-slots.tsx';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { humansOf } from '../../../shared/mailbox/server-member.ts';
 
 /** Maximum number of system rows beside which the empty state is shown; more would fill the screen. */
 const SYSTEM_ROWS_MAX = 12;
+const INVITED_NAMES_MAX = 5;
 
 export function EmptyConversation({ conversation }: { readonly conversation: ConversationState }) {
   const { run } = useActions();
@@ -20,6 +23,7 @@ export function EmptyConversation({ conversation }: { readonly conversation: Con
   const partner = useChat((state) =>
     state.status?.direct === undefined ? null : groupTitle(state),
   );
+  const invited = useInvitationsToSelectedGroup().map(({ to }) => sanitizeLine(to.name));
   if (!isEmpty(conversation)) return null;
   if (partner !== null) {
     return (
@@ -30,11 +34,17 @@ export function EmptyConversation({ conversation }: { readonly conversation: Con
     );
   }
   const texts = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
+  const isAwaiting = !hasOthers && invited.length > 0;
+  const named = invited.slice(0, INVITED_NAMES_MAX);
   return (
     <div className="list-empty">
       <h2>{texts.title}</h2>
-      <p>{texts.body}</p>
-      <Button look={hasOthers ? 'plain' : 'primary'} onClick={() => run('invite')}>
+      <p>
+        {isAwaiting
+          ? t.conversation.emptyAlone.invited(named, invited.length - named.length)
+          : texts.body}
+      </p>
+      <Button look={hasOthers || isAwaiting ? 'plain' : 'primary'} onClick={() => run('invite')}>
         <UserPlus size={16} aria-hidden />
         {t.invite.title}
       </Button>

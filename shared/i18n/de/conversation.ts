@@ -25,6 +25,8 @@ export const conversation = {
     emptyAlone: {
       title: 'Deine Gruppe ist bereit',
       body: 'Noch ist niemand sonst dabei.',
+      invited: (people: readonly string[], more: number) =>
+        `Du hast ${and(more === 0 ? people : [...people, `${count(more)} weitere`])} eingeladen. Noch ist niemand beigetreten.`,
     },
     empty: {
       title: 'Sag Hallo',

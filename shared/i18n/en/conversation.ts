@@ -25,6 +25,8 @@ export const conversation = {
     emptyAlone: {
       title: 'Your group is ready',
       body: 'Nobody else is in it yet.',
+      invited: (people: readonly string[], more: number) =>
+        `You have invited ${and(more === 0 ? people : [...people, `${count(more)} more`])}. Nobody has joined yet.`,
     },
     empty: {
       title: 'Say hello',

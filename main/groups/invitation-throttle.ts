@@ -1,6 +1,6 @@
 /** Spaces out the notifications about invitations: mutes don't apply to them, and a sender is not told about being blocked. */
-import { HOUR_MS } from '../../../shared/util/durations.ts';
-import { monotonicNow } from '../../util/clock.ts';
+import { HOUR_MS } from '../../shared/util/durations.ts';
+import { monotonicNow } from '../util/clock.ts';
 
 export class InvitationThrottle {
   readonly #takenAt = new Map<string, number>();
