@@ -1,6 +1,6 @@
 /**
  * A simulated, isolated internet: each peer has a network namespace, most behind a NAT router, and all homes use the
- * same private addresses. The DHT nodes run in the central namespace. Needs root, `ip` and `nft`.
+ * same private addresses. The DHT nodes, relays and a file server share a public address. Needs root, `ip` and `nft`.
  */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,7 +23,15 @@ export type NatType =
 const NODES_HOST = '45.0.200.2';
 const NODES_PORT = 49_737;
 const AT_HOME = '192.168.1.2';
+const LAB = 201;
 let opened = 0;
+
+/** The addresses of the public servers. */
+export interface PublicServers {
+  readonly bootstrap: readonly string[];
+  readonly relays: readonly string[];
+  readonly fileServers: readonly string[];
+}
 
 /** A simulated internet with these NAT types. */
 export class SimulatedInternet implements TestNetwork {
@@ -31,6 +39,7 @@ export class SimulatedInternet implements TestNetwork {
   readonly #undo = new CleanupStack();
   readonly #homes: ReadonlyMap<number, NatType>;
   #nodes: ChildProcess | null = null;
+  #servers: PublicServers = { bootstrap: [], relays: [], fileServers: [] };
 
   static async open(homes: ReadonlyMap<number, NatType>): Promise<SimulatedInternet> {
     const internet = new SimulatedInternet(homes);
@@ -115,7 +124,64 @@ export class SimulatedInternet implements TestNetwork {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     this.#nodes = nodes;
-    await once(nodes.stdout, 'data');
+    this.#servers = JSON.parse(String(await once(nodes.stdout, 'data'))) as PublicServers;
+  }
+
+  get servers(): PublicServers {
+    return this.#servers;
+  }
+
+  /** Adds one more network behind a router, and takes all peers there. They must have homes with routers. */
+  openLab(): void {
+    const router = this.#labRouter;
+    this.#connect(router, LAB);
+    run('ip', ['-n', router, 'link', 'add', 'lan', 'up', 'type', 'bridge']);
+    run('ip', ['-n', router, 'addr', 'add', `${this.labHostOf(0)}/24`, 'dev', 'lan']);
+    run('ip', ['netns', 'exec', router, 'nft', '-f', '-'], rulesOf('router') + LAB_EXITS);
+    for (const id of this.#homes.keys()) {
+      run('ip', [
+        ...['-n', router, 'link', 'add', `seat${id}`, 'up', 'master', 'lan', 'type', 'veth'],
+        ...['peer', 'name', 'wifi', 'netns', this.#namespaceOf(id)],
+      ]);
+      this.carry(id, 'lab');
+    }
+  }
+
+  get #labRouter(): string {
+    return `${this.#name}r${LAB}`;
+  }
+
+  labHostOf(id: number): string {
+    return `10.77.0.${id + 1}`;
+  }
+
+  /** Takes a peer's computer from one network to the other, without a goodbye. */
+  carry(id: number, to: 'home' | 'lab'): void {
+    const [from, end, host, router] =
+      to === 'lab'
+        ? ['wire', 'wifi', this.labHostOf(id), this.labHostOf(0)]
+        : ['wifi', 'wire', AT_HOME, '192.168.1.1'];
+    const steps = [
+      `addr flush dev ${from}`,
+      `link set ${from} down`,
+      `addr add ${host}/24 dev ${end}`,
+      `link set ${end} up`,
+      `route add default via ${router}`,
+    ];
+    run('ip', ['-n', this.#namespaceOf(id), '-batch', '-'], steps.join('\n'));
+  }
+
+  /** Each host to which a packet has left the lab. */
+  contactedFromLab(): readonly string[] {
+    const list = ['netns', 'exec', this.#labRouter, 'nft', 'list', 'set', 'ip', 'exits', 'hosts'];
+    return run('ip', list).match(/\d+(?:\.\d+){3}/g) ?? [];
+  }
+
+  /** The bytes that a peer's interface has sent and received at home, with all headers. */
+  bytesAtHome(id: number): number {
+    const counters = '/sys/class/net/wire/statistics/[rt]x_bytes';
+    const [received = 0, sent = 0] = inside(this.#namespaceOf(id), `cat ${counters}`).split('\n');
+    return Number(received) + Number(sent);
   }
 
   /** Gives the home a new public address, which breaks its open connections. */
@@ -179,10 +245,18 @@ function rulesOf(home: NatType): string {
 `;
 }
 
-function inside(name: string, command: string): void {
-  run('ip', ['netns', 'exec', name, 'sh', '-c', command]);
+const LAB_EXITS = `table ip exits {
+  set hosts { type ipv4_addr; flags dynamic; }
+  chain through { type filter hook forward priority -1
+    oifname "wan" add @hosts { ip daddr }
+  }
+}
+`;
+
+function inside(name: string, command: string): string {
+  return run('ip', ['netns', 'exec', name, 'sh', '-c', command]);
 }
 
-function run(command: string, args: readonly string[], input = ''): void {
-  execFileSync(command, args, { input, stdio: ['pipe', 'ignore', 'pipe'] });
+function run(command: string, args: readonly string[], input = ''): string {
+  return execFileSync(command, args, { input, encoding: 'utf8', stdio: 'pipe' });
 }

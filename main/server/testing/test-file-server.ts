@@ -61,17 +61,18 @@ interface Reply {
 
 type Token = Parameters<typeof hasValidSignature>[0];
 
-/** The port is a free one by default. */
+/** By default it listens on a free port of loopback. */
 export async function startTestFileServer({
+  host = HOST,
   port = 0,
-}: { readonly port?: number } = {}): Promise<TestFileServer> {
+}: { readonly host?: string; readonly port?: number } = {}): Promise<TestFileServer> {
   const core = new FileServerCore();
   const server = createServer((request, response) => {
     core.serve(request, response).catch(() => response.destroy());
   });
-  await once(server.listen(port, HOST), 'listening');
+  await once(server.listen(port, host), 'listening');
   return {
-    url: `http://${HOST}:${(server.address() as AddressInfo).port}`,
+    url: `http://${host}:${(server.address() as AddressInfo).port}`,
     blobs: core.blobs,
     requests: core.requests,
     faults: core.faults,

@@ -7,6 +7,8 @@ import { RelayCore, type RelayFaults } from './relay-core.ts';
 const MESSAGE_BYTES_MAX = 128 * 1024;
 
 export interface TestRelayOptions extends RelayFaults {
+  /** Defaults to loopback. */
+  readonly host?: string;
   /** Defaults to a free port. */
   readonly port?: number;
 }
@@ -20,13 +22,14 @@ export interface TestRelay extends Pick<RelayCore, 'counters' | 'events' | 'faul
 }
 
 export async function startTestRelay({
+  host = '127.0.0.1',
   port = 0,
   ...faults
 }: TestRelayOptions = {}): Promise<TestRelay> {
   const core = new RelayCore(faults);
   let isGone = false;
   const server = new WebSocketServer({
-    host: '127.0.0.1',
+    host,
     port,
     maxPayload: MESSAGE_BYTES_MAX,
     verifyClient: () => !isGone,
@@ -43,7 +46,7 @@ export async function startTestRelay({
     for (const socket of server.clients) socket.terminate();
   };
   return {
-    url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `ws://${host}:${(server.address() as AddressInfo).port}`,
     events: core.events,
     counters: core.counters,
     faults: core.faults,
