@@ -75,7 +75,8 @@ async function meetFellows(internet: SimulatedInternet, ada: AppDriver): Promise
       const group = (await lockstep.getApp({})).selected ?? '';
       await lockstep.setReach({ group, isAnywhere: true });
       const made = await lockstep.makeInvite({ group, ...terms });
-      return made.ok ? made.value.link : made.error.message;
+      if (!made.ok) throw new Error(made.error.message);
+      return made.value.link ?? '';
     },
     { uses: members, until: Date.now() + DAY_MS },
   );
