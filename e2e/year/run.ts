@@ -18,8 +18,8 @@ const USAGE = `npm run year -- [options]
   --story A,B    runs stories of e2e/year/stories.ts, or "all", in place of drawn events
   --claims A,B   runs faults on groups of e2e/year/claims/plans.ts, or "all", and checks their ticks and status panels
   --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
-  --cuts [TAP…]  kills the app after each effect of these taps of e2e/year/cuts/taps.ts, or of all: text, text@server or @server
-  --only N       with --cuts and one tap: checks only its cut N
+  --cuts [TAP…]  kills the app after each effect of these taps of e2e/year/cuts/taps/, or of all: text, text@server or @server
+  --only N       with --cuts: checks only cut N
   --log          prints the peers' logs, and each device's status after each visit`;
 
 const text = { type: 'string' } as const;

@@ -1,14 +1,17 @@
 /** Cuts taps. Each cut lives on in two futures, which must end like those of the undisturbed tap. */
 import { must } from '../../../shared/util/assert.ts';
+import { sampleOf } from '../../setup/sample.ts';
 import { runClub } from '../year.ts';
 import { differenceOf, type End, liveOn } from './futures.ts';
-import { type Cut, recordTap, type Setting } from './recording.ts';
+import { besideOf, type Cut, recordTap, type Setting, UNDISTURBED_MS } from './recording.ts';
 import { digestOf, restoreSnapshot, type Snapshot, takeSnapshot } from './snapshot.ts';
 import type { Tap, World } from './tap.ts';
 import type { Case } from './taps.ts';
 import { Scene } from './worlds.ts';
 
 const PREPARATION_SEED = 2;
+/** For each tap, in a sampled run of the long suite. */
+const SAMPLED_CUTS = 4;
 
 export interface Options {
   /** Prints the peers' logs. With `only`, just those of the tap and of that cut's futures. */
@@ -22,6 +25,9 @@ export interface Counts {
   failed: number;
 }
 
+/** The futures without a tap, by its probe and then by the state before it. Many taps have the same. */
+type Ends = Map<Tap['probe'], Map<string, End>>;
+
 /** The browser's club is that of the phones. */
 function clubOf({ world }: Case): World {
   return world === 'browser' ? 'phones' : world;
@@ -30,21 +36,23 @@ function clubOf({ world }: Case): World {
 /** Prints one line for each cut. A fault of the undisturbed tap counts as a cut that fails. */
 export async function checkCases(cases: readonly Case[], options: Options): Promise<Counts> {
   const counts = { cuts: 0, failed: 0 };
-  for (const [kind, ofClub] of Map.groupBy(cases, clubOf)) {
+  for (const kind of new Set(cases.map(clubOf))) {
     const { violations } = await runClub({ isLogged: false, seed: 1 }, async (club) => {
       const scene = new Scene(club, kind);
       await scene.found();
       const founded = await snapshotAtRest(scene);
       const starts = new Map<Tap['prepare'], Snapshot>([[undefined, founded]]);
-      for (const { name, tap, world } of ofClub) {
+      const ends: Ends = new Map();
+      for (const { name, tap, world } of cases.filter((one) => clubOf(one) === kind)) {
         console.log(name);
         try {
           const start = starts.get(tap.prepare) ?? (await prepare(scene, founded, tap));
           starts.set(tap.prepare, start);
-          await checkTap({ scene, start, tap, world }, options, counts);
+          await checkTap({ scene, start, tap, world }, options, counts, ends);
         } catch (error) {
           failTap(counts, options.isLogged ? String((error as Error).stack) : String(error));
         }
+        club.isLogged = false;
         for (const violation of club.violations.keys()) failTap(counts, violation);
         club.violations.clear();
       }
@@ -86,73 +94,107 @@ function distinctCuts(cuts: readonly Cut[], isLive: boolean): readonly number[] 
 /** Makes the tap again and kills the app, so that the apps that are open beside it go on with all that they have in memory. */
 async function killAt(setting: Setting, cuts: readonly Cut[], at: number): Promise<Cut> {
   const { effect, ms } = must(cuts[at], 'the tap has this cut');
-  const kill = { cut: at, ms: (cuts[at + 1]?.ms ?? Infinity) - 1 };
-  const cut = (await recordTap(setting, { ...kill, ms: Math.min(kill.ms, ms + 40_000) })).at(-1);
+  const next = cuts[at + 1]?.ms ?? UNDISTURBED_MS;
+  const cut = (await recordTap(setting, { cut: at, ms: next - 1 })).at(-1);
   if (cut?.effect !== effect || cut.ms !== ms) throw new Error(`cut ${at} can't be repeated`);
   return cut;
 }
 
-async function checkTap(setting: Setting, options: Options, counts: Counts): Promise<void> {
+/** What a cut is compared with. */
+interface Yardsticks {
+  readonly untapped: End;
+  readonly back: End;
+  /** Without a return. Cuts that leave the others the same share it. */
+  readonly never: (cut: Cut) => Promise<End>;
+  readonly last: Cut;
+}
+
+async function measure(setting: Setting, first: Cut, last: Cut, ends: Ends): Promise<Yardsticks> {
+  const { scene, tap } = setting;
+  const actor = scene.device(tap.by);
+  const known = ends.get(tap.probe) ?? new Map<string, End>();
+  const state = [actor.name, tap.request === null, tap.witnesses, digestOf(first.snapshot)].join();
+  // An app's return would make up for its start.
+  const future = tap.request === null ? 'never' : 'back';
+  const untapped =
+    known.get(state) ?? (await liveOn(setting, { ...first, answer: undefined }, future));
+  ends.set(tap.probe, known.set(state, untapped));
+  const withoutReturn = new Map<string, End>();
+  const never = async (cut: Cut): Promise<End> => {
+    const expected = cut === last ? undefined : await never(last);
+    const key = `${cut.answer !== undefined} ${digestOf(cut.snapshot, actor)}`;
+    const end = withoutReturn.get(key) ?? (await liveOn(setting, cut, 'never', expected));
+    withoutReturn.set(key, end);
+    return end;
+  };
+  return { untapped, back: await liveOn(setting, last, 'back'), never, last };
+}
+
+/** Returns what the cut's line says of it, and its faults. */
+async function judge(
+  { tap }: Setting,
+  cut: Cut,
+  end: End,
+  { back, last, never, untapped }: Yardsticks,
+): Promise<{ readonly state: string; readonly faults: string }> {
+  const isAccepted = cut.looksDone || (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
+  const isVoid = !isAccepted && differenceOf(untapped, end) === '';
+  const lost = isVoid ? '' : differenceOf(back, end);
+  const untrue = cut.looksDone ? differenceOf(await never(last), await never(cut)) : '';
+  const state = cut.looksDone ? 'looks done' : isAccepted ? 'accepted' : 'not accepted';
+  const remark = isVoid
+    ? ', void'
+    : end.rings.length > back.rings.length
+      ? ', rings more often'
+      : '';
+  const faults = [
+    lost && `\n      LOST after its return: ${lost}`,
+    untrue && `\n      UNTRUE without a return: ${untrue}`,
+  ];
+  return { state: state + remark, faults: faults.join('') };
+}
+
+async function checkTap(
+  setting: Setting,
+  { isLogged, only }: Options,
+  counts: Counts,
+  ends: Ends,
+): Promise<void> {
   const { scene, tap } = setting;
   const { club } = scene;
-  const { isLogged, only } = options;
-  club.isLogged = isLogged;
-  const cuts = await recordTap(setting);
   club.isLogged = isLogged && only === null;
-  const actor = scene.device(tap.by);
-  const isLive = club.server !== null || scene.beside(actor).length > 0;
+  const cuts = await recordTap(setting);
+  if (only !== null && only >= cuts.length) throw new Error(`the last cut is ${cuts.length - 1}`);
+  const isLive = club.server !== null || besideOf(setting).length > 0;
   const cutAt = async (at: number): Promise<Cut> =>
     isLive ? killAt(setting, cuts, at) : must(cuts[at], 'the tap has this cut');
   const [first, last] = [await cutAt(0), await cutAt(cuts.length - 1)];
-  // An app's start would be made up for by its return.
-  const without = tap.request === null ? 'never' : 'back';
-  const untapped = await liveOn(setting, { ...first, answer: undefined }, without);
-  const undisturbed = {
-    back: await liveOn(setting, last, 'back'),
-    never: await liveOn(setting, last, 'never'),
-  };
-  const change = differenceOf(untapped, undisturbed[without]);
+  const yardsticks = await measure(setting, first, last, ends);
+  const { back, never, untapped } = yardsticks;
+  const change = differenceOf(untapped, tap.request === null ? await never(last) : back);
   if (change === '') failTap(counts, 'the undisturbed tap changes nothing');
   else console.log(`  the tap changes: ${change}`);
-  const { rings } = undisturbed.back;
-  if (new Set(rings).size < rings.length && tap.probe === undefined)
-    failTap(counts, `the undisturbed tap rings a phone twice: ${rings.join()}`);
-
-  /** Without a return, the tapped app's own folder makes no difference. */
-  const keyOf = ({ answer, snapshot }: Cut): string =>
-    `${answer !== undefined} ${digestOf(snapshot, actor)}`;
-  const withoutReturn = new Map<string, End>([[keyOf(last), undisturbed.never]]);
-  const chosen = only === null ? distinctCuts(cuts, isLive) : [only];
+  // The tapped phone may ring once for each answer.
+  const rung = back.rings.filter((name) => name !== scene.device(tap.by).name);
+  if (new Set(rung).size < rung.length)
+    failTap(counts, `the undisturbed tap rings a phone twice: ${rung.join()}`);
+  if (isLogged && only !== null) {
+    await never(last);
+    club.isLogged = true;
+    if (!isLive) await killAt(setting, cuts, only);
+  }
   let previous = '';
-  for (const at of chosen) {
-    club.isLogged = isLogged;
-    const cut = at === cuts.length - 1 ? last : await cutAt(at);
-    const end =
-      cut === last && only === null
-        ? undisturbed.back
-        : await liveOn(setting, cut, 'back', undisturbed.back);
-    const isAccepted = cut.answer !== undefined;
-    const isVoid = !isAccepted && !cut.looksDone && differenceOf(untapped, end) === '';
-    const lost = isVoid ? '' : differenceOf(undisturbed.back, end);
-    let untrue = '';
-    if (cut.looksDone) {
-      const key = keyOf(cut);
-      const never =
-        withoutReturn.get(key) ?? (await liveOn(setting, cut, 'never', undisturbed.never));
-      withoutReturn.set(key, never);
-      untrue = differenceOf(undisturbed.never, never);
-    }
-    const state = cut.looksDone ? 'looks done' : isAccepted ? 'accepted' : 'unanswered';
-    const remark = isVoid ? ', void' : end.rings.length > rings.length ? ', rings more often' : '';
-    const faults = [
-      lost && `\n      LOST after its return: ${lost}`,
-      untrue && `\n      UNTRUE without a return: ${untrue}`,
-    ].join('');
+  for (const at of only === null ? sampleOf(distinctCuts(cuts, isLive), SAMPLED_CUTS) : [only]) {
+    const cut =
+      (club.isLogged ? null : { 0: first, [cuts.length - 1]: last }[at]) ?? (await cutAt(at));
+    const isUntapped = cut === first && cut.answer === undefined;
+    const known = cut === last ? back : isUntapped ? untapped : null;
+    const end = (club.isLogged ? null : known) ?? (await liveOn(setting, cut, 'back', back));
+    const { faults, state } = await judge(setting, cut, end, yardsticks);
     const shown = faults !== '' && faults === previous ? ': FAILS the same' : faults;
-    console.log(`  ${at} ${cut.effect} +${cut.ms} ms, ${state}${remark}${shown}`);
+    console.log(`  ${at} ${cut.effect} +${cut.ms} ms, ${state}${shown}`);
     counts.cuts++;
     if (faults !== '') counts.failed++;
     previous = faults;
   }
-  club.isLogged = false;
 }

@@ -1,25 +1,33 @@
 /** Makes a tap, and takes a snapshot after each of its effects. Such a cut is what a kill at that moment leaves behind. */
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
 import { sleep } from '../../../main/util/clock.ts';
-import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import { INITIAL_STATE } from '../../../renderer/store/reducer.ts';
-import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import { advance, drive, elapsedMs } from '../../host/clock.ts';
 import { App } from '../app.ts';
 import { openWindow } from '../claims/open-window.ts';
 import type { Device } from '../club.ts';
 import { watchEffects } from './effects.ts';
 import { LateWrites } from './late-writes.ts';
-import { copyFolder, restoreSnapshot, type Snapshot, takeSnapshot } from './snapshot.ts';
-import type { Tap, World } from './tap.ts';
+import {
+  copyFolder,
+  restoreSnapshot,
+  type Snapshot,
+  takePushes,
+  takeSnapshot,
+} from './snapshot.ts';
+import { isOwing, type Tap, type World } from './tap.ts';
 import { LOOK_MS, valueOf, Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
 const SEED = 3;
 /** How long the undisturbed app stays open after the tap. */
-const UNDISTURBED_MS = 40_000;
+export const UNDISTURBED_MS = 40_000;
 /** Each way, as long as to a relay. */
 const PUSH_MS = 10;
+
+const nothing: (value?: unknown) => void = () => undefined;
+
+type Page = Parameters<typeof openWindow>[0];
 
 export interface Setting {
   readonly scene: Scene;
@@ -41,13 +49,15 @@ export interface Cut {
 }
 
 /** A kill after the effect of this cut. It waits until this time, if that is later. */
-export interface Kill {
+interface Kill {
   readonly cut: number;
   readonly ms: number;
 }
 
-function isOwing({ app }: ChatState): boolean {
-  return 'owed' in app && app.owed !== undefined;
+/** The devices that are open during the tap. */
+export function besideOf({ scene, tap }: Setting): readonly Device[] {
+  const named = (tap.beside ?? []).map((name) => scene.device(name));
+  return [...scene.laptopsBeside(scene.device(tap.by)), ...named];
 }
 
 /** A push counts once the service has it, and the app learns of that later. */
@@ -63,7 +73,7 @@ function slowPushes({ pushed }: Device, isKilled: () => boolean): Partial<PeerOp
 }
 
 /** The app as its page sees it. As in web/peer/worker/main.ts, answers and events wait, in order, for the writes before them. */
-function pageOf(app: App, writes: LateWrites | null): Parameters<typeof openWindow>[0] {
+function pageOf(app: App, writes: LateWrites | null): Page {
   if (writes === null) return app;
   let queue: Promise<unknown> = Promise.resolve();
   const whenSaved = <Message>(message: Message): Promise<Message> => {
@@ -71,9 +81,9 @@ function pageOf(app: App, writes: LateWrites | null): Parameters<typeof openWind
     queue = posted;
     return posted;
   };
-  const page = {
-    onEvent: (_: RendererEvent): void => undefined,
-    request: ((name, args) => app.request(name, args).then(whenSaved)) satisfies App['request'],
+  const page: Page = {
+    onEvent: nothing,
+    request: (name, args) => app.request(name, args).then(whenSaved),
     setVisible: () => app.setVisible(),
   };
   app.onEvent = (event) => void whenSaved(event).then(() => page.onEvent(event));
@@ -89,7 +99,9 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   const { club } = scene;
   await restoreSnapshot(club, start, SEED);
   const actor = scene.device(tap.by);
-  const others = scene.beside(actor).map((device) => new App(device));
+  const others = new Map(besideOf(setting).map((device) => [device.name, new App(device)]));
+  // The tapped app is the last to open.
+  if (others.size > 0) await advance(LOOK_MS);
   const writes = world === 'browser' ? new LateWrites(actor.folder) : null;
   const app = new App({
     ...actor,
@@ -101,7 +113,8 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   if (actor.kind === 'phone') app.shortenWriteDelay();
   const page = pageOf(app, writes);
   const cuts: Cut[] = [];
-  const stopped = Promise.withResolvers<null>();
+  const ending = { resolve: nothing, reject: nothing };
+  const ended = new Promise((resolve, reject) => void Object.assign(ending, { resolve, reject }));
   let [screen, answer, tappedAt, isOver] = [INITIAL_STATE, undefined as unknown, 0, false];
 
   function trackScreen(): void {
@@ -114,7 +127,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   function stop(): void {
     isOver = true;
     app.cutOff();
-    stopped.resolve(null);
+    ending.resolve();
   }
 
   function cut(effect: string): void {
@@ -133,15 +146,15 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     screen = next;
     trackScreen();
   });
-  let endWatch = (): void => undefined;
+  let endWatch: () => void = nothing;
   try {
     let args: unknown;
     if (tap.request !== null) {
       await advance(LOOK_MS);
-      args = await tap.args(new Visit(club, app));
+      args = await Promise.resolve<unknown>(tap.args(new Visit(club, app, others)));
       await advance(LOOK_MS);
     } else answer = null;
-    for (const sender of [...scene.devices, club.server]) sender?.pushed.splice(0);
+    takePushes(club);
     tappedAt = elapsedMs();
     endWatch = watchEffects(actor, cut);
     if (writes !== null) writes.onSaved = cut;
@@ -153,10 +166,10 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
           answer = isOver ? undefined : valueOf(request, given);
           trackScreen();
         } catch (error) {
-          stopped.reject(error);
+          ending.reject(error);
         }
-      }, stopped.reject);
-    await drive(Promise.race([stopped.promise, sleep(UNDISTURBED_MS)]));
+      }, ending.reject);
+    await drive(Promise.race([ended, sleep(UNDISTURBED_MS)]));
     if (kill === undefined && answer === undefined) throw new Error('the tap gets no answer');
   } finally {
     stop();
@@ -165,7 +178,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     await app.kill();
     writes?.end();
     if (kill !== undefined) await advance(UNDISTURBED_MS);
-    for (const other of others) await other.close();
+    for (const other of others.values()) await other.close();
   }
   const last = cuts.at(-1);
   if (kill !== undefined && last !== undefined) {

@@ -9,8 +9,6 @@ export async function runCuts(names: readonly string[], options: Options): Promi
     if (casesNamed(name).length === 0)
       refuse(`There is no tap "${name}". The taps are ${CASES.map((one) => one.name).join(', ')}.`);
   const cases = names.length === 0 ? CASES : [...new Set(names.flatMap(casesNamed))];
-  if (options.only !== null && cases.length > 1)
-    refuse(`--only takes one tap in one world, such as ${cases[0]?.name}.`);
   const { cuts, failed } = await checkCases(cases, options);
   console.log(`${cuts} cuts, ${failed} failed`);
   return failed === 0 ? 0 : 1;

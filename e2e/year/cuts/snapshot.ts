@@ -39,10 +39,13 @@ function restoreFolder(folder: string, copy: FolderCopy): void {
     else writeFileSync(path, bytes, { mode: 0o600 });
 }
 
-export function pushesOf({ devices, server }: Club): readonly string[] {
-  return [...devices.values(), ...(server === null ? [] : [server])].flatMap(
-    ({ pushed }) => pushed,
-  );
+function pushListsOf({ devices, server }: Club): readonly string[][] {
+  return [...devices.values(), ...(server === null ? [] : [server])].map(({ pushed }) => pushed);
+}
+
+/** The endpoints of all pushes since the last call. */
+export function takePushes(club: Club): readonly string[] {
+  return pushListsOf(club).flatMap((pushed) => pushed.splice(0));
 }
 
 /** Synchronous, so that it can run between two steps of an app. Reads only the folders that are not in `known`. */
@@ -54,7 +57,7 @@ export function takeSnapshot(club: Club, known: Snapshot['devices'] = new Map())
     server: club.server && copyFolder(club.server.folder),
     events: ALL_RELAYS.map((url) => [...relayAt(url).events]),
     blobs: new Map(blobs),
-    pushed: pushesOf(club),
+    pushed: pushListsOf(club).flat(),
     elapsedMs: elapsedMs(),
   };
 }

@@ -28,10 +28,21 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly by: string;
   /** By default `phones`. */
   readonly worlds?: readonly World[];
+  /** The devices that are open meanwhile, besides the laptops. */
+  readonly beside?: readonly string[];
+  /** Those who look afterwards. By default all. */
+  readonly witnesses?: readonly string[];
   /** What happens before. Taps with the same function share its result. */
   readonly prepare?: (scene: Scene) => Promise<unknown>;
   /** Whether the screen tells the user that she may go. By default: the request is answered, and nothing is owed. */
   readonly looksDone?: (screen: ChatState) => boolean;
+  /** The answer promises nothing, as in a dialog that goes on to show progress: until it looks done, a kill may leave nothing. */
+  readonly isAcceptedWhenDone?: true;
   /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */
   readonly probe?: (scene: Scene, answer: unknown) => Promise<unknown>;
 };
+
+/** The screen says “Still sending: keep this open”. */
+export function isOwing({ app }: ChatState): boolean {
+  return 'owed' in app && app.owed !== undefined;
+}

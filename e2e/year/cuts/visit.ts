@@ -12,6 +12,7 @@ import { textsOf } from '../screen.ts';
 
 /** How long a person looks before a tap, and after it. */
 export const LOOK_MS = 4_000;
+const PATIENCE_SECONDS = 120;
 
 type ValueOf<Answer> = Answer extends { readonly ok: false }
   ? never
@@ -29,10 +30,26 @@ export function valueOf<Answer>(name: RequestName, answer: Answer): ValueOf<Answ
 export class Visit {
   readonly app: App;
   readonly club: Club;
+  readonly #others: ReadonlyMap<string, App>;
 
-  constructor(club: Club, app: App) {
+  /** `others` are the apps that are open meanwhile, by their devices' names. */
+  constructor(club: Club, app: App, others: ReadonlyMap<string, App>) {
     this.club = club;
     this.app = app;
+    this.#others = others;
+  }
+
+  beside(name: string): Visit {
+    return new Visit(this.club, must(this.#others.get(name), `${name} is open`), new Map());
+  }
+
+  async until<Found>(what: string, find: () => Promise<Found | null>): Promise<Found> {
+    for (let second = 0; second < PATIENCE_SECONDS; second++) {
+      const found = await find();
+      if (found !== null) return found;
+      await advance(1_000);
+    }
+    throw new Error(`waited in vain for ${what}`);
   }
 
   async ask<Name extends RequestName>(
@@ -51,8 +68,10 @@ export class Visit {
     return must(groups.find((card) => card.name === name)?.ref, `the app has ${name}`);
   }
 
+  /** The selected group, or else the first. */
   async selected(): Promise<GroupRef> {
-    return must((await this.ask('getApp', {})).selected, 'a group is selected');
+    const { groups, selected } = await this.ask('getApp', {});
+    return must(selected ?? groups[0]?.ref, 'the app has a group');
   }
 
   /** A member of the club. */

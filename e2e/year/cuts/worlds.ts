@@ -1,15 +1,17 @@
 /** The settled clubs in which taps are made, and the visits of their people. */
 import { must } from '../../../shared/util/assert.ts';
 import { advance } from '../../host/clock.ts';
+import { replaceFolder } from '../../host/folders.ts';
 import { act } from '../actions.ts';
 import { App } from '../app.ts';
 import type { Club, Device } from '../club.ts';
 import type { DeviceName } from '../events.ts';
+import { SERVER_ORIGIN } from '../services.ts';
 import { factsAt } from './facts.ts';
 import type { World } from './tap.ts';
 import { Visit } from './visit.ts';
 
-export const ROUNDS = 3;
+const ROUNDS = 3;
 const HIDDEN_MS = 500;
 const BETWEEN_VISITS_MS = 20 * 60_000;
 
@@ -33,9 +35,23 @@ export class Scene {
     return this.club.device(`${name}.${isLaptop ? 'laptop' : 'phone'}`);
   }
 
-  /** The devices that are open while this one is tapped. */
-  beside(actor: Device): readonly Device[] {
-    return this.devices.filter((device) => device.kind === 'laptop' && device !== actor);
+  /** A laptop is always open together with the other laptops, since two voters make nothing final by mail. */
+  laptopsBeside(one: Device): readonly Device[] {
+    return this.devices.filter(
+      (other) => other !== one && [one, other].every(({ kind }) => kind === 'laptop'),
+    );
+  }
+
+  /** The person copies her data folder to another machine. */
+  copy(from: string, to: string): void {
+    replaceFolder(this.device(to).folder, this.device(from).folder);
+  }
+
+  /** The club's server is lost, and a new one has its name. */
+  replaceServer(): Promise<void> {
+    // Read by `isServedGroup`.
+    Object.assign(globalThis, { location: new URL(SERVER_ORIGIN) });
+    return must(this.club.server, 'the club has a server').startAfresh();
   }
 
   async found(): Promise<void> {
@@ -43,6 +59,10 @@ export class Scene {
     if (this.#world === 'server') await club.startServer();
     const admin = this.device('Ada');
     await act(club, { kind: 'found', on: admin.name });
+    if (club.server !== null)
+      await this.visit(admin.name, async (visit) =>
+        visit.ask('renameGroup', { group: await visit.selected(), name: 'Club' }),
+      );
     await act(club, { kind: 'invite', on: admin.name });
     for (const name of ['Ben', 'Cleo']) {
       const { kind, name: on } = this.device(name);
@@ -58,19 +78,15 @@ export class Scene {
       for (const { name } of this.devices) await this.visit(name);
   }
 
-  /**
-   * Resolves with what the person sees in the end. Without an action, she accepts all invitations. The other laptops are open meanwhile,
-   * if this is one, since two voters make nothing final by mail; but never the device `lost`.
-   */
+  /** Resolves with what the person sees in the end. Without an action, she accepts all invitations. */
   async visit(
     name: string,
     action: (visit: Visit) => Promise<unknown> = (visit) => visit.acceptInvitations(),
-    lost?: Device,
+    beside = this.laptopsBeside(this.device(name)),
   ): Promise<readonly string[]> {
     const device = this.device(name);
-    const beside = device.kind === 'laptop' ? this.beside(device) : [];
-    const others = beside.filter((other) => other !== lost).map((other) => new App(other));
-    const visit = new Visit(this.club, new App(device));
+    const others = new Map(beside.map((other) => [other.name, new App(other)]));
+    const visit = new Visit(this.club, new App(device), others);
     try {
       await visit.look();
       await action(visit);
@@ -80,7 +96,7 @@ export class Scene {
       await advance(HIDDEN_MS);
       return facts.map((fact) => `${device.name} ${fact}`);
     } finally {
-      for (const app of [visit.app, ...others]) await app.close();
+      for (const app of [visit.app, ...others.values()]) await app.close();
       await this.club.pass(BETWEEN_VISITS_MS);
     }
   }
