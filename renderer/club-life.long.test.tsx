@@ -90,7 +90,7 @@ describe('the only admin', () => {
 
   test('of five people is asked for a second one, and can dismiss that', async () => {
     const members = [...statusWithAdmin(1).members, member(5)];
-    const recovery = { file: null, coverable: [], uncovered: [], refused: [] };
+    const recovery = { file: null, coverable: [], uncovered: [], refused: [], staysSoleAdmin: [] };
     const asked = show({
       app: appView({ recovery }),
       snapshot: snapshot({ status: status({ members }) }),

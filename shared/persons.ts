@@ -70,6 +70,15 @@ export function isLockedOut(person: PersonKey, { members }: Pick<PeerStatus, 'me
   return devices.length > 0 && devices.every(({ retired }) => retired === true);
 }
 
+/** How this device has been retired: by its own user, or by an admin. Null if it is not. */
+export function retirementOf(
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
+): 'retired' | 'lockedOut' | null {
+  const self = selfMemberOf(status);
+  if (self?.retired !== true) return null;
+  return (self.excludedBy ?? personKeyOf(self)) === personKeyOf(self) ? 'retired' : 'lockedOut';
+}
+
 /** Whether the user has removed this person, or retired one of their devices, and no relay or other device knows of that yet. */
 export function isExclusionUnsent(
   person: PersonKey,

@@ -8,7 +8,7 @@ import type { Debt } from '../../shared/status/debt.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
-import { sleep } from '../util/clock.ts';
+import { sleep, wallNow } from '../util/clock.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ClubMover, ClubMoverDeps } from './club-mover.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
@@ -80,6 +80,7 @@ export class UserServices implements GroupListener, DraftListener {
       devices,
       direct: this.#direct,
       windows: this.windows,
+      startedAt: wallNow(),
       afterFirstScreen: this.#afterFirstScreen,
     });
     this.#recovery = new LazyService(async () => {

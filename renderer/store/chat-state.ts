@@ -55,8 +55,8 @@ export type DialogState =
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
   | { readonly kind: 'move-event' | 'cancel-event'; readonly messageId: MessageId }
   | { readonly kind: 'person' | 'only-admin'; readonly who: PersonKey }
-  /** The newcomer `who` is an earlier member with a new device. */
-  | { readonly kind: 'coming-back'; readonly who: PersonKey; readonly earlier?: PersonKey }
+  /** The member `who` of the selected group has lost a device, and may be back as `heir`. */
+  | { readonly kind: 'lost-device'; readonly who: PersonKey; readonly heir?: PersonKey }
   /** `reporter` has said that the person's device is lost. */
   | {
       readonly kind: 'lock-out';
@@ -125,6 +125,8 @@ export interface ListFormDraft {
 export interface GroupProposal {
   readonly groupName: string;
   readonly people: readonly PersonInGroup[];
+  /** The group that the new one is to replace. */
+  readonly succeeds?: string | undefined;
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */

@@ -2,7 +2,7 @@
 import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
-import { personKeyOf, selfMemberOf } from '../../shared/persons.ts';
+import { personKeyOf, retirementOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { describeAlone } from './alone.ts';
 import { type PanelState, panelStateOf } from './panel-state.ts';
@@ -121,7 +121,7 @@ function describeStop(why: 'removed' | 'diverged' | 'closed', status: PeerStatus
     const { composer, ...texts } = t.health.diverged;
     return { ...texts, kind: why, tone: 'alarm', composerHint: composer };
   }
-  const isRetired = selfMemberOf(status)?.retired === true;
-  const { detail, headline, label } = { ...t.health.removed, ...(isRetired && t.health.retired) };
+  const how = t.health[retirementOf(status) ?? 'removed'];
+  const { detail, headline, label } = { ...t.health.removed, ...how };
   return { kind: why, tone: 'alarm', label, headline: headline(removerName(status) ?? ''), detail };
 }

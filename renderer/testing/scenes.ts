@@ -321,13 +321,13 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   },
   'coming-back': () => ({
     ...talk(14, { status: statusWithAdmin(1) }),
-    dialog: { kind: 'coming-back', who: keyOf(4), earlier: keyOf(2) },
+    dialog: { kind: 'lost-device', who: keyOf(2), heir: keyOf(4) },
     app: appWithPeople(),
     standings: standings(),
   }),
   'coming-back-who': () => ({
     ...sceneOf('dialog-coming-back'),
-    dialog: { kind: 'coming-back', who: keyOf(4) },
+    dialog: { kind: 'lost-device', who: keyOf(2) },
   }),
   'coming-back-too-old': () => ({
     ...sceneOf('dialog-coming-back-who'),

@@ -107,11 +107,15 @@ export interface GroupCard {
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
-  /** The direct chat is closed: the admin named `admin` has confirmed that its other person is now `who` in `group`. */
+  /**
+   * The direct chat is closed: the admin named `admin` has confirmed that its other person is now `who` in `group`. With `isLockOut`, `who`
+   * is that person, whose devices she has locked out.
+   */
   readonly replacement?: {
     readonly admin: string;
     readonly group: GroupRef;
     readonly who: PersonKey;
+    readonly isLockOut?: true | undefined;
   };
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];

@@ -26,8 +26,8 @@ export interface RecoveryView {
   /** Some group has a valid recovery invite from another file, made on another of the user's devices, possibly by a thief. */
   readonly hasOtherFiles: boolean;
   readonly isOfferDismissed: boolean;
-  /** The user has dismissed the question to a group's only admin. */
-  readonly isSoleAdminDismissed: boolean;
+  /** The refs of the groups in which the user has dismissed the question to the only admin. */
+  readonly staysSoleAdmin: readonly string[];
   /** The groups that have refused a restore, until the user dismisses that. */
   readonly refused: readonly string[];
 }

@@ -218,6 +218,8 @@ export const DIRECT_REQUESTS = {
     orError<null>,
   ),
   unblock: groupRequest({ who: key }, orError<null>),
+  /** Opens a direct chat that a lock-out has closed. */
+  reopenChat: groupRequest({}, orError<null>),
 };
 
 const personInGroup = v.strictObject({ group, who: key });
@@ -235,9 +237,9 @@ export const PEOPLE_REQUESTS = {
   getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
   /** Invites contacts to this group. */
   addPeople: groupRequest({ people }, orError<null>),
-  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. */
+  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. The group that it `succeeds` gets a last message, and is archived. */
   startGroupWith: appRequest(
-    { groupName: shortString, name: v.optional(shortString), people },
+    { groupName: shortString, name: v.optional(shortString), people, succeeds: v.optional(group) },
     orError<null>,
   ),
   /** Takes back one of `PeopleView.sent`. */
@@ -275,7 +277,7 @@ export const RECOVERY_REQUESTS = {
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
   revokeRecoveryFiles: appRequest({ keepsOwn: v.boolean() }, noResult),
   dismissRecoveryNotice: appRequest(
-    { notice: v.picklist(['offer', 'sole-admin', 'refused']) },
+    { notice: v.picklist(['offer', 'sole-admin', 'refused']), group: v.optional(group) },
     noResult,
   ),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */

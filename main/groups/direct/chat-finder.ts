@@ -20,6 +20,7 @@ import {
   rankedForDelivery,
   type ActiveMembership,
 } from '../user/active-membership.ts';
+import { AddressBook } from '../user/address-book.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
@@ -52,6 +53,7 @@ export interface ChatFinderDeps {
 
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
+  readonly book: AddressBook;
   /** The open groups, excluding direct chats. */
   readonly groups: readonly ActiveMembership[];
   readonly chats: readonly ActiveMembership[];
@@ -62,6 +64,7 @@ export class ChatFinder {
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
     const running = allActiveMemberships(deps.manager);
+    this.book = new AddressBook(running, { blocks: deps.directStore.blocks });
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
@@ -143,7 +146,7 @@ export class ChatFinder {
     return [...chats.map(({ session }) => session), ...accepted];
   }
 
-  /** The closed chat with a contact whom another group has replaced. A new one would lead to the same lost devices. */
+  /** The closed chat with a contact whom another group has locked out or replaced. A new one would lead to the same lost devices. */
   closedChatWith(contact: Contact): ActiveMembership | undefined {
     return this.#deps.manager
       .list()
@@ -165,9 +168,7 @@ export class ChatFinder {
   isUsable(received: ReceivedInvitation): boolean {
     const { chat, state } = received.invitation;
     return (
-      state !== 'closed' &&
-      this.sessionWithOrigin(chat) === null &&
-      this.blocksOn(received).length === 0
+      state !== 'closed' && this.sessionWithOrigin(chat) === null && !this.book.isBlocked(received)
     );
   }
 
@@ -205,10 +206,9 @@ export class ChatFinder {
     );
   }
 
-  /** The blocked people, as one contact per group: the group where they were blocked, and each group where an alias identifies them. */
-  blocked(): readonly Contact[] {
-    if (this.#blocks.length === 0) return [];
-    return contactsIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
+  /** An invitation's sender in each group in which its aliases identify them. */
+  sendersOf(received: ReceivedInvitation): readonly Contact[] {
+    return contactsIn(this.groups).filter((contact) => isFrom(received, contact));
   }
 
   /** The other person of a chat (its invitation's addressee or sender), in the group where the chat began. */
@@ -241,22 +241,6 @@ export class ChatFinder {
       ...(initial === null ? [] : [initial]),
       ...others.filter((contact) => this.#isWith(chat, contact)),
     ];
-  }
-
-  /** The stored blocks that apply to a person. */
-  blocksOn(contact: Contact): readonly Contact[] {
-    return this.#blocks.filter(
-      (block) =>
-        (block.carrier.origin === contact.carrier.origin && block.person === contact.person) ||
-        this.#invitationsOf(block).some((received) => isFrom(received, contact)),
-    );
-  }
-
-  get #blocks(): readonly Contact[] {
-    return this.groups.flatMap((carrier) => {
-      const blocks = this.#deps.directStore.data.inboxes[carrier.origin]?.blocks ?? [];
-      return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ carrier, person }));
-    });
   }
 }
 

@@ -17,7 +17,7 @@ import {
   copyServers,
   foundThrough,
   joinThrough,
-  personNameOf,
+  recordedNameOf,
 } from '../user/through-carrier.ts';
 import type { ReceivedInvitation } from './chat-finder.ts';
 
@@ -30,7 +30,7 @@ export async function createDirectChat(
   const terms = {
     group: bytesOfHex(carrier.origin),
     person,
-    name: personNameOf(person, carrier.status),
+    name: recordedNameOf({ carrier, person }) ?? t.common.somebody,
   };
   const begin = async ({ peer }: ActiveMembership): Promise<boolean> =>
     peer.direct.terms !== null || (await peer.direct.begin(terms)).ok;
@@ -44,7 +44,7 @@ export async function joinChat(
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(received.invitation.link);
   if (!parsed.ok) return notReady(t.invitation.damaged);
-  const groupName = personNameOf(received.person, received.carrier.status);
+  const groupName = recordedNameOf(received) ?? t.common.somebody;
   return joinThrough(deps, received, { ...parsed.value, groupName });
 }
 

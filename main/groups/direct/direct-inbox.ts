@@ -2,10 +2,12 @@
  * Receives the notes about direct chats, and syncs the user's responses to invitations (ignored, closed, blocked) between their
  * devices.
  */
-import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
+import { type BlockChoice, lastIdsOf } from '../user/address-book.ts';
 import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
@@ -50,10 +52,31 @@ export class DirectInbox {
     this.#directStore.inboxOf(carrier.origin).told = [];
   }
 
-  setBlocked(carrier: ActiveMembership, person: PersonKey, isOn: boolean): void {
-    const inbox = this.#directStore.inboxOf(carrier.origin);
-    applyBlock(inbox, { person, isOn, at: timestampAfter(blockOn(inbox, person), wallNow()) });
-    inbox.told = [];
+  setBlocked(contact: Contact, isOn: boolean): void {
+    const at = timestampAfter(this.#finder().book.blockOf(contact), wallNow());
+    this.#storeBlock(contact, { isOn, at });
+    this.spreadBlocks();
+  }
+
+  /** Stores each person's block under all that is known of them, so that it outlasts any one group, and reaches the user's other devices. */
+  spreadBlocks(): void {
+    if (this.#directStore.blocks.size === 0) return;
+    const finder = this.#finder();
+    // An older app proves no device id, but the aliases in its invitations say who it is.
+    for (const contacts of finder.received.map((received) => finder.sendersOf(received))) {
+      const choices = contacts.flatMap((contact) => finder.book.blockOf(contact) ?? []);
+      for (const contact of contacts)
+        for (const choice of choices) this.#storeBlock(contact, choice);
+    }
+    for (const [contact, choice] of this.#finder().book.blockChoices())
+      this.#storeBlock(contact, choice);
+  }
+
+  #storeBlock(contact: Contact, choice: BlockChoice): void {
+    const byId = (this.#directStore.data.blocks ??= {});
+    for (const id of lastIdsOf(contact)) byId[id] = lastWriteOf(byId[id], choice);
+    const inbox = this.#directStore.inboxOf(contact.carrier.origin);
+    if (applyBlock(inbox, { person: contact.person, ...choice })) inbox.told = [];
   }
 
   /** Syncs blocks and responses to invitations to those of the user's devices that lack them. */
@@ -162,12 +185,10 @@ function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' 
   }
 }
 
-function applyBlock(inbox: Inbox, block: Block): void {
-  const known = blockOn(inbox, block.person);
-  if (lastWriteOf(known, block) === block)
-    inbox.blocks = [...inbox.blocks.filter((other) => other !== known), block];
-}
-
-function blockOn({ blocks }: Inbox, person: PersonKey): Block | undefined {
-  return blocks.find((block) => block.person === person);
+/** False if the inbox has that block, or a later one. */
+function applyBlock(inbox: Inbox, block: Block): boolean {
+  const known = inbox.blocks.find(({ person }) => person === block.person);
+  if (isDeepEqual(lastWriteOf(known, block), known)) return false;
+  inbox.blocks = [...inbox.blocks.filter((other) => other !== known), block];
+  return true;
 }

@@ -21,6 +21,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { nameOf, type OwnKnowledge } from '../user/address-book.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
   type ActiveMembership,
@@ -28,7 +29,7 @@ import {
   afterRestarts,
 } from '../user/active-membership.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import { type Contact, deviceKeysOf, personNameOf } from '../user/through-carrier.ts';
+import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,
@@ -42,9 +43,10 @@ import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
-import { directViewOf } from './direct-view.ts';
+import { directViewOf, titleSuffixesOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
+import { closeLostChats } from './lost-partners.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { OpenWindows } from '../user/windows.ts';
@@ -132,7 +134,7 @@ export class DirectService {
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
       this.#inbox.answer(received.carrier, received.invitation, 'ignored');
-      if (answer === 'block') this.#inbox.setBlocked(received.carrier, received.person, true);
+      if (answer === 'block') this.#inbox.setBlocked(received, true);
       return ok(null);
     });
   }
@@ -141,26 +143,30 @@ export class DirectService {
     return this.#command((finder) => {
       const carrier = finder.groups.find(({ session }) => session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
-      for (const blocked of finder.blocksOn({ carrier, person: who })) {
-        this.#inbox.setBlocked(blocked.carrier, blocked.person, false);
-      }
+      this.#inbox.setBlocked({ carrier, person: who }, false);
       return ok(null);
     });
   }
 
-  /** Blocks a person in each of these groups. */
-  block(contacts: readonly Contact[]): Promise<Outcome> {
+  block(contact: Contact): Promise<Outcome> {
     return this.#command(() => {
-      for (const { carrier, person } of contacts) this.#inbox.setBlocked(carrier, person, true);
+      this.#inbox.setBlocked(contact, true);
       return ok(null);
     });
   }
 
-  isAnyBlocked(contacts: readonly Contact[]): boolean {
-    const inboxes = Object.values(this.#directStore.data.inboxes);
-    if (inboxes.every(({ blocks }) => blocks.length === 0)) return false;
-    const finder = this.#finder();
-    return contacts.some((contact) => finder.blocksOn(contact).length > 0);
+  /** See `OwnKnowledge.blocks`. */
+  get blocks(): OwnKnowledge['blocks'] {
+    return this.#directStore.blocks;
+  }
+
+  reopenChat({ group }: Args<'reopenChat'>): Promise<Outcome> {
+    return this.#command(async () => {
+      const session = this.#deps.manager.get(group);
+      if (session?.directChat.overruleLockOut() !== true) return notReady(t.errors.notPossible);
+      const opened = await session.opener.reopenGroup();
+      return opened.ok ? opened : notReady(opened.error.message);
+    });
   }
 
   /** Call when a group has been opened or removed, or its members have changed. */
@@ -220,8 +226,7 @@ export class DirectService {
     const servesPage = this.#deps.pages?.isServing(carrier.session.ref) === true;
     const host = { ...this.#deps.capabilities, servesPage };
     const obstacle = directObstacle(carrier.status, person, host);
-    if (obstacle !== null)
-      return notReady(t.direct.obstacles[obstacle](personNameOf(person, carrier.status)));
+    if (obstacle !== null) return notReady(t.direct.obstacles[obstacle](nameOf(contact)));
     const { data } = this.#directStore;
     const ref = this.#deps.settingsStore.newRef();
     data.foundings = [...(data.foundings ?? []), { ref, group: carrier.origin, person }];
@@ -264,8 +269,9 @@ export class DirectService {
 
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
-    this.#closeReplacedChats(this.#finder());
+    closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
+    this.#inbox.spreadBlocks();
     await this.#finishFoundings();
     await this.#finishAcceptances();
     const finder = this.#finder();
@@ -298,20 +304,6 @@ export class DirectService {
         await followReach(settingsStore, chat, finder.allPartnersIn(chat));
     // The partner's keys wait for this device's own.
     await this.#inbox.notes.listen(this.#finder().groups);
-  }
-
-  /** Closes the chats with each person whom an admin has replaced. Nothing moves to the new person, whom only the admin vouches for. */
-  #closeReplacedChats(finder: ChatFinder): void {
-    for (const carrier of finder.groups) {
-      for (const { excludedBy, key, replacedBy: who } of carrier.status.members) {
-        if (who === undefined || excludedBy === undefined) continue;
-        const admin = personNameOf(excludedBy, carrier.status);
-        for (const { directChat } of finder.sessionsWithDevice(carrier, key)) {
-          if (directChat.replacement === undefined)
-            directChat.onPartnerReplaced({ admin, group: carrier.session.ref, who });
-        }
-      }
-    }
   }
 
   /**
@@ -472,6 +464,8 @@ export class DirectService {
     }
     for (const [chat, { group }] of Object.entries(sentInvitations))
       if (!origins.has(group)) delete sentInvitations[chat];
+    // An app without groups may pass to somebody else.
+    if (this.#deps.settingsStore.refs().length === 0) delete this.#directStore.data.blocks;
   }
 
   #updateView(): void {
@@ -479,12 +473,14 @@ export class DirectService {
     const before = this.#view;
     const view = (this.#view = directViewOf(finder));
     const open = finder.unanswered().map(({ carrier, invitation, person: who }) => {
-      const name = personNameOf(who, carrier.status);
+      const name = nameOf({ carrier, person: who });
       return { group: carrier.session.ref, id: invitation.chat, name, who };
     });
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
+    for (const [{ session }, suffix] of titleSuffixesOf(finder))
+      session.directChat.setTitleSuffix(suffix);
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 }

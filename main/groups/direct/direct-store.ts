@@ -3,6 +3,7 @@ import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { type BlockChoice, markOf } from '../user/address-book.ts';
 import { DIRECT_FILE } from './direct-file.ts';
 import { alias, block, chatId } from './direct-note.ts';
 import * as v from 'valibot';
@@ -60,6 +61,8 @@ const schema = v.object({
   offers: v.record(chatId, sentInvitation),
   /** The chats that the user has begun, until their first records are written. `group` is the carrier's origin. */
   foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
+  /** By device id. They outlast the groups in which the user has met that person. */
+  blocks: v.optional(v.record(key, v.omit(block, ['person']))),
   /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
@@ -87,6 +90,16 @@ export class DirectStore extends JsonDocument<DirectState> {
   /** By the chat's origin. The released file format names them `offers`. */
   get sentInvitations(): DirectState['offers'] {
     return this.data.offers;
+  }
+
+  /** See `OwnKnowledge.blocks`. */
+  get blocks(): ReadonlyMap<string, BlockChoice> {
+    const inGroups = Object.entries(this.data.inboxes).flatMap(([origin, { blocks }]) =>
+      blocks.map(
+        ({ at, isOn, person }) => [markOf({ carrier: { origin }, person }), { isOn, at }] as const,
+      ),
+    );
+    return new Map([...inGroups, ...Object.entries(this.data.blocks ?? {})]);
   }
 
   inboxOf(origin: string): Inbox {

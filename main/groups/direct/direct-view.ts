@@ -1,7 +1,11 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
 import type { DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { appearanceOf, type Contact } from '../user/through-carrier.ts';
+import { skeletonOf } from '../../../shared/util/confusables.ts';
+import { groupTitleOf } from '../group-title.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
+import { appearanceOf, nameOf } from '../user/address-book.ts';
+import { type Contact } from '../user/through-carrier.ts';
 import type { ChatFinder, ReceivedInvitation } from './chat-finder.ts';
 
 export function directViewOf(finder: ChatFinder): DirectView {
@@ -18,10 +22,30 @@ export function directViewOf(finder: ChatFinder): DirectView {
   return {
     invitations: finder.unanswered().map(withTexts),
     chats: [...chats.values()],
-    blocked: finder
-      .blocked()
-      .map(({ person, carrier }) => ({ group: carrier.session.ref, person })),
+    blocked: finder.book
+      .blockChoices()
+      .flatMap(([{ carrier, person }, { isOn }]) =>
+        isOn ? { group: carrier.session.ref, person } : [],
+      ),
   };
+}
+
+/** What tells a chat from those with namesakes: the partner's number in the shared group, and else that group's name. Mostly empty. */
+export function titleSuffixesOf(finder: ChatFinder): ReadonlyMap<ActiveMembership, string> {
+  const titled = finder.chats.map((chat) => {
+    const title = groupTitleOf(chat.status, 'once') ?? '';
+    const contact = finder.initialContactOf(chat);
+    const name = contact === null ? title : nameOf(contact);
+    const number = name.startsWith(`${title} (`) ? name.slice(title.length) : '';
+    return { chat, contact, number, looks: skeletonOf(title + number) };
+  });
+  return new Map(
+    titled.map(({ chat, contact, looks, number }) => {
+      const isTwin = titled.some((other) => other.chat !== chat && other.looks === looks);
+      const group = isTwin ? (contact ?? finder.allPartnersIn(chat)[0])?.carrier : undefined;
+      return [chat, group === undefined ? number : `${number} · ${group.session.card().name}`];
+    }),
+  );
 }
 
 function withTexts(received: ReceivedInvitation): DirectChatView {

@@ -3,10 +3,9 @@ import { currentDevicesOf, directObstacle } from '../../../shared/direct-partner
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { AddingState, ContactView } from '../../../shared/ipc/people.ts';
-import { windowNamesOf } from '../../../shared/names.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { Contact } from '../user/through-carrier.ts';
-import { type LinkedContacts, personViewOf } from './address-book.ts';
+import { type LinkedContacts, personViewOf } from '../user/address-book.ts';
 import type { PeopleContext } from './people-context.ts';
 import { isSentToAny } from './sent-invitations.ts';
 
@@ -17,10 +16,8 @@ export function contactViewsOf(
 ): readonly ContactView[] {
   const views = context.book.people().map((contacts): ContactView => {
     const best = contacts.find((one) => obstacleFor(context, one, target) === null) ?? contacts[0];
-    const view = personViewOf(best);
     return {
-      ...view,
-      name: windowNamesOf(best.carrier.status.members).get(best.person) ?? view.name,
+      ...personViewOf(best),
       memberships: contacts.map(personViewOf),
       adding: addingStateOf(context, [best, ...contacts], target),
     };

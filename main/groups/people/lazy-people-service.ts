@@ -36,10 +36,12 @@ export class LazyPeopleService {
     return Object.values(view ?? {}).some(({ length }: []) => length > 0) ? view : null;
   }
 
-  /** Undefined until the user has set one. */
+  /** Undefined if the user has set none, and no two groups could differ. */
   async profileName(): Promise<string | undefined> {
-    if (!documentExists(this.#deps.settingsStore, PROFILE_FILE)) return undefined;
-    return (await this.#service.tryLoad(this.#deps.logger))?.profile.name;
+    const { logger, settingsStore } = this.#deps;
+    if (settingsStore.groups().length < 2 && !documentExists(settingsStore, PROFILE_FILE))
+      return undefined;
+    return (await this.#service.tryLoad(logger))?.ownName;
   }
 
   /** A group's members or its mailbox have changed. `isFirst`: this is the peer's first status. */

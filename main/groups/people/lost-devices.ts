@@ -9,7 +9,6 @@ import {
   type PeerKey,
   type PersonKey,
 } from '../../../shared/model.ts';
-import { windowNamesOf } from '../../../shared/names.ts';
 import {
   isLockedOut,
   personKeyOf,
@@ -21,14 +20,14 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
-import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
+import { type Contact, deviceKeysOf, recordedNameOf } from '../user/through-carrier.ts';
 import {
   type AddressBook,
   isLostDevice,
   isSameContact,
+  nameOf,
   placeOf,
-  recordedNameOf,
-} from './address-book.ts';
+} from '../user/address-book.ts';
 import { isStillMember, type PeopleContext } from './people-context.ts';
 import type { PeopleInbox, Task } from './people-store.ts';
 import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
@@ -39,17 +38,13 @@ const REPORTS_PER_AUTHOR_MAX = 16;
 
 type Outcome = Result<null, PeerError>;
 
-function nameIn({ status }: ActiveMembership, person: PersonKey): string {
-  return windowNamesOf(status.members).get(person) ?? t.common.somebody;
-}
-
 function mayRemove({ carrier, person }: Contact): boolean {
   return carrier.peer.persons.mayRemove(person);
 }
 
 export function standingViewsOf(book: AddressBook, contact: Contact): readonly StandingView[] {
   const certain = book.everywhere(contact);
-  return book.everHad(contact).map((one) => ({
+  return book.possibly(contact).map((one) => ({
     ...standingViewOf(one),
     ...(!certain.includes(one) && { isUncertain: true }),
   }));
@@ -60,11 +55,11 @@ function standingViewOf(contact: Contact): StandingView {
   const { appointed, invited, isAdmin, isVoteNeeded, olderApps } =
     carrier.peer.persons.standingOf(person);
   const namesOf = (people: readonly PersonKey[]): string[] =>
-    people.map((who) => nameIn(carrier, who));
+    people.map((who) => nameOf({ carrier, person: who }));
   const admins = otherAdminsOf(contact);
   return {
     ...placeOf(contact),
-    name: nameIn(carrier, person),
+    name: nameOf(contact),
     reach: mayRemove(contact) ? 'covered' : admins.length === 0 ? 'only-admin' : 'other-admins',
     admins: namesOf(admins),
     isLockedOut: isLockedOut(person, carrier.status),
@@ -122,7 +117,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     return notReady(t.contacts.noHeir);
   const reports: Task[] = [];
   if (lost.some(mayRemove)) {
-    const everywhere = new Set(lost.flatMap((contact) => book.everHad(contact)));
+    const everywhere = new Set(lost.flatMap((contact) => book.possibly(contact)));
     const contacts = [...everywhere].filter((one) => one !== heir);
     // The lost device could still accept these.
     for (const sent of store.data.sent) if (isSentToAny(sent, contacts)) sent.isWithdrawn = true;
@@ -136,7 +131,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     const { carrier, person } = contact;
     if (!mayRemove(contact)) return null;
     const { isAdmin } = carrier.peer.persons.standingOf(person);
-    const name = recordedNameOf(carrier, person) ?? '';
+    const name = recordedNameOf(contact) ?? '';
     const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
     store.data.lockOuts.push({ ...storedPlaceOf(contact), until: wallNow() + LIFETIME_MS });
     const isOriginal = heir !== null && originalIn(carrier, lost) === contact;
@@ -197,7 +192,7 @@ function ownReportIdOf(device: PeerKey): string {
 /** One for each member of the user's groups whose device somebody calls lost. That is only their word, so a warning offers no heir. */
 export function lostWarningsOf(context: PeopleContext): readonly LostDeviceWarning[] {
   const warnings = reportsOf(context).map(({ by, contact, id }) => {
-    const warning = { ...placeOf(contact), id, name: nameIn(contact.carrier, contact.person), by };
+    const warning = { ...placeOf(contact), id, name: nameOf(contact), by };
     return [`${warning.group} ${warning.who}`, warning] as const;
   });
   return [...new Map(warnings).values()];
@@ -227,7 +222,7 @@ function reportsOf(context: PeopleContext): readonly Report[] {
         .map((by): Report =>
           by.person === personKeyOf(by.carrier.status)
             ? { id: ownReportIdOf(device.key), contact, by: null }
-            : { id: `${device.key} ${by.person}`, contact, by: nameIn(by.carrier, by.person) },
+            : { id: `${device.key} ${by.person}`, contact, by: nameOf(by) },
         )
         .filter(({ id }) => !store.data.dismissed.includes(id));
     });
@@ -247,7 +242,7 @@ function reportersOf(
       (contact) =>
         contact.person !== personKeyOf(lost) && deviceKeysOf(contact).includes(contact.author),
     )
-    .filter((contact) => direct.loaded?.isAnyBlocked(book.everywhere(contact)) === false);
+    .filter((contact) => direct.loaded !== null && !book.isBlocked(contact));
 }
 
 /** Dismisses what has been reported so far about the warning's person, in each group. */

@@ -6,7 +6,7 @@ import type { LazyDirectService } from '../direct/lazy-direct-service.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { writeNote } from '../user/note-bus.ts';
-import type { AddressBook } from './address-book.ts';
+import type { AddressBook } from '../user/address-book.ts';
 import type { PeopleNote } from './people-note.ts';
 import type { PeopleStore } from './people-store.ts';
 
@@ -18,6 +18,8 @@ export interface PeopleServiceDeps extends Pick<
   /** Direct chats keep the blocks. */
   readonly direct: Pick<LazyDirectService, 'load' | 'loaded'>;
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
+  /** When the app was started. */
+  readonly startedAt: number;
 }
 
 /** The dependencies, with a snapshot of the user's groups. */

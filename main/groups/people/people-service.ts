@@ -17,7 +17,7 @@ import {
 import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { Contact } from '../user/through-carrier.ts';
-import { AddressBook, type LinkedContacts, personViewOf } from './address-book.ts';
+import { AddressBook, type LinkedContacts, personViewOf } from '../user/address-book.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
@@ -102,6 +102,11 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#reconciler.isBusy;
   }
 
+  /** The name that the settings show; undefined if there is none. */
+  get ownName(): string | undefined {
+    return this.profile.shownName(this.#context()) || undefined;
+  }
+
   /** Call when a group has been opened or removed, or its members or the blocks have changed. */
   reconcile(): void {
     this.#reconciler.reconcile();
@@ -150,8 +155,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   startGroupWith({
     groupName,
-    name = this.profile.name,
+    name = this.ownName,
     people,
+    succeeds: former = '',
   }: Args<'startGroupWith'>): Promise<Outcome> {
     return this.#command(async (context) => {
       const contacts = addressees(context, people, null);
@@ -163,7 +169,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         group: origin,
         person,
       }));
-      const founding = { ref, groupName, name, group: carrier.origin, people: invited };
+      const succeeds = context.settingsStore.group(former)?.origin;
+      const founding = { ref, groupName, name, group: carrier.origin, people: invited, succeeds };
       const refused = await beginTasks(context, [{ kind: 'founding', ...founding }]);
       if (refused.length > 0) return notReady(t.errors.notOpen);
       context.windows.show(ref);
@@ -199,11 +206,10 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         for (const one of answer === 'ignore' ? offersOf(context) : [])
           if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
         markAnswered(context, offer);
-        if (answer === 'block')
-          await context.direct.loaded?.block(context.book.everywhere(offer.sender));
+        if (answer === 'block') await context.direct.loaded?.block(offer.sender);
         return ok(null);
       }
-      const joined = await accept(context, offer, this.profile.name);
+      const joined = await accept(context, offer, this.ownName);
       if (!joined.ok) return joined;
       if (offer.invitations[0].earlier === undefined) context.windows.show(joined.value);
       return ok(null);
@@ -233,7 +239,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
-    return { ...this.#deps, store: this.#store, book: new AddressBook(memberships), memberships };
+    const known = { blocks: this.#deps.direct.loaded?.blocks, joined: this.#store.data.joined };
+    const book = new AddressBook(memberships, known);
+    return { ...this.#deps, store: this.#store, book, memberships };
   }
 
   async #contextAfterRestarts(): Promise<PeopleContext> {
@@ -281,7 +289,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
       await direct.load();
     await finishTasks(this.#context());
-    await finishAcceptances(this.#context(), this.profile.name);
+    await finishAcceptances(this.#context(), this.ownName);
     const context = this.#context();
     closeSettled(context);
     await Promise.all([
@@ -298,6 +306,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     const { data } = this.#store;
     for (const origin of Object.keys(data.inboxes))
       if (!isStillMember(context, origin)) delete data.inboxes[origin];
+    const origins = context.settingsStore.groups().map(({ origin }) => origin);
+    const isShared = (mark: string): boolean => origins.some((origin) => mark.startsWith(origin));
+    data.joined = data.joined.filter((pair) => pair.every(isShared));
     // An app without groups may pass to somebody else.
     if (context.settingsStore.refs().length === 0)
       Object.assign(data, { secret: undefined, dismissed: [] });

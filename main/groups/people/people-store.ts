@@ -75,6 +75,8 @@ const task = v.variant('kind', [
     groupName: v.string(),
     name: v.optional(v.string()),
     people: v.array(place),
+    /** The origin of the group that the new one replaces. */
+    succeeds: v.optional(hexId),
   }),
 ]);
 
@@ -89,6 +91,8 @@ const schema = v.object({
   claims: v.array(v.object({ group, person: key, name: v.string(), until: v.number() })),
   /** The people whom the user has locked out of the group with this origin. */
   lockOuts: v.array(v.object({ group: hexId, person: key, until: v.number() })),
+  /** See `OwnKnowledge.joined`. */
+  joined: v.optional(v.array(v.tuple([v.string(), v.string()])), () => []),
   /** The ids of the warnings that the user has dismissed. */
   dismissed: v.array(v.string()),
 });
@@ -107,6 +111,7 @@ export class PeopleStore extends JsonDocument<PeopleState> {
       claims: [],
       tasks: [],
       lockOuts: [],
+      joined: [],
       dismissed: [],
     });
     super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });

@@ -1,6 +1,7 @@
 /**
  * The user's one name and picture, in `profile.json`. Each change is copied once into every group and chat, as ordinary records, and sent to
- * the user's other devices. Until the first change each group keeps what it has.
+ * the user's other devices. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
+ * and stays.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
@@ -35,12 +36,19 @@ import * as v from 'valibot';
 /** A change that is dated further ahead is ignored: a thief could otherwise make one that no later change outdates. */
 const AHEAD_MAX_MS = 366 * DAY_MS;
 
+const FORMER_NAMES_MAX = 16;
+
+/** The time of a picture that was taken over from a group. Any choice of the user's is later. */
+const ADOPTED_AT = 1;
+
 const schema = v.object({
   profile: profileSchema,
   /** The picture's file, in base64url. Absent while another device's picture has not arrived. */
   bytes: v.optional(v.string()),
   /** By `GroupRef`: the timestamps of the name and the picture that the group has got. */
   copied: v.record(v.string(), v.object({ name: v.number(), picture: v.number() })),
+  /** The profile's earlier names, oldest first. Absent until the first change under this version. */
+  formerNames: v.optional(v.array(v.string())),
   /** The user's other devices that have this profile, by id or key. */
   told: v.array(v.string()),
 });
@@ -61,18 +69,13 @@ export class ProfileKeeper {
     return this.#document.data.profile;
   }
 
-  /** Undefined until the user has set one. */
-  get name(): string | undefined {
-    return this.#profile.name?.value;
-  }
-
   async view(context: PeopleContext): Promise<ProfileView> {
-    const name = this.#shownName(context);
+    const name = this.shownName(context);
     const otherNames = context.memberships.flatMap((group) => {
       const own = {
         group: group.session.ref,
         name: ownNameIn(group),
-        isKept: this.#keepsName(group),
+        isKept: !this.#follows(group, name),
       };
       return own.name === name && !own.isKept ? [] : [own];
     });
@@ -84,10 +87,11 @@ export class ProfileKeeper {
     };
   }
 
-  #shownName(context: PeopleContext): string {
+  /** Empty without a group. */
+  shownName(context: PeopleContext): string {
     const groups = oldestFirst(context, context.book.groups);
     const source = groups.find((group) => !this.#keepsName(group)) ?? groups[0];
-    return this.name ?? (source === undefined ? '' : ownNameIn(source));
+    return this.#profile.name?.value ?? (source === undefined ? '' : ownNameIn(source));
   }
 
   async #shownPicture(context: PeopleContext): Promise<Uint8Array | null> {
@@ -104,10 +108,26 @@ export class ProfileKeeper {
     return this.#profile.ownNames[origin]?.isOn === true;
   }
 
+  /** Whether a change of the profile renames the user in this group or chat. */
+  #follows(group: ActiveMembership, shownName: string): boolean {
+    const { formerNames = [] } = this.#document.data;
+    const isProfiles = (name: string): boolean =>
+      shortNameOf(name) === shortNameOf(ownNameIn(group));
+    return !this.#keepsName(group) && [shownName, ...formerNames].some(isProfiles);
+  }
+
+  /** Call before the profile's name changes. */
+  #rememberName(context: PeopleContext): void {
+    const { data } = this.#document;
+    const names = new Set([...(data.formerNames ?? []), this.shownName(context)]);
+    data.formerNames = [...names].slice(-FORMER_NAMES_MAX);
+  }
+
   async setName(context: PeopleContext, value: string): Promise<Outcome> {
     const problem = memberNameError(value);
     if (problem !== null) return notReady(reasonText(problem.reason));
     const name = { value, at: timestampAfter(this.#profile.name, wallNow()) };
+    this.#rememberName(context);
     return this.#edit(context, { name });
   }
 
@@ -115,7 +135,7 @@ export class ProfileKeeper {
     const bytes = original && stripPicture(original);
     if (original !== null && (bytes === null || pictureTypeOf(bytes) === null))
       return notReady(reasonText('invalid-argument'));
-    const file = bytes && { hash: hexOf(sha256(bytes)), size: bytes.length };
+    const file = bytes && fileOf(bytes);
     this.#document.data.bytes = bytes === null ? undefined : base64UrlOf(bytes);
     return this.#edit(context, {
       picture: { file, at: timestampAfter(this.#profile.picture, wallNow()) },
@@ -127,7 +147,7 @@ export class ProfileKeeper {
     group: ActiveMembership,
     given: string | null,
   ): Promise<Outcome> {
-    const shownName = this.#shownName(context);
+    const shownName = this.shownName(context);
     const name = given ?? shownName;
     if (name !== ownNameIn(group)) {
       const renamed = localised(await group.peer.info.renameSelf({ name }));
@@ -173,6 +193,7 @@ export class ProfileKeeper {
     const merged = mergeProfiles(before, note.profile);
     if (!isDeepEqual(merged, before)) {
       this.#trackGroups(context);
+      if (merged.name !== before.name) this.#rememberName(context);
       if (merged.picture?.file?.hash !== before.picture?.file?.hash) data.bytes = undefined;
       Object.assign(data, { profile: merged, told: [] });
       for (const { origin, ref } of context.settingsStore.groups()) {
@@ -192,11 +213,25 @@ export class ProfileKeeper {
   }
 
   async reconcile(context: PeopleContext): Promise<void> {
+    await this.#adoptPicture(context);
     const { name, ownNames, picture } = this.#profile;
     if (name === undefined && picture === undefined && Object.keys(ownNames).length === 0) return;
     await this.#fetchPicture(context);
     await this.#copyToGroups(context);
     await this.#tellOwnDevices(context);
+  }
+
+  /** An earlier version kept the picture in each group alone. The one that the settings show goes to the groups that are joined from now on. */
+  async #adoptPicture(context: PeopleContext): Promise<void> {
+    const bytes = this.#profile.picture === undefined ? await this.#shownPicture(context) : null;
+    if (bytes === null || this.#profile.picture !== undefined) return;
+    const { data } = this.#document;
+    for (const { joinedAt = 0, ref } of context.settingsStore.groups())
+      if (joinedAt < context.startedAt)
+        data.copied[ref] = { name: data.copied[ref]?.name ?? 0, picture: ADOPTED_AT };
+    data.profile.picture = { file: fileOf(bytes), at: ADOPTED_AT };
+    data.bytes = base64UrlOf(bytes);
+    this.#document.save();
   }
 
   async #fetchPicture({ memberships }: PeopleContext): Promise<void> {
@@ -227,17 +262,20 @@ export class ProfileKeeper {
     const { peer, session, status } = group;
     const self = selfMemberOf(status);
     if (self === null) return;
-    const { bytes, profile } = this.#document.data;
+    const { bytes, formerNames, profile } = this.#document.data;
     const { name, picture } = profile;
     const copied = (this.#document.data.copied[session.ref] ??= this.#onJoined(group));
     if (name !== undefined && copied.name < name.at) {
+      // A change under an earlier version has left no former name.
+      if (formerNames !== undefined && !this.#follows(group, name.value))
+        this.#setKeepsName(group, true);
       const isRight = this.#keepsName(group) || self.name === name.value;
       if (isRight || (await peer.info.renameSelf({ name: name.value })).ok) copied.name = name.at;
     }
     if (picture === undefined || copied.picture >= picture.at) return;
     if (picture.file !== null && bytes === undefined) return;
     const file = bytes === undefined ? null : bytesOfBase64Url(bytes);
-    const isRight = file === null && self.picture === undefined;
+    const isRight = self.picture === undefined ? file === null : picture.at === ADOPTED_AT;
     if (isRight || (await peer.info.setPicture({ of: 'self', bytes: file })).ok)
       copied.picture = picture.at;
   }
@@ -286,6 +324,10 @@ function mergeProfiles(known: Profile, other: Profile): Profile {
   const name = later(known.name, other.name);
   const picture = later(known.picture, other.picture);
   return { ...(name && { name }), ...(picture && { picture }), ownNames };
+}
+
+function fileOf(bytes: Uint8Array): { hash: string; size: number } {
+  return { hash: hexOf(sha256(bytes)), size: bytes.length };
 }
 
 function labelOf({ deviceId, key }: MemberDevice): string {

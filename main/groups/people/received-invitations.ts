@@ -14,8 +14,13 @@ import { isRefusedJoin, joinsTo } from '../joins.ts';
 import { joinTargetOf } from '../opener/join-target.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
-import { type Contact, deviceKeysOf, joinThrough } from '../user/through-carrier.ts';
-import { personViewOf, recordedNameOf } from './address-book.ts';
+import {
+  type Contact,
+  deviceKeysOf,
+  joinThrough,
+  recordedNameOf,
+} from '../user/through-carrier.ts';
+import { personViewOf } from '../user/address-book.ts';
 import { type PeopleContext, sendNote } from './people-context.ts';
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
@@ -70,7 +75,7 @@ function offersFrom(
   all: readonly StoredInvitation[],
 ): readonly Offer[] {
   const { book, direct } = context;
-  if (direct.loaded?.isAnyBlocked(book.everywhere(sender)) !== false) return [];
+  if (direct.loaded === null || book.isBlocked(sender)) return [];
   const devices = currentDevicesOf(sender.person, sender.carrier.status);
   const current = all.filter(({ author }) => devices.some(({ key }) => key === author));
   const plain = current.filter(({ earlier }) => earlier === undefined).slice(-SHOWN_PER_SENDER_MAX);
@@ -104,7 +109,7 @@ function hasName(
   group: ActiveMembership,
   { name, person }: NonNullable<StoredInvitation['earlier']>,
 ): boolean {
-  return recordedNameOf(group, person) === name;
+  return recordedNameOf({ carrier: group, person }) === name;
 }
 
 /** It names each of the offer's invitations. Their ids are the sender's choice, and unique only within the carrier. */

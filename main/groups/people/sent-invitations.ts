@@ -5,21 +5,22 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
-import {
-  isCurrentMember,
-  isFormerMember,
-  type MemberPerson,
-  type PersonKey,
-} from '../../../shared/model.ts';
+import { isCurrentMember, isFormerMember, type MemberPerson } from '../../../shared/model.ts';
 import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { InvitationThrottle } from '../invitation-throttle.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
-import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
-import { personViewOf, recordedNameOf } from './address-book.ts';
+import {
+  type Contact,
+  deviceKeysOf,
+  recordedNameOf,
+  type StoredContact,
+} from '../user/through-carrier.ts';
+import { markOf, personViewOf } from '../user/address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
@@ -32,10 +33,7 @@ type Earlier = NonNullable<SentInvitation['earlier']>;
 export function addInvitation(
   { store }: PeopleContext,
   { origin: group }: Pick<ActiveMembership, 'origin'>,
-  {
-    carrier,
-    person,
-  }: { readonly carrier: Pick<ActiveMembership, 'origin'>; readonly person: PersonKey },
+  { carrier, person }: StoredContact,
   earlier?: Earlier,
 ): SentInvitation {
   for (const older of store.data.sent)
@@ -94,7 +92,7 @@ function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
     context.book.groupWith(origin),
   );
   if (earlier === undefined || target === undefined || carrier === undefined) return;
-  const name = recordedNameOf(target, earlier.person) ?? earlier.name;
+  const name = recordedNameOf({ carrier: target, person: earlier.person }) ?? earlier.name;
   if (name !== earlier.name)
     addInvitation(context, target, { carrier, person }, { ...earlier, name });
 }
@@ -113,6 +111,8 @@ async function advance(
   if (target === undefined || carrier === undefined) return false;
   const addressee = { carrier, person: sent.person };
   const member = addresseeIn(context, target, addressee, sent);
+  if (member !== undefined)
+    rememberJoin(context, addressee, { carrier: target, person: member.key });
   const invite = target.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
   const hasLeft = personsOf(target.status.members).some(
     (one) => invite !== undefined && one.invitedWith === invite.key && isFormerMember(one),
@@ -143,6 +143,11 @@ async function advance(
     sent.told = [];
   sent.isWithdrawn = true;
   return withdraw(context, sent);
+}
+
+function rememberJoin({ store }: PeopleContext, invited: Contact, joiner: Contact): void {
+  const pair: [string, string] = [markOf(invited), markOf(joiner)];
+  if (!store.data.joined.some((known) => isDeepEqual(known, pair))) store.data.joined.push(pair);
 }
 
 function hasClaimed({ status }: ActiveMembership, heir: MemberPerson, earlier: Earlier): boolean {

@@ -1,4 +1,5 @@
 /** Stores what a tap asks for before any of it is done, and takes the steps: at once, or at the start after a kill. */
+import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
@@ -63,9 +64,20 @@ async function take(
       if (!founded.ok) return false;
       for (const { group: origin, person } of task.people)
         addInvitation(context, founded.value, { carrier: { origin }, person });
+      await sayFarewell(context.book.groupWith(task.succeeds ?? ''), task.groupName);
       return true;
     }
   }
+}
+
+/** Marks a group that a new one has replaced. */
+async function sayFarewell(former: ActiveMembership | undefined, successor: string): Promise<void> {
+  if (former === undefined) return;
+  const text = t.contacts.lost.onlyAdmin.farewell(successor);
+  const { newest } = former.session.card();
+  if (newest?.isSelf !== true || newest.text !== text)
+    await former.peer.messages.sendText({ text });
+  former.session.groupListPreferences.archiveGroup({ isOn: true });
 }
 
 async function retireDevices(

@@ -116,10 +116,13 @@ export class RecoveryService {
     return null;
   }
 
-  async dismissRecoveryNotice({ notice }: Args<'dismissRecoveryNotice'>): Promise<null> {
+  async dismissRecoveryNotice({
+    group = '',
+    notice,
+  }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.#reconciler.command(() => {
       const { data } = this.#recoveryStore;
-      if (notice === 'sole-admin') data.isSoleAdminDismissed = true;
+      if (notice === 'sole-admin') data.staysSoleAdmin = [...(data.staysSoleAdmin ?? []), group];
       // The question to a sole admin includes the offer, which would otherwise take its place.
       if (notice === 'refused') data.refused = [];
       else data.isOfferDismissed = true;
@@ -231,7 +234,7 @@ export class RecoveryService {
         recoveryInvitesIn(group).some(({ key }) => !holdsInvite(file, group.origin, key)),
       ),
       isOfferDismissed,
-      isSoleAdminDismissed: this.#recoveryStore.data.isSoleAdminDismissed === true,
+      staysSoleAdmin: this.#recoveryStore.data.staysSoleAdmin ?? [],
       refused: [...refused],
     };
     if (isDeepEqual(view, this.#view)) return;

@@ -11,6 +11,8 @@ export type DirectCardFields = Pick<
   'colours' | 'isDirect' | 'replacement' | 'sentAhead'
 >;
 
+type Replacement = NonNullable<GroupCard['replacement']>;
+
 export class DirectChatState {
   readonly #context: SessionContext;
   readonly #onStatus: (status: PeerStatus) => void;
@@ -76,8 +78,33 @@ export class DirectChatState {
     if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());
   }
 
+  setTitleSuffix(suffix: string): void {
+    if (suffix === (this.#context.groupSettings?.titleSuffix ?? '')) return;
+    this.#context.updateSettingsNow({ titleSuffix: suffix || undefined });
+  }
+
   /** Closes the chat for good, also while it is being joined: the partner's devices may be in other hands. */
-  onPartnerReplaced(replacement: NonNullable<GroupCard['replacement']>): void {
+  onPartnerReplaced(replacement: Replacement): void {
+    if (this.replacement === undefined || this.replacement.isLockOut) this.#close(replacement);
+  }
+
+  /** Closes the chat, unless the user has opened it again after this lock-out. */
+  onPartnerLockedOut(lockOut: Replacement): void {
+    const isOverruled = this.#context.groupSettings?.openDespite?.includes(lockOut.who) === true;
+    if (this.replacement === undefined && !isOverruled)
+      this.#close({ ...lockOut, isLockOut: true });
+  }
+
+  /** The lock-out may be a mistake, or void. False if none has closed the chat. The peer is read-only until its next start. */
+  overruleLockOut(): boolean {
+    const { openDespite = [], replacement } = this.#context.groupSettings ?? {};
+    if (replacement?.isLockOut !== true) return false;
+    const overruled = [...openDespite, replacement.who];
+    this.#context.updateSettingsNow({ replacement: undefined, openDespite: overruled });
+    return true;
+  }
+
+  #close(replacement: Replacement): void {
     const { onCardChanged, peerHandle, ref, settingsStore } = this.#context;
     const join = settingsStore.join(ref);
     if (join !== null) settingsStore.saveJoin({ ...join, replacement });

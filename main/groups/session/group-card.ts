@@ -11,7 +11,7 @@ import {
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { personKeyOf, personsOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
 import type { Conversation } from '../conversation/conversation.ts';
@@ -56,7 +56,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   return {
     ref,
     crossDeviceId: settings?.origin ?? target?.groupId ?? '',
-    name: title === '' ? standInTitle(source) : title,
+    name: title === '' ? standInTitle(source) : title + (settings?.titleSuffix ?? ''),
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
@@ -124,8 +124,7 @@ export function groupProblemOf(
   diverged: boolean,
 ): string | null {
   const self = selfMemberOf(status);
-  if (self?.retired === true) return t.health.retired.label;
-  if (self?.excluded === true) return t.health.removed.label;
+  if (self?.excluded === true) return t.health[retirementOf(status) ?? 'removed'].label;
   if (diverged) return t.health.diverged.label;
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;

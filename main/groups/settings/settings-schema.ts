@@ -102,7 +102,13 @@ export const groupSchema = v.object({
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
   /** See `GroupCard.replacement`. Stored because the chat may open before the group whose log says so. */
-  replacement: v.optional(v.object({ admin: v.string(), group, who: key })),
+  replacement: v.optional(
+    v.object({ admin: v.string(), group, who: key, isLockOut: v.optional(v.literal(true)) }),
+  ),
+  /** The user has opened this direct chat again, although these members of other groups are locked out. */
+  openDespite: v.optional(v.array(key)),
+  /** Tells this direct chat from those with namesakes. */
+  titleSuffix: v.optional(v.string()),
   /** Which messages cause a notification; null follows the global setting. */
   announced: v.nullable(notificationLevel),
   /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */

@@ -2,10 +2,9 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
-import type { PersonView } from '../../../shared/ipc/people.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
-import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, selfMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -31,25 +30,20 @@ export interface Contact {
   readonly person: PersonKey;
 }
 
+/** A contact whose group may be closed. */
+export interface StoredContact {
+  readonly carrier: Pick<ActiveMembership, 'origin'>;
+  readonly person: PersonKey;
+}
+
 /** The keys of a contact's current devices. */
 export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
   return currentDevicesOf(person, carrier.status).map(({ key }) => key);
 }
 
-export function personNameOf(person: PersonKey, status: PeerStatus): string {
-  return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
-}
-
-export function appearanceOf({
-  person,
-  carrier: { status },
-}: Contact): Pick<PersonView, 'colour' | 'name' | 'picture'> {
-  const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
-  return {
-    name: personNameOf(person, status),
-    colour,
-    ...(picture?.isDownloaded === true && { picture: picture.message }),
-  };
+/** The name as the log has it, for records and links. Screens show `nameOf`. */
+export function recordedNameOf({ carrier, person }: Contact): string | undefined {
+  return devicesOf(person, carrier.status.members)[0]?.name;
 }
 
 interface Founding {
@@ -131,7 +125,7 @@ export async function joinThrough(
   const isOnDht = carrier.status.natTraversal !== 'off';
   const seeds = link.seeds.filter((seed) => isOnDht || !hasDhtAddress(seed));
   // The names in a link are not authenticated.
-  const inviterName = personNameOf(person, carrier.status);
+  const inviterName = recordedNameOf({ carrier, person }) ?? t.common.somebody;
   const inviteLink = formatInvite({
     ...link,
     inviterName,
@@ -160,7 +154,7 @@ export function stayedOutAtIn(
 function identityIn(
   { session, status }: ActiveMembership,
   settingsStore: SettingsStore,
-  name = personNameOf(personKeyOf(status), status),
+  name = selfMemberOf(status)?.name ?? t.common.somebody,
 ): RequestedProfile {
   const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
   return { id: null, name, host, port: 0 };

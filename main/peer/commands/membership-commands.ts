@@ -1,5 +1,4 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
@@ -21,7 +20,7 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { defaultNameOf, seniorNamesakeOf, shortNameOf } from '../../../shared/names.ts';
-import { personKeyOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
   type Appointment,
@@ -83,6 +82,7 @@ export type MembershipCommandsDeps = Pick<
   | 'directories'
   | 'group'
   | 'identity'
+  | 'memberDescriber'
   | 'network'
   | 'options'
   | 'outbox'
@@ -221,7 +221,7 @@ export class MembershipCommands {
       );
     }
     this.#revokeInvitesOf(person, revokesInvites);
-    const older = membersWithout(FEATURE.people, members).map(personKeyOf);
+    const older = this.#deps.memberDescriber.peopleWithoutInheritance(members);
     const type = isClaimed && older.every((who) => who === person) ? INHERITANCE : REPLACEMENT;
     if (replacedBy !== undefined) void outbox.sendWithoutEvent(type, encodeKey(replacedBy));
     return outbox.send(REMOVAL, encodeKey(person));

@@ -1,5 +1,4 @@
 /** The commands by which a person is known across groups, and comes back after losing all devices. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import {
   firstDeviceOf,
@@ -7,7 +6,7 @@ import {
   type PeerError,
   type PersonKey,
 } from '../../../shared/model.ts';
-import { personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { personsOf } from '../../../shared/persons.ts';
 import { type DeviceProofRecord, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
 import { encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_PROOF, HEIR_CLAIM } from '../../../shared/record/record-types.ts';
@@ -20,7 +19,7 @@ import type { MembershipCommands } from './membership-commands.ts';
 
 export interface PersonCommandsDeps extends Pick<
   ServiceParts,
-  'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner' | 'status'
+  'directories' | 'group' | 'memberDescriber' | 'onlinePeers' | 'outbox' | 'runner' | 'status'
 > {
   readonly devices: Pick<DeviceCommands, 'retire'>;
   readonly membership: Pick<MembershipCommands, 'revokeInvite'>;
@@ -66,12 +65,12 @@ export class PersonCommands {
     const { roster } = group;
     const { members } = status.current();
     const others = personsOf(members).filter((one) => one.key !== person && isCurrentMember(one));
-    const older = membersWithout(FEATURE.people, members).map(personKeyOf);
+    const older = this.#deps.memberDescriber.peopleWithoutInheritance(members);
     const devices = roster.unretiredDevicesOf(person);
     return {
       isAdmin: roster.isAdminPerson(person),
       isVoteNeeded: devices.length > 0 && runner.replica?.canDecideWithout(...devices) !== true,
-      olderApps: [...new Set(older)].filter((who) => who !== person),
+      olderApps: older.filter((who) => who !== person),
       invited: others.filter(({ invitedBy }) => invitedBy === person).map(({ key }) => key),
       appointed: others
         .filter(({ admin, key }) => admin === true && roster.appointerOf(key) === person)

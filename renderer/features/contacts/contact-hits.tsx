@@ -31,7 +31,10 @@ export function ContactHits(props: { readonly query: string; readonly onOpened: 
               onClick={() => void run(() => openDirectChat(placeOf(contact)), props.onOpened)}
             >
               <ContactSummary person={contact}>
-                <SharedGroups contact={contact} />
+                <SharedGroups contact={contact} />{' '}
+                {contact.adding === 'lost' && (
+                  <span className="field-hint contact-obstacle">{t.contacts.obstacles.lost}</span>
+                )}
               </ContactSummary>
             </button>
           </li>

@@ -18,9 +18,8 @@ export function LockOutDialog(props: {
   readonly heir?: PersonInGroup;
   /** The member by whose word the device is lost. */
   readonly reporter?: string;
-  /** Shown first. */
+  /** Shown below the groups. */
   readonly children?: ReactNode;
-  readonly onBack?: (() => void) | undefined;
   readonly onClose: () => void;
 }) {
   const { heir = null, name, onClose, reporter } = props;
@@ -62,14 +61,11 @@ export function LockOutDialog(props: {
   }
 
   return (
-    <Dialog title={texts.title(name)} onBack={props.onBack} onClose={onClose}>
-      {props.children}
+    <Dialog title={lost.title(name)} onClose={onClose}>
       {reporter !== undefined && <p className="dialog-note">{lost.onlyWord(reporter, name)}</p>}
-      <ul className="lost-points">
-        {[...texts.points(name), lost.oldLink(name)].map((point) => (
-          <li key={point}>{point}</li>
-        ))}
-      </ul>
+      <p>
+        {lost.effect(name)} {texts.outlook(name)}
+      </p>
       {standings !== null && (
         <StandingList
           title={lost.groups}
@@ -83,6 +79,7 @@ export function LockOutDialog(props: {
         />
       )}
       <p className="field-hint">{t.contacts.standing.further(name)}</p>
+      {props.children}
       {adminIn.length > 0 && (
         <ToggleField
           label={lost.comeBack.passRights(adminIn.map(({ group }) => nameOf(group)))}

@@ -37,11 +37,11 @@ function open(answers: Partial<FakeAnswers> = {}, newcomer: Partial<MemberDevice
 const checkbox = (name: string) => screen.findByRole('checkbox', { name });
 const benIn = (...groups: string[]) => groups.map((group) => ({ group, who: keyOf(2) }));
 
-test('an admin picks the earlier person, and reads what happens in each group', async () => {
+test('an admin picks the newcomer, and reads what happens in each group', async () => {
   const asked = open();
-  await press('Dmitri', lost.comeBack.open);
-  await screen.findByText(lost.comeBack.pick);
-  await press(/^Ben Okafor/);
+  await press(BEN, lost.open, lost.comeBack.open);
+  await screen.findByText(lost.comeBack.pick(BEN));
+  await press(/^Dmitri/);
   await userEvent.click(await checkbox(lost.comeBack.passRights(['Committee'])));
   for (const sentence of [
     lost.comeBack.olderApps(BEN, ['Farid']),
@@ -67,7 +67,9 @@ test('a namesake is proposed, and an unticked group is left out', async () => {
 
 test('a newcomer with an older app has to update first', async () => {
   open({}, { features: 0 });
-  await press('Dmitri', lost.comeBack.open);
+  await press(BEN, lost.open, lost.comeBack.open);
+  await screen.findByText(lost.comeBack.pick(BEN));
+  await press(/^Dmitri/);
   expect(await screen.findByText(lost.comeBack.tooOld('Dmitri'))).toBeDefined();
 });
 
@@ -126,7 +128,7 @@ test('three taps replace the group of a lost only admin, without her and without
     contacts: [here(2), here(3), here(4, 'lost'), contact(5)],
   });
   await press(BEN);
-  await press(lost.onlyAdmin.open, lost.onlyAdmin.start, t.contacts.startWith(1));
+  await press(lost.open, lost.onlyAdmin.start, t.contacts.startWith(1));
   expect(asked('startGroupWith')).toMatchObject([
     { groupName: 'Rowing club', people: [{ group: 'here', who: keyOf(3) }] },
   ]);

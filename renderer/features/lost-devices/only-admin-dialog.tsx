@@ -27,13 +27,14 @@ export function OnlyAdminDialog(props: { readonly who: PersonKey; readonly onClo
     });
     proposeGroup({
       groupName: card?.name ?? '',
+      succeeds: card?.ref,
       people: people.slice(0, PEOPLE_PER_REQUEST_MAX).map(placeOf),
     });
     run('new-group');
   }
 
   return (
-    <Dialog title={texts.title(name)} onClose={onClose}>
+    <Dialog title={t.contacts.lost.title(name)} onClose={onClose}>
       <p className="dialog-note">{texts.body(name)}</p>
       <h3 className="section-title">{texts.helps}</h3>
       <ul className="lost-points">

@@ -370,7 +370,7 @@ function useAttempt(fromMain: FormError | null) {
     const people = tickedIn(form);
     if (people.length === 0) return startGroup(values);
     const { groupName, name } = values;
-    const started = await startGroupWith({ groupName, name, people });
+    const started = await startGroupWith({ groupName, name, people, succeeds: form.succeeds });
     return started.ok ? started : err({ ...started.error, field: null });
   }
 

@@ -34,6 +34,8 @@ export interface StartFormValues {
   readonly port: string;
   /** The contacts to invite to a new group. */
   readonly people?: readonly PersonInGroup[];
+  /** See `GroupProposal`. */
+  readonly succeeds?: string | undefined;
 }
 
 /** Props shared by all field sets: the values, a change handler and per-field errors. */

@@ -1,13 +1,14 @@
 /** What a member's card offers about a lost device. The dialogs are in `lost-devices/`. */
-import { CircleHelp, Lock, Smartphone } from 'lucide-react';
+import { Lock } from 'lucide-react';
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isServerMember } from '../../../shared/mailbox/server-member.ts';
-import type { MemberPerson } from '../../../shared/model.ts';
+import { isFormerMember, type MemberPerson } from '../../../shared/model.ts';
 import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
+import { isLockedOut } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { authorName, isAdmin, isSelfPerson, peopleOf } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ListButton } from '../../ui/menu/list-button.tsx';
 import {
@@ -20,14 +21,17 @@ interface CardProps {
   readonly member: MemberPerson;
 }
 
-/** Whether the member is another person with a device, in a group whose members come back by invitation. */
-function canLoseDevice({ member: { key }, status }: CardProps): boolean {
+function awaitsReturn({ member, status }: CardProps): boolean {
+  return isAdmin(status) && isLockedOut(member.key, status) && !isFormerMember(member);
+}
+
+/** Whether the member is another person, in a group whose members come back by invitation. */
+function comesBackByInvitation({ member: { key }, status }: CardProps): boolean {
   return (
     status.direct === undefined &&
     !hasTypedIds(status) &&
     !isSelfPerson(status, key) &&
-    !isServerMember(status, key) &&
-    currentDevicesOf(key, status).length > 0
+    !isServerMember(status, key)
   );
 }
 
@@ -41,12 +45,13 @@ export function ComingBackPrompt(props: CardProps) {
   if (underWay.length > 0) return <SentInvitationsSlot only={underWay} />;
   const earlier = seniorNamesakeOf(status.members, member)?.key;
   if (earlier === undefined || isSelfPerson(status, earlier)) return null;
-  if (!isAdmin(status) || !canLoseDevice(props)) return null;
+  if (!isAdmin(status) || !comesBackByInvitation(props)) return null;
+  if (currentDevicesOf(member.key, status).length === 0) return null;
   const name = authorName(status, earlier);
   return (
     <div className="dialog-note">
       <p>{t.person.isBack(name)}</p>
-      <Button onClick={() => openDialog({ kind: 'coming-back', who: member.key, earlier })}>
+      <Button onClick={() => openDialog({ kind: 'lost-device', who: earlier, heir: member.key })}>
         {t.contacts.lost.isNamesake(name)}
       </Button>
     </div>
@@ -56,37 +61,18 @@ export function ComingBackPrompt(props: CardProps) {
 export function LostDeviceActions(props: CardProps) {
   const { member, status } = props;
   const { openDialog } = useActions();
-  const group = useChat(({ app }) => app.selected);
-  if (group === null || !canLoseDevice(props)) return null;
+  const hasDevice = currentDevicesOf(member.key, status).length > 0;
+  // Somebody who is locked out may have come back since.
+  if (!comesBackByInvitation(props) || !(hasDevice || awaitsReturn(props))) return null;
   const who = member.key;
-  const name = authorName(status, who);
   const { offline, online } = peopleOf(status);
-  const others = [...online, ...offline].filter(({ key }) => key !== who);
-  const texts = t.contacts.lost;
-  if (!isAdmin(status)) {
-    if (member.admin !== true || others.some((other) => other.isAdmin)) return null;
-    return (
-      <ListButton
-        Icon={CircleHelp}
-        label={texts.onlyAdmin.open}
-        onClick={() => openDialog({ kind: 'only-admin', who })}
-      />
-    );
-  }
+  const isOnlyAdmin = [...online, ...offline].every((one) => one.isAdmin === (one.key === who));
+  if (!isAdmin(status) && !isOnlyAdmin) return null;
   return (
-    <>
-      {others.some(({ isSelf }) => !isSelf) && (
-        <ListButton
-          Icon={Smartphone}
-          label={texts.comeBack.open}
-          onClick={() => openDialog({ kind: 'coming-back', who })}
-        />
-      )}
-      <ListButton
-        Icon={Lock}
-        label={texts.lockOut.open}
-        onClick={() => openDialog({ kind: 'lock-out', person: { group, who }, name })}
-      />
-    </>
+    <ListButton
+      Icon={Lock}
+      label={t.contacts.lost.open}
+      onClick={() => openDialog({ kind: isOnlyAdmin ? 'only-admin' : 'lost-device', who })}
+    />
   );
 }

@@ -2,27 +2,31 @@ import { expect, test } from 'vitest';
 import { club, keyOf } from '../../testing/samples.ts';
 import { asksSoleAdmin } from './sole-admin-prompt.tsx';
 
-const five = club().members.slice(0, 5);
-const withSixth = (part: object) => ({ members: [...five, { ...club().members[5], ...part }] });
-const withFifth = (part: object) => ({ members: five.with(4, { ...five[4], ...part }) });
+const three = club().members.slice(0, 3);
+const withFourth = (part: object) => ({ members: [...three, { ...club().members[5], ...part }] });
+const withThird = (part: object) => ({ members: three.with(2, { ...three[2], ...part }) });
 
 test.each([
-  ['with five people', true, {}, {}],
-  ['after one of them has left', false, withFifth({ departed: true }), {}],
-  ['with four people on five devices', false, withFifth({ person: keyOf(2) }), {}],
-  ['with a second admin', false, withSixth({ admin: true }), {}],
-  ['with a second device', false, withSixth({ person: keyOf(1) }), {}],
+  ['with three people', true, {}, {}],
+  ['after one of them has left', false, withThird({ departed: true }), {}],
+  ['with two people on three devices', false, withThird({ person: keyOf(2) }), {}],
+  ['with a second admin', false, withFourth({ admin: true }), {}],
+  ['with a second device', false, withFourth({ person: keyOf(1) }), {}],
   [
     'with a retired second device',
     true,
-    withSixth({ person: keyOf(1), retired: true, excluded: true }),
+    withFourth({ person: keyOf(1), retired: true, excluded: true }),
     {},
   ],
   ['as an ordinary member', false, { key: keyOf(2) }, {}],
   ['with a recovery file', false, {}, { file: { opens: ['Club'] } }],
   ['with a recovery file for other groups', true, {}, { file: { opens: ['Choir'] } }],
-  ['after dismissing it', false, {}, { isSoleAdminDismissed: true }],
-])('the user is asked %s: %s', (_, isAsked, status, recovery) => {
-  const view = { file: null, isSoleAdminDismissed: false, ...recovery };
-  expect(asksSoleAdmin({ ...club(), members: five, ...status }, view, 'Club')).toBe(isAsked);
+  ['after dismissing it', false, {}, { staysSoleAdmin: ['club'] }],
+  ['after dismissing it in another group', true, {}, { staysSoleAdmin: ['choir'] }],
+])('the user is asked %s, after a day: %s', (_, isAsked, status, recovery) => {
+  const view = { file: null, staysSoleAdmin: [], ...recovery };
+  const card = { ref: 'club', name: 'Club', joinedAt: 0 };
+  const asksAt = (hours) =>
+    asksSoleAdmin({ ...club(), members: three, ...status }, view, card, hours * 3_600_000);
+  expect([asksAt(23), asksAt(24)]).toEqual([false, isAsked]);
 });

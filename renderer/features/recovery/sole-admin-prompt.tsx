@@ -2,11 +2,14 @@
 import { LifeBuoy } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
+import { useMinute } from '../../hooks/use-today.ts';
 import { peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -17,15 +20,18 @@ import { humansOf } from '../../../shared/mailbox/server-member.ts';
 import './recovery.css';
 
 /** A smaller group is easily started anew. */
-const PEOPLE_MIN = 5;
+const PEOPLE_MIN = 3;
 
 export function asksSoleAdmin(
   status: Pick<PeerStatus, 'key' | 'mailbox' | 'members' | 'person'> | null,
   recovery: RecoveryView | undefined,
-  groupName: string,
+  { joinedAt, name, ref }: Pick<GroupCard, 'joinedAt' | 'name' | 'ref'>,
+  now: number,
 ): boolean {
-  if (status === null || recovery === undefined || recovery.isSoleAdminDismissed) return false;
-  if (recovery.file?.opens.includes(groupName) === true) return false;
+  if (status === null || recovery === undefined || recovery.staysSoleAdmin.includes(ref))
+    return false;
+  // The first day has enough questions.
+  if (now < joinedAt + DAY_MS || recovery.file?.opens.includes(name) === true) return false;
   const self = personKeyOf(status);
   const people = humansOf(status).filter(isCurrentMember);
   return (
@@ -38,12 +44,17 @@ export function asksSoleAdmin(
 export function SoleAdminPrompt() {
   const { dismissRecoveryNotice, openDialog } = useActions();
   const groupName = useChat(({ app }) => selectedGroup(app)?.name ?? '');
-  const isDue = useChat(({ app, status }) => asksSoleAdmin(status, app.recovery, groupName));
+  const group = useChat(({ app }) => app.selected ?? undefined);
+  const now = useMinute();
+  const isDue = useChat(({ app, status }) => {
+    const card = selectedGroup(app);
+    return card !== undefined && asksSoleAdmin(status, app.recovery, card, now);
+  });
   const isCoverable = useChat(({ app }) => app.recovery?.coverable.includes(groupName) === true);
   const hasRoom = useMediaQuery('(min-height: 480px)');
   const [isChoosing, setChoosing] = useState(false);
   if (!isDue || !hasRoom) return null;
-  const dismiss = (): void => void dismissRecoveryNotice({ notice: 'sole-admin' });
+  const dismiss = (): void => void dismissRecoveryNotice({ notice: 'sole-admin', group });
   return (
     <Banner kind="sole-admin">
       <ComposerHint Icon={LifeBuoy} onClose={dismiss}>
@@ -73,6 +84,7 @@ function AdminChoice({ onClose }: { readonly onClose: () => void }) {
   const others = [...online, ...offline].filter(({ key }) => key !== personKeyOf(status));
   return (
     <Dialog title={t.recovery.soleAdmin.add} onClose={onClose}>
+      <p>{t.recovery.soleAdmin.equal}</p>
       <div className="recovery-buttons">
         {others.map(({ key, name }) => (
           <Button

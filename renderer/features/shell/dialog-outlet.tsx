@@ -40,8 +40,8 @@ const ChangeEventDialog = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
 }));
 
-const ComingBackDialog = lazy(async () => ({
-  default: (await import('../lost-devices/coming-back-dialog.tsx')).ComingBackDialog,
+const LostDeviceDialog = lazy(async () => ({
+  default: (await import('../lost-devices/lost-device-dialog.tsx')).LostDeviceDialog,
 }));
 const LockOutDialog = lazy(async () => ({
   default: (await import('../lost-devices/lock-out-dialog.tsx')).LockOutDialog,
@@ -117,8 +117,8 @@ function OpenDialog() {
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
-    case 'coming-back':
-      return <ComingBackDialog {...dialog} onClose={close} />;
+    case 'lost-device':
+      return <LostDeviceDialog {...dialog} onClose={close} />;
     case 'lock-out':
       return <LockOutDialog {...dialog} onClose={close} />;
     case 'only-admin':

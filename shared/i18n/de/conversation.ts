@@ -49,7 +49,8 @@ export const conversation = {
     movedUp: (who: string) => `${who} ist nachgerückt und hat einen Platz`,
     personal: { appointment: 'Du bist jetzt Admin', 'seat-notice': 'Der Platz gehört jetzt dir' },
     departed: (who: string) => `${who} hat die Gruppe verlassen`,
-    retired: (by: string, who: string) => `${by} hat ein Gerät von ${who} abgemeldet`,
+    retired: (by: string, who: string) =>
+      by === who ? `${by} hat ein Gerät abgemeldet` : `${by} hat ein Gerät von ${who} gesperrt`,
     removed: (by: string, who: string) => `${by} hat ${who} entfernt`,
     replaced: (by: string, who: string) => `${by} hat das neue Gerät von ${who} bestätigt`,
     forked: (who: string) => `Das Gerät von ${who} ordnet jetzt die Nachrichten`,

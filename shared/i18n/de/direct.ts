@@ -43,7 +43,10 @@ export const direct = {
       detail: 'Was du hier schreibst, bekommt niemand.',
     },
     replaced: {
-      label: 'Altes Gerät',
+      label: 'Gesperrt',
+      lockedOut: (admin: string, name: string) =>
+        `${admin} hat die Geräte von ${name} gesperrt. Wer eines hat, könnte diesen Chat lesen, deshalb ist er geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
+      reopen: 'Wieder öffnen',
       body: (admin: string, name: string) =>
         `${admin} hat das neue Gerät von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,
       write: 'An das neue Gerät schreiben',

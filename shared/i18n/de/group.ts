@@ -216,6 +216,10 @@ export const group = {
       detail: 'Du kannst weiter lesen, was hier ist. Es kommt nichts Neues an.',
       forget: 'Gruppe vergessen …',
     },
+    lockedOut: {
+      label: 'Dieses Gerät ist gesperrt',
+      headline: (by: string) => `${by} hat dieses Gerät gesperrt. Es bekommt nichts Neues mehr.`,
+    },
     retired: {
       label: 'Dieses Gerät ist abgemeldet',
       headline: (by: string) =>

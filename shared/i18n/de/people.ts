@@ -68,6 +68,10 @@ export const people = {
       noneTicked: 'Kreuze mindestens eine Gruppe an.',
     },
     lost: {
+      open: 'Gerät verloren?',
+      title: (name: string) => `Hat ${name} ein Gerät verloren?`,
+      effect: (name: string) =>
+        `Die Geräte von ${name} bekommen in den angekreuzten Gruppen und in Chats zu zweit nichts Neues mehr, und der Link, mit dem ${name} kam, verfällt, endgültig.`,
       isNamesake: (name: string) => `Ja, das ist ${name} …`,
       lockingOut: 'Aussperren noch nicht gesendet',
       unsentRow: (name: string) =>
@@ -83,8 +87,7 @@ export const people = {
       readsOn: 'Das verlorene Gerät liest weiter mit.',
       readsNoMore: 'Das verlorene Gerät ist hier schon gesperrt.',
       uncertain: (name: string) =>
-        `Nur ein gesperrtes Gerät verbindet dieses Mitglied mit ${name}. Es kann dieselbe Person sein oder ein Dieb.`,
-      oldLink: (name: string) => `Der Link, mit dem ${name} zuerst kam, gilt für niemanden mehr.`,
+        `Dieses Mitglied ist wohl ${name}, kann aber ein Dieb sein oder die Einladung an ${name} bekommen haben.`,
       told: 'Die Admins erfahren es und entscheiden.',
       voteNeeded: (name: string) =>
         `Die Reihenfolge der Nachrichten hängt am Gerät von ${name}. Du stimmst zu, dass die Gruppe ohne es weitermacht.`,
@@ -93,30 +96,22 @@ export const people = {
       appointed: (name: string, people: readonly string[]) =>
         `Prüfe, wen ${name} zum Admin gemacht hat: ${and(people)}.`,
       lockOut: {
-        open: 'Verlorene Geräte sperren …',
-        title: (name: string) => `Geräte von ${name} sperren?`,
-        points: (name: string) => [
-          `In den angekreuzten Gruppen bekommt kein Gerät von ${name} mehr etwas Neues. Was sie haben, behalten sie. Das lässt sich nicht zurücknehmen.`,
-          `${name} behält die Plätze und kann mit neuem Gerät und neuem Link zurückkommen.`,
-          'Chats zu zweit bleiben offen.',
-        ],
+        outlook: (name: string) =>
+          `${name} behält die Plätze und kann mit neuem Link zurückkommen.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Wegen der älteren App von ${and(people)} wird ${name} hier vielleicht entfernt und verliert die Plätze.`,
         confirm: 'Sperren',
       },
       comeBack: {
-        open: 'Neues Gerät eines Mitglieds …',
-        who: (newcomer: string) => `Wer ist ${newcomer}?`,
-        pick: 'Wähle das Mitglied, das ein Gerät verloren hat. Frag zur Sicherheit persönlich nach.',
+        open: 'Ist zurück als …',
+        who: (name: string) => `Wer ist jetzt ${name}?`,
+        pick: (name: string) =>
+          `Wähle das Mitglied, das ${name} mit neuem Gerät ist. Frag zur Sicherheit persönlich nach.`,
         tooOld: (newcomer: string) =>
           `Das Lockstep von ${newcomer} ist dafür zu alt. Bitte zuerst um ein Update.`,
-        title: (name: string) => `Neues Gerät von ${name} bestätigen?`,
         becomes: (newcomer: string, name: string) => `${newcomer} tritt an die Stelle von ${name}`,
-        points: (name: string) => [
-          `In den angekreuzten Gruppen bekommen die früheren Geräte von ${name} ab jetzt nichts Neues. Was sie haben, behalten sie. Das lässt sich nicht zurücknehmen.`,
-          `${name} bekommt eine Einladung. Ist sie angenommen und war dein Gerät wieder an, hat ${name} Namen, Plätze, Warteplätze und Antworten zurück.`,
-          `Dann schließen Chats zu zweit mit den alten Geräten von ${name}. Das neue Gerät bekommt keinen alten Chat zu zweit.`,
-        ],
+        outlook: (name: string) =>
+          `${name} bekommt Namen und Plätze nach dem Annehmen zurück, sobald dein Gerät wieder an war.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Hier werden die Plätze von ${name} stattdessen frei, wegen der älteren App von ${and(people)}.`,
         passRights: (groups: readonly string[]) =>
@@ -124,18 +119,18 @@ export const people = {
         confirm: 'Bestätigen',
       },
       onlyAdmin: {
-        open: 'Gerät verloren?',
-        title: (name: string) => `Hat ${name} ein Gerät verloren?`,
         body: (name: string) =>
           `Nur ${name} ist Admin, also kann kein Mitglied ${name} entfernen. Das verlorene Gerät liest weiter mit.`,
         helps: 'Was hilft',
         recovery: (name: string) =>
-          `${name} kommt mit einer Rettungsdatei oder einem anderen verknüpften Gerät zurück und meldet das verlorene ab.`,
+          `${name} kommt mit einer Rettungsdatei oder einem anderen verknüpften Gerät zurück und sperrt das verlorene.`,
         operator: (name: string) =>
           `Ist der Server der Gruppe Admin, kann, wer ihn betreibt, mit „lockstep admin“ jemanden zum Admin machen oder ${name} mit „lockstep remove“ entfernen.`,
         newGroup: (name: string) =>
           `Du gründest eine neue Gruppe mit allen außer ${name}. Die alten Nachrichten bleiben hier.`,
         start: 'Neue Gruppe mit denselben Leuten',
+        farewell: (group: string) =>
+          `Ein verlorenes Gerät kann hier noch mitlesen, deshalb geht es in einer neuen Gruppe weiter: „${group}“. Ihr habt meine Einladung. Bitte schreibt hier nichts mehr.`,
       },
     },
   },

@@ -77,6 +77,8 @@ export const recovery = {
     soleAdmin: {
       question: 'Nur du bist Admin. Verlierst du dieses Gerät, hat die Gruppe keinen mehr.',
       add: 'Zweiten Admin ernennen',
+      equal:
+        'Ein Admin kann Leute hereinlassen und entfernen, auch dich. Wähle jemanden, dem du vertraust.',
     },
     title: 'Rettungsdatei',
     offer: 'Verlierst du dieses Gerät, bringt dich eine Rettungsdatei zurück in deine Gruppen.',
@@ -119,7 +121,7 @@ export const recovery = {
       next: 'Öffnen',
       andNewer: 'Gruppen, denen du seitdem beigetreten bist, folgen von selbst.',
       retires: 'Meine früheren Geräte sind verloren',
-      retiresHint: 'Sie werden in allen Gruppen abgemeldet und können nichts Neues mehr lesen.',
+      retiresHint: 'Sie werden in allen Gruppen gesperrt und können nichts Neues mehr lesen.',
       needsMember: 'Jede Gruppe öffnet sich, sobald eines ihrer Mitglieder online ist.',
       internet: 'Um sie zu finden, nutzt Lockstep die Dienste dieser Gruppen.',
       go: 'Meine Gruppen zurückholen',

@@ -48,7 +48,8 @@ export const conversation = {
     /** What the person concerned reads, in the conversation and in a notification. */
     personal: { appointment: 'You are an admin now', 'seat-notice': 'The seat is yours now' },
     departed: (who: string) => `${who} left`,
-    retired: (by: string, who: string) => `${by} retired a device of ${who}`,
+    retired: (by: string, who: string) =>
+      by === who ? `${by} retired a device` : `${by} locked out a device of ${who}`,
     removed: (by: string, who: string) => `${by} removed ${who}`,
     replaced: (by: string, who: string) => `${by} confirmed ${who}’s new device`,
     forked: (who: string) => `${who}’s device now keeps the messages in order`,

@@ -46,7 +46,10 @@ export const direct = {
       detail: 'Nobody gets what you write here.',
     },
     replaced: {
-      label: 'Old device',
+      label: 'Locked out',
+      lockedOut: (admin: string, name: string) =>
+        `${admin} has locked out ${name}’s devices. Whoever has one could read this chat, so it is closed. Unsent messages stay here.`,
+      reopen: 'Open it again',
       body: (admin: string, name: string) =>
         `${admin} confirmed ${name}’s new device. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,
       write: 'Write to the new device',

@@ -228,6 +228,10 @@ export const group = {
       detail: 'You can go on reading what is here. Nothing new arrives.',
       forget: 'Forget the group…',
     },
+    lockedOut: {
+      label: 'This device is locked out',
+      headline: (by: string) => `${by} has locked this device out. It gets nothing new.`,
+    },
     retired: {
       label: 'This device is retired',
       headline: (by: string) =>

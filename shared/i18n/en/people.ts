@@ -65,6 +65,10 @@ export const people = {
       noneTicked: 'Tick at least one group.',
     },
     lost: {
+      open: 'Lost their device?',
+      title: (name: string) => `Has ${name} lost a device?`,
+      effect: (name: string) =>
+        `${name}’s devices get nothing new in the ticked groups and in chats of two, and the link that ${name} came with stops working, for good.`,
       isNamesake: (name: string) => `Yes, this is ${name}…`,
       lockedOut: 'Devices locked out',
       /** Until a relay or another member has the record. */
@@ -80,9 +84,7 @@ export const people = {
       readsOn: 'The lost device goes on reading.',
       readsNoMore: 'The lost device is already locked out here.',
       uncertain: (name: string) =>
-        `Only a retired device links this member to ${name}. It may be the same person, or a thief.`,
-      oldLink: (name: string) =>
-        `The link that ${name} first came with stops working, for everybody.`,
+        `This member is probably ${name}, but may be a thief, or have got ${name}’s invitation.`,
       told: 'The admins are told, and decide.',
       voteNeeded: (name: string) =>
         `The order of messages depends on ${name}’s device. You agree that the group goes on without it.`,
@@ -91,48 +93,39 @@ export const people = {
       appointed: (name: string, people: readonly string[]) =>
         `Check whom ${name} has made admin: ${and(people)}.`,
       lockOut: {
-        open: 'Lock out lost devices…',
-        title: (name: string) => `Lock out ${name}’s devices?`,
-        points: (name: string) => [
-          `In the ticked groups, none of ${name}’s devices gets anything new. They keep what they have. You can’t undo this.`,
-          `${name} keeps the seats, and can come back with a new device and a new link.`,
-          'Chats of two stay open.',
-        ],
+        outlook: (name: string) => `${name} keeps the seats, and can come back with a new link.`,
         olderApps: (name: string, people: readonly string[]) =>
           `${name} may be removed here and lose the seats, because of the older app of ${and(people)}.`,
         confirm: 'Lock out',
       },
       comeBack: {
-        open: 'This is a member’s new device…',
-        who: (newcomer: string) => `Who is ${newcomer}?`,
-        pick: 'Pick the member who has lost a device. Ask in person to be sure.',
+        open: 'Is back as…',
+        who: (name: string) => `Who is ${name} now?`,
+        pick: (name: string) =>
+          `Pick the member who is ${name} with a new device. Ask in person to be sure.`,
         tooOld: (newcomer: string) =>
           `${newcomer}’s Lockstep is too old for this. Ask for an update first.`,
-        title: (name: string) => `Confirm ${name}’s new device?`,
         becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
-        points: (name: string) => [
-          `In the ticked groups, ${name}’s earlier devices get nothing new from now on. They keep what they have. You can’t undo this.`,
-          `${name} gets one invitation. Once it is accepted and your device has been on again, ${name} gets back the name, the seats, the place in line and the earlier answers.`,
-          `Then chats of two with ${name}’s old devices close. The new device gets no old chat of two.`,
-        ],
+        outlook: (name: string) =>
+          `${name} gets name and seats back after accepting, once your device has been on again.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Here ${name}’s seats become free instead, because of the older app of ${and(people)}.`,
         passRights: (groups: readonly string[]) => `Also give back admin rights in ${and(groups)}`,
         confirm: 'Confirm',
       },
       onlyAdmin: {
-        open: 'Lost their device?',
-        title: (name: string) => `Has ${name} lost a device?`,
         body: (name: string) =>
           `${name} is the only admin, so no member can remove ${name}. The lost device goes on reading.`,
         helps: 'What helps',
         recovery: (name: string) =>
-          `${name} comes back with a recovery file or another linked device, and retires the lost one.`,
+          `${name} comes back with a recovery file or another linked device, and locks out the lost one.`,
         operator: (name: string) =>
           `If the group’s server is an admin, whoever runs it appoints another one with “lockstep admin”, or removes ${name} with “lockstep remove”.`,
         newGroup: (name: string) =>
           `You start a new group with everybody but ${name}. The old messages stay here.`,
         start: 'New group with the same people',
+        farewell: (group: string) =>
+          `A lost device can still read this group, so we go on in a new one: “${group}”. You have my invitation. Please write nothing more here.`,
       },
     },
   },

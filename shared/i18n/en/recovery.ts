@@ -72,6 +72,7 @@ export const recovery = {
     soleAdmin: {
       question: 'You are the only admin. If you lose this device, the group has none.',
       add: 'Add a second admin',
+      equal: 'An admin can let people in and remove them, also you. Pick somebody whom you trust.',
     },
     title: 'Recovery file',
     offer: 'If you lose this device, a recovery file brings you back into your groups.',
@@ -113,7 +114,7 @@ export const recovery = {
       next: 'Open',
       andNewer: 'Groups that you have joined since then follow by themselves.',
       retires: 'My earlier devices are lost',
-      retiresHint: 'They are retired in all groups, and can read nothing new.',
+      retiresHint: 'They are locked out of all groups, and can read nothing new.',
       needsMember: 'Each group opens as soon as one of its members is online.',
       internet: 'To find them, Lockstep contacts the services that these groups use.',
       go: 'Bring back my groups',

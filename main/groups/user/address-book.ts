@@ -1,17 +1,34 @@
 /**
- * The people of the user's groups, merged by the ids that their devices have proven. Names never merge. A snapshot: make a new one after
- * each change.
+ * The one view of who somebody is, what they are called where, and whether they are blocked or lost. Members are merged by the ids that
+ * their devices have proven, never by name. Pure, and a snapshot: make a new one after each change.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { hasFeature, LIMITATION } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonInGroup, PersonView } from '../../../shared/ipc/people.ts';
 import { isFormerMember, type MemberDevice, type PersonKey } from '../../../shared/model.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
 import { devicesOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
-import { type ActiveMembership, rankedForDelivery } from '../user/active-membership.ts';
-import { appearanceOf, type Contact } from '../user/through-carrier.ts';
+import { type ActiveMembership, rankedForDelivery } from './active-membership.ts';
+import { lastWriteOf } from './last-writer-wins.ts';
+import { type Contact, type StoredContact } from './through-carrier.ts';
 
 /** One human in each group that they share with the user. */
 export type LinkedContacts = readonly [Contact, ...Contact[]];
+
+/** The user's latest word on blocking somebody. */
+export interface BlockChoice {
+  readonly isOn: boolean;
+  readonly at: number;
+}
+
+/** What the user's device knows apart from the groups' logs. */
+export interface OwnKnowledge {
+  /** By {@link markOf} and by device id. */
+  readonly blocks?: ReadonlyMap<string, BlockChoice> | undefined;
+  /** Pairs of marks: whom the user has invited, and who has joined with that invitation. It may have been passed on. */
+  readonly joined?: readonly (readonly [string, string])[];
+}
 
 export class AddressBook {
   /** The open groups without the direct chats, those first that deliver a note best. */
@@ -20,9 +37,11 @@ export class AddressBook {
   readonly #contacts: readonly Contact[];
   /** The ids of the devices that some group has retired or replaced. */
   readonly #lostIds: ReadonlySet<string>;
+  readonly #known: OwnKnowledge;
   #byId: ReadonlyMap<string, readonly Contact[]> | null = null;
 
-  constructor(memberships: readonly ActiveMembership[]) {
+  constructor(memberships: readonly ActiveMembership[], known: OwnKnowledge = {}) {
+    this.#known = known;
     this.groups = rankedForDelivery(
       memberships.filter(({ status }) => status.direct === undefined),
     );
@@ -83,10 +102,39 @@ export class AddressBook {
     return [contact, ...linkedTo(contact, this.#byId, lastIdsOf)];
   }
 
-  /** Like {@link everywhere}, by the devices that they have ever had: a thief may have swapped the stolen one for his own. */
-  everHad(contact: Contact): LinkedContacts {
-    const allIds: IdsOf = ({ carrier, person }) => idsOf(devicesOf(person, carrier.status.members));
+  /**
+   * Whoever may be the contact, for a lock-out. It follows the devices that they have ever had, since a thief may have swapped the stolen one
+   * for his own, and the user's invitations, since a device that has just joined has proven nothing yet.
+   */
+  possibly(contact: Contact): LinkedContacts {
+    const { joined = [] } = this.#known;
+    const allIds: IdsOf = (one) => [
+      ...idsOf(devicesOf(one.person, one.carrier.status.members)),
+      ...joined.filter((pair) => pair.includes(markOf(one))).map(String),
+    ];
     return [contact, ...linkedTo(contact, indexed(this.#contacts, allIds), allIds)];
+  }
+
+  /** The last choice that the user has made about this person in any group, or about the member whose heir they are. */
+  blockOf(contact: Contact): BlockChoice | undefined {
+    const { blocks } = this.#known;
+    if (blocks === undefined || blocks.size === 0) return undefined;
+    const choices = this.everywhere(contact)
+      .flatMap((one) => [markOf(one), ...lastIdsOf(one), ...forebearsOf(one).map(markOf)])
+      .flatMap((mark) => blocks.get(mark) ?? []);
+    return choices.length === 0 ? undefined : choices.reduce(lastWriteOf);
+  }
+
+  isBlocked(contact: Contact): boolean {
+    return this.blockOf(contact)?.isOn === true;
+  }
+
+  /** The members whom the user has ever blocked, each with the choice that counts now. */
+  blockChoices(): readonly (readonly [Contact, BlockChoice])[] {
+    return this.#contacts.flatMap((contact) => {
+      const choice = this.blockOf(contact);
+      return choice === undefined ? [] : [[contact, choice] as const];
+    });
   }
 }
 
@@ -94,16 +142,36 @@ export function isLostDevice({ replacedBy, retired }: MemberDevice): boolean {
   return retired === true || replacedBy !== undefined;
 }
 
-export function isSameContact(a: Contact, b: Contact): boolean {
+export function isSameContact(a: StoredContact, b: StoredContact): boolean {
   return a.person === b.person && a.carrier.origin === b.carrier.origin;
 }
 
-/** The name as the log has it, without the number that tells namesakes apart. */
-export function recordedNameOf(
-  { status }: ActiveMembership,
-  person: PersonKey,
-): string | undefined {
-  return devicesOf(person, status.members)[0]?.name;
+/** Names a member in what is stored. */
+export function markOf({ carrier, person }: StoredContact): string {
+  return `${carrier.origin} ${person}`;
+}
+
+/** The name as the window shows it in that group, with the number that tells namesakes apart. */
+export function nameOf({ carrier, person }: Contact): string {
+  return windowNamesOf(carrier.status.members).get(person) ?? t.common.somebody;
+}
+
+/** Who has locked out all the contact's devices in that group, or has replaced them. Undefined if they did that themselves. */
+export function lockerOf({ carrier: { status }, person }: Contact): PersonKey | undefined {
+  const devices = devicesOf(person, status.members);
+  return devices.every(isLostDevice)
+    ? devices.findLast(({ excludedBy = person }) => excludedBy !== person)?.excludedBy
+    : undefined;
+}
+
+export function appearanceOf(contact: Contact): Pick<PersonView, 'colour' | 'name' | 'picture'> {
+  const { colour = 0, picture } =
+    devicesOf(contact.person, contact.carrier.status.members)[0] ?? {};
+  return {
+    name: nameOf(contact),
+    colour,
+    ...(picture?.isDownloaded === true && { picture: picture.message }),
+  };
 }
 
 export function placeOf({ carrier, person }: Contact): PersonInGroup {
@@ -123,9 +191,15 @@ function currentIdsOf({ carrier, person }: Contact): readonly string[] {
 }
 
 /** For a person who is locked out, the ids of the retired devices. */
-function lastIdsOf({ carrier: { status }, person }: Contact): readonly string[] {
+export function lastIdsOf({ carrier: { status }, person }: Contact): readonly string[] {
   const current = currentDevicesOf(person, status);
   return idsOf(current.length > 0 ? current : devicesOf(person, status.members));
+}
+
+function forebearsOf({ carrier, person }: Contact): readonly Contact[] {
+  return carrier.status.members
+    .filter(({ isInherited, replacedBy }) => isInherited === true && replacedBy === person)
+    .map((device) => ({ carrier, person: personKeyOf(device) }));
 }
 
 type IdsOf = (contact: Contact) => readonly string[];

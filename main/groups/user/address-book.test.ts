@@ -3,12 +3,13 @@ import { AddressBook, type LinkedContacts } from './address-book.ts';
 import { expect, test } from 'vitest';
 
 /** The user's groups by name, each with the other members' devices. */
-function bookOf(groups: Record<string, readonly object[]>): AddressBook {
+function bookOf(groups: Record<string, readonly object[]>, known = {}): AddressBook {
   return new AddressBook(
     Object.entries(groups).map(([ref, others]) => {
       const members = [{ key: 'self' }, ...others].map((one, id) => ({ id, name: 'Ben', ...one }));
       return { origin: ref, session: { ref }, status: { key: 'self', members } };
     }),
+    known,
   );
 }
 
@@ -66,4 +67,15 @@ test('a person who is locked out of one group is found in the others', () => {
     'ben in chess, ben in club',
   );
   expect(peopleIn(book)).toEqual(['ben in chess', 'cleo in chess']);
+});
+
+test('whoever has joined with an invitation may be its addressee, but is not merged with them', () => {
+  const groups = { club: [{ key: 'ben' }], board: [{ key: 'new' }, { key: 'cleo' }] };
+  const book = bookOf(groups, { joined: [['club ben', 'board new']] });
+  for (const place of [
+    { group: 'club', who: 'ben' },
+    { group: 'board', who: 'new' },
+  ])
+    expect(placesOf(book.possibly(book.find(place)))).toBe('ben in club, new in board');
+  expect(book.people()).toHaveLength(3);
 });

@@ -1,0 +1,148 @@
+/** Nicknames, namesakes, blocks and lock-outs hold for a person, whichever group they began in. */
+import { expect, test } from 'vitest';
+import { selfMemberOf } from '../../../shared/persons.ts';
+import { until, valueOf } from '../../peer/testing/peers.ts';
+import {
+  answer,
+  invitersAt,
+  meet,
+  peerIn,
+  untilChatting,
+  writeTo,
+} from '../direct/testing/chats.ts';
+import {
+  addable,
+  answerInvitation,
+  keyIn,
+  open,
+  peopleViewOf,
+  placeOf,
+  requestsOf,
+  untilContacts,
+} from './testing/people.ts';
+
+const PICTURE = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
+  'base64',
+);
+const selfIn = (app, group) => selfMemberOf(app.status(group));
+
+async function chat(from, to, group) {
+  valueOf(await from.direct.openDirectChat(placeOf(to, group, from)));
+  await until(() => expect(invitersAt(to)).toHaveLength(1));
+  valueOf(await answer(to, 'accept'));
+}
+
+async function invite(from, name, groupName) {
+  valueOf(
+    await requestsOf(from).startGroupWith({ groupName, people: await addable(from, [name]) }),
+  );
+}
+
+test('a nickname stays in its group and in the chats that began there, and a new group gets the profile', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Family', ben);
+  await meet('Game', ada, ben);
+  valueOf(await requestsOf(ben).setNameInGroup({ group: ben.group('Game').ref, name: 'Dragon' }));
+  await invite(ada, 'Dragon', 'Board');
+  valueOf(await answerInvitation(ben, ['Board']));
+  await until(() => expect(selfIn(ben, 'Board').name).toBe('Ben'));
+
+  await chat(ada, ben, 'Game');
+  await until(() => expect(selfIn(ben, 'Ada').name).toBe('Dragon'));
+  valueOf(await requestsOf(ben).setProfileName({ name: 'Ben Example' }));
+  await until(() => expect(selfIn(ben, 'Board').name).toBe('Ben Example'));
+  expect(['Family', 'Game', 'Ada'].map((group) => selfIn(ben, group).name)).toEqual([
+    'Ben Example',
+    'Dragon',
+    'Dragon',
+  ]);
+});
+
+test('a picture that only a group has goes to the next group, and to no earlier one', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Family', ben);
+  await meet('Work', ben);
+  await ben.quit().then(() => ben.start());
+  await until(() => peerIn(ben, 'Family'));
+  valueOf(await peerIn(ben, 'Family').info.setPicture({ of: 'self', bytes: PICTURE }));
+  await meet('Club', ada, ben);
+  await until(() => expect(selfIn(ben, 'Club').picture).toBeDefined());
+  expect(selfIn(ben, 'Work').picture).toBeUndefined();
+});
+
+test('chats with namesakes are told apart, by their number or else by their group', async () => {
+  const [ada, one, two, three] = await open('Ada', 'Anna', 'Anna', 'Anna');
+  await meet('Club', ada, one, two);
+  await meet('Choir', ada, three);
+  await chat(ada, one, 'Club');
+  await chat(ada, two, 'Club');
+  await until(() => expect(ada.groupNames).toEqual(['Anna', 'Anna (2)', 'Choir', 'Club']));
+  await chat(ada, three, 'Choir');
+  await until(() =>
+    expect(ada.groupNames.slice(0, 3)).toEqual(['Anna (2)', 'Anna · Choir', 'Anna · Club']),
+  );
+});
+
+test('a block outlasts the group in which it began, and one unblock lifts it everywhere', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  for (const group of ['Club', 'Choir', 'Chess']) await meet(group, ada, ben);
+  await untilContacts(ben, ['Ada 3']);
+  valueOf(await writeTo(ada, 'Club', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  valueOf(await answer(ben, 'block'));
+  await ben.user.leaveGroup({ group: ben.group('Club').ref });
+  await untilContacts(ada, ['Ben 2']);
+  await invite(ada, 'Ben', 'Party');
+  for (const group of ['Choir', 'Chess']) {
+    await ada.say(group, 'after the invitation');
+    await until(() => expect(ben.texts(group)).toHaveLength(1));
+  }
+  expect([peopleViewOf(ben).invitations, ben.direct.view().blocked.length]).toEqual([[], 2]);
+
+  valueOf(await ben.direct.unblock(placeOf(ada, 'Chess', ben)));
+  valueOf(await answerInvitation(ben, ['Party']));
+  expect(ben.direct.view()?.blocked ?? []).toEqual([]);
+});
+
+test('a lock-out closes the chats of two, until their owner opens them again', async () => {
+  const [ada, ben, lost] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Lab', ada, ben, lost);
+  await chat(ben, lost, 'Lab');
+  await ben.say('Cleo', 'before');
+  await untilChatting(ben, lost, ['before']);
+  const [group, people] = [ben.group('Cleo').ref, [placeOf(lost, 'Lab', ada)]];
+  valueOf(await requestsOf(ada).lockOut({ people, heir: null, passesRights: false }));
+  await until(() => expect(ben.manager.get(group).card().replacement?.isLockOut).toBe(true));
+  expect((await ben.session.drafts.sendText({ group, text: 'code', replyTo: null })).ok).toBe(
+    false,
+  );
+
+  valueOf(await ben.direct.reopenChat({ group }));
+  await ben.quit().then(() => ben.start());
+  await until(() => expect(ben.group('Cleo').hasConnectedPeer).toBe(true));
+  await ben.say('Cleo', 'found');
+  await untilChatting(ben, lost, ['before', 'found']);
+});
+
+test('a lock-out finds the group that somebody has joined by invitation, without a proof of their device', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  await invite(ada, 'Ben', 'Board');
+  // His app never gets to prove its id.
+  peerIn(ben, 'Club').persons.publishDeviceProof = async () => false;
+  valueOf(await answerInvitation(ben, ['Board']));
+  await until(async () => {
+    const standings = await requestsOf(ada).getStandings(placeOf(ben, 'Club', ada));
+    expect(standings[1]).toMatchObject({ who: keyIn(ben, 'Board'), isUncertain: true });
+  });
+});
+
+test('a group that replaces one with a lost admin leaves a last message there, and archives it', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben, cleo);
+  const [succeeds, people] = [ben.group('Club').ref, await addable(ben, ['Cleo'])];
+  valueOf(await requestsOf(ben).startGroupWith({ groupName: 'New club', people, succeeds }));
+  await until(() => expect(cleo.texts('Club').join()).toContain('“New club”'));
+  expect(ben.card('Club').isArchived).toBe(true);
+});
