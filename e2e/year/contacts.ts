@@ -32,7 +32,7 @@ export async function addToCommittee(
   await closeAll(club);
 }
 
-/** The admin writes in both groups right after her confirmation. The lost devices must get neither text. */
+/** The admin writes in both groups and in their chat right after her confirmation. The lost devices must get no such text. */
 export async function bringBack(
   club: Club,
   device: Device,
@@ -59,11 +59,23 @@ export async function bringBack(
     await writeToCommittee(club, device, [earlier]);
   }
   await stay(club, 1);
+  await tryChatsWith(club, device, earlier);
   await write({ app, club, device });
   if (club.texts.at(-1)?.secretFrom.includes(earlier) !== true)
     club.report(`removal: ${device.name} still lists a device of ${earlier.name}`);
   await stay(club);
   await closeAll(club);
+}
+
+/** The app may refuse these texts. */
+async function tryChatsWith(club: Club, device: Device, lost: Person): Promise<void> {
+  const app = open(device);
+  for (const { isDirect, name, ref: group } of (await app.ask('getApp', {})).groups) {
+    if (isDirect !== true || name !== lost.name) continue;
+    const text = `private text ${club.directTexts.length + 1} from ${device.name}`;
+    await app.ask('sendText', { group, text, replyTo: null });
+    club.directTexts.push({ text, to: [], secretFrom: [lost] });
+  }
 }
 
 function trackInheritance(club: Club, { screen }: Device, earlier: Person, heir: Person): void {

@@ -91,6 +91,7 @@ function* comingBack(club: Club, random: Random): Events {
   yield { kind: 'pick', on: lost.name, option: random.between(1, 2) };
   for (const name of new Set([who, random.pick(others).owner.name]))
     yield { kind: 'add', device, people: [name] };
+  yield { kind: 'chat', on: device, who };
   yield { kind: 'invite', on: device };
   yield { kind: 'join', on: `${heir}.phone` };
   yield SETTLE;

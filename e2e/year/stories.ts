@@ -654,6 +654,7 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'add', device: 'Ada.phone', people: ['Ben'] },
     { kind: 'pick', on: 'Cleo.phone', option: 1 },
     { kind: 'add', device: 'Ada.phone', people: ['Cleo'] },
+    { kind: 'chat', on: 'Ada.phone', who: 'Ben' },
     { kind: 'join', on: 'Eva.phone' },
     SETTLE,
     { kind: 'lose', device: 'Ben.phone' },

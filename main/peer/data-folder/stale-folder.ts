@@ -17,6 +17,7 @@ export function describeStale(folder: string, why: Staleness): string {
 export function staleWarning(folder: string, why: Staleness): PeerError {
   const message =
     `${describeStale(folder, why)} Nothing becomes final here until this peer has heard from the other members of ` +
-    'its group. If there are none, go on alone with the command go-on (/go-on in a terminal).';
+    'its group. If somebody was removed or locked out since, let an admin who knows that come first. ' +
+    'If no members are left, go on alone with the command go-on (/go-on in a terminal).';
   return { code: 'STALE', message, fatal: false };
 }
