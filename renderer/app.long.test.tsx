@@ -1272,21 +1272,19 @@ describe('global navigation', () => {
     expect(screen.queryByRole('dialog')).toBeNull();
 
     await userEvent.keyboard('{Control>}k{/Control}ben ok{ArrowDown}{Enter}');
-    const search = screen.getByRole('combobox', { name: 'Search the conversation' });
-    expect((search as HTMLInputElement).value).toBe('from:"Ben Okafor" ');
-    await userEvent.keyboard('{Escape}{Control>}k{/Control}text{ArrowDown}{Enter}');
+    expect(asked(fake, 'openDirectChat')).toMatchObject([{ who: keyOf(2) }]);
+    await userEvent.keyboard('{Control>}k{/Control}text{ArrowDown}{Enter}');
     expect(asked(fake, 'saveSettings')).toMatchObject([{ textSize: 90 }]);
     await userEvent.keyboard('{Control>}k{/Control}settings{Enter}');
     expect(screen.getByRole('dialog', { name: 'Settings' })).toBeDefined();
   });
 
-  test('the palette distinguishes two members with the same name', async () => {
+  test('the palette opens the chat with one of two namesakes', async () => {
     const members = status().members.map((one) => ({ ...one, name: 'Tom' }));
-    show({ snapshot: conversation({ members }) });
+    const fake = show({ snapshot: conversation({ members }) });
     await screen.findByText('and that');
     await userEvent.keyboard('{Control>}k{/Control}tom 2{Enter}');
-    const search = screen.getByRole('combobox', { name: 'Search the conversation' });
-    expect((search as HTMLInputElement).value).toBe('from:"Tom (id 2)" ');
+    expect(asked(fake, 'openDirectChat')).toMatchObject([{ who: keyOf(2) }]);
   });
 
   test('shortcuts switch between groups', async () => {

@@ -323,8 +323,17 @@ export class AppDriver {
     await this.page.locator('form').getByRole('button', { name }).click();
   }
 
+  /** The start form of a further group has the name behind a button. */
+  async fillName(name: string): Promise<void> {
+    const field = this.page.getByLabel(t.start.name);
+    const other = this.page.getByRole('button', { name: t.start.otherName('').slice(0, -1) });
+    await field.or(other).waitFor();
+    if (await other.isVisible()) await other.click();
+    await field.fill(name);
+  }
+
   async #fillIdentity({ id, name, port }: PersonForm): Promise<void> {
-    await this.page.getByLabel(t.start.name).fill(name);
+    await this.fillName(name);
     const advanced = this.page.getByRole('button', { name: t.start.advanced });
     if ((await advanced.getAttribute('aria-expanded')) !== 'true') await advanced.click();
     await this.page.getByLabel(t.start.id, { exact: true }).fill(String(id));

@@ -141,8 +141,8 @@ async function showCard(app: AppDriver, name: string, way: string): Promise<void
   const { page } = app;
   const more = page.getByRole('button', { name: t.common.newGroup });
   if (await more.isVisible()) await more.click();
-  await app.openStartForm(way, t.start.name);
-  await page.getByLabel(t.start.name).fill(name);
+  await app.openStartForm(way, way === t.start.start.door ? t.start.groupName : t.invitation.label);
+  await app.fillName(name);
   await page.getByRole('button', { name: t.start.advanced }).click();
   await page.getByLabel(t.start.host).fill('127.0.0.1');
   await page.getByLabel(t.start.port).fill('0');

@@ -166,6 +166,18 @@ test('three members claim one seat while the leader is killed, and all have the 
   });
 });
 
+test('the list of groups marks a message that nobody else has', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet(GROUP, ada, ben);
+  await ben.quit();
+  await until(() => expect(ada.group(GROUP).hasConnectedPeer).toBe(false));
+  await sleep(1_000);
+  await ada.say(GROUP, 'Anybody?');
+  await until(() => expect(ada.card(GROUP).hasUnsent).toBe(true));
+  await ben.start();
+  await until(() => expect(ada.card(GROUP).hasUnsent).toBeUndefined());
+});
+
 test('three people who are never online together hold a conversation, and the writer sees who has read it', async () => {
   const relay = await startTestRelay();
   onTestFinished(() => relay.close());

@@ -66,9 +66,10 @@ function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly Pa
 }
 
 function personItems({ phase, status }: ChatState): readonly PaletteItem[] {
-  if (status === null || phase.kind !== 'open') return [];
+  if (status === null || phase.kind !== 'open' || status.direct !== undefined) return [];
   const { offline, online } = peopleOf(status);
-  return [...online, ...offline].map(({ key, name }) => ({
+  const others = [...online, ...offline].filter(({ isSelf }) => !isSelf);
+  return others.map(({ key, name }) => ({
     kind: 'person',
     label: name,
     who: key,

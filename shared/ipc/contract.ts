@@ -142,6 +142,8 @@ export interface GroupCard {
   readonly isMarkedUnread?: true;
   /** Mail may be waiting that the card does not show yet. See `MailboxStatus.isFetching`. */
   readonly isFetching?: true;
+  /** A message of the user's has reached neither a relay nor another member. */
+  readonly hasUnsent?: true;
   readonly hasDraft: boolean;
   /** The topics with a draft, null being the all-topics view; absent if there are none. */
   readonly draftTopics?: readonly (TopicId | null)[];

@@ -36,6 +36,8 @@ export interface CardSource {
   readonly target: JoinTarget | null;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;
+  /** See `GroupCard.hasUnsent`. */
+  readonly hasUnsent: boolean;
   /** False if this app stays out of every mailbox. */
   readonly canUseMailbox: boolean;
   /** Milliseconds since 1970. */
@@ -68,6 +70,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
       (source.directChat.replacement && t.direct.replaced.label) ??
       groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
+    ...(source.hasUnsent && { hasUnsent: true }),
     unread: count,
     mentions,
     ...(status?.topics && {

@@ -205,6 +205,7 @@ export class GroupSession {
       conversation: this.#context.conversation,
       target: this.opener.attempt?.params.target ?? null,
       error: this.opener.failure?.error ?? null,
+      hasUnsent: unreplicatedMessagesOf(this.#context, this.#context.lastStatus).messages > 0,
       now: wallNow(),
       canUseMailbox: (this.#deps.mailServerProvider ?? null) !== null,
     });

@@ -45,16 +45,19 @@ export function hasRecipients({
   return hasOtherMember && !isCutOff;
 }
 
-/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. */
-export function unreplicatedMessagesOf({
-  openGroup,
-  groupSettings,
-}: {
-  readonly openGroup: Pick<OpenGroup, 'conversation' | 'peerHandle'> | null;
-  readonly groupSettings: GroupSettings | null;
-}): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
+/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. Pass the last `reported` status to avoid building a fresh one. */
+export function unreplicatedMessagesOf(
+  {
+    openGroup,
+    groupSettings,
+  }: {
+    readonly openGroup: Pick<OpenGroup, 'conversation' | 'peerHandle'> | null;
+    readonly groupSettings: GroupSettings | null;
+  },
+  reported?: PeerStatus | null,
+): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
-  const status = openGroup.peerHandle.status();
+  const status = reported ?? openGroup.peerHandle.status();
   const { reposting = 0, unposted = 0, unwelcomed } = status.mailbox ?? {};
   if (hasMailRecipients(status) && status.isPartnerReplaced !== true)
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };

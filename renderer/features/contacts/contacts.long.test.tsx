@@ -78,6 +78,17 @@ test('a group starts with the ticked people, and some can’t be ticked', async 
   expect(asked('startGroup')).toEqual([]);
 });
 
+test('a further group asks for no name, but takes another one', async () => {
+  const asked = open();
+  await press(t.common.newGroup);
+  await userEvent.click(await checkbox('Ben'));
+  expect(screen.queryByLabelText(t.start.name)).toBeNull();
+  await press(/^Use another name/);
+  await userEvent.keyboard('{Control>}a{/Control}Coach');
+  await press(t.contacts.startWith(1));
+  expect(asked('startGroupWith')).toMatchObject([{ name: 'Coach' }]);
+});
+
 test('of 500 people few are rendered, and the filter finds the others', async () => {
   open({ contacts: Array.from({ length: 500 }, (_, i) => contact(i + 2, { name: `P${i}` })) });
   await press(t.common.newGroup);

@@ -1,6 +1,6 @@
 /** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
-import { Archive, BellOff, ChevronDown, Pin, Plus, Settings } from 'lucide-react';
+import { Archive, BellOff, ChevronDown, Clock, Pin, Plus, Settings } from 'lucide-react';
 import { type KeyboardEvent, lazy, type ReactNode, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
@@ -247,6 +247,9 @@ function GroupLine(props: {
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupPreview group={group} />
+              {group.hasUnsent && !isSelected && (
+                <Clock className="group-unsent" size={12} role="img" aria-label={t.groups.unsent} />
+              )}
               {unread > 0 && group.mentions > 0 && (
                 <span className="group-calls" title={t.groups.called}>
                   @<span className="sr-only"> {t.groups.calledAloud}</span>

@@ -30,6 +30,8 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
   const explained = useChat(explainMailbox);
   const reachesOthers = useCapabilities().relays === 'any';
   const { mailbox } = status;
+  // A club's page reaches its server and nothing else, so every choice would cut it off.
+  const isBound = useCapabilities().relays === 'club' && mailbox?.state === 'on';
   const mayChoose = mayChooseServers(status) && canSendToGroup(status);
   // Choosing relays probes them, which an app that has opted out must not do.
   const mayProbe = isAvailable && mailbox?.state !== 'opted-out';
@@ -58,7 +60,7 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
         </ul>
       )}
       {!isAvailable && <p>{t.mailbox.unavailable}</p>}
-      {mayChoose ? (
+      {isBound ? null : mayChoose ? (
         <ServerChoices
           texts={t.mailbox}
           isOn={mailbox !== undefined}
@@ -71,7 +73,9 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
       {mayChoose && mayProbe && <ClubServerChoices />}
-      {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
+      {mailbox !== undefined && isAvailable && !isBound && (
+        <OptOut isOut={mailbox.state === 'opted-out'} />
+      )}
       {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
     </>
   );

@@ -6,6 +6,7 @@ import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
+import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { err } from '../../../shared/util/result.ts';
 import { describeGroupHealth } from '../../store/group-health.ts';
 import { lostVoters } from '../../store/selectors.ts';
@@ -197,6 +198,18 @@ test('a member who is no admin can stay out, but not decide for the group', asyn
   expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
   await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));
   expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: true } }]);
+});
+
+test('a club’s phone is offered no choice that would cut it off', async () => {
+  const capabilities = { ...DESKTOP_CAPABILITIES, host: 'browser', listens: false, relays: 'club' };
+  const app = appView({ capabilities, groups: [groupCard({ mailbox: 'decided' })] });
+  renderApp(
+    createFakeBridge({ app, snapshot: snapshot({ status: alone({ mailbox: mailbox() }) }) }),
+  );
+  await chooseInGroupMenu(t.reach.menu);
+  await screen.findByText(t.mailbox.noPromise);
+  for (const offer of [t.mailbox.switchOff, t.mailbox.chooseAgain, t.mailbox.stayOut])
+    expect(screen.queryByText(offer)).toBeNull();
 });
 
 test('the settings say so if no relay passes', async () => {

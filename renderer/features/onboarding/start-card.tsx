@@ -7,6 +7,7 @@ import {
   type ComponentProps,
   type FormEvent,
   lazy,
+  type ReactNode,
   type RefObject,
   useEffect,
   useRef,
@@ -232,7 +233,11 @@ function ModeFields(fields: ComponentProps<typeof InvitationField>) {
           {...bindField(fields, 'seed')}
         />
       )}
-      <Field label={t.start.name} {...bindField(fields, 'name')} />
+      {form.mode === 'start' && isInGroup ? (
+        <KnownNameField {...fields} />
+      ) : (
+        <Field label={t.start.name} {...bindField(fields, 'name')} />
+      )}
       {form.mode === 'address' && <CodeField {...fields} />}
       {form.mode === 'start' && isInGroup && (
         <OnDemand>
@@ -309,7 +314,32 @@ function ModeLink(props: ComponentProps<'button'>) {
 /** Behind a button, because an address is enough. */
 function CodeField(fields: FieldsProps) {
   const code = bindField(fields, 'code');
-  const [isShown, setShown] = useState(code.value !== '' || code.error !== undefined);
+  return (
+    <Folded label={t.start.haveCode} isNeeded={code.value !== '' || code.error !== undefined}>
+      <Field label={t.start.code} mono placeholder={CODE} hint={t.start.codeHint} {...code} />
+    </Folded>
+  );
+}
+
+/** Somebody who is in a group has told their name already. */
+function KnownNameField(fields: FieldsProps) {
+  const name = bindField(fields, 'name');
+  const isNeeded = name.value === '' || name.error !== undefined;
+  return (
+    <Folded label={t.start.otherName(sanitizeLine(name.value))} isNeeded={isNeeded}>
+      <Field label={t.start.name} {...name} />
+    </Folded>
+  );
+}
+
+/** A field behind a button. Once shown, it stays. */
+function Folded(props: {
+  readonly label: string;
+  readonly isNeeded: boolean;
+  readonly children: ReactNode;
+}) {
+  const [isShown, setShown] = useState(props.isNeeded);
+  if (props.isNeeded && !isShown) setShown(true);
   const root = useRef<HTMLDivElement>(null);
   const show = (): void => {
     flushSync(() => setShown(true));
@@ -318,10 +348,10 @@ function CodeField(fields: FieldsProps) {
   return (
     <div ref={root}>
       {isShown ? (
-        <Field label={t.start.code} mono placeholder={CODE} hint={t.start.codeHint} {...code} />
+        props.children
       ) : (
         <Button look="link" onClick={show}>
-          {t.start.haveCode}
+          {props.label}
         </Button>
       )}
     </div>

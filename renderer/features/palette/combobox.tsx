@@ -127,7 +127,7 @@ function OptionContent({ item }: { readonly item: PaletteItem }) {
       {item.kind === 'group' && item.unread > 0 && (
         <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}
-      {item.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
+      {item.kind === 'person' && <span className="offer-more">{t.palette.writeTo}</span>}
       {chord !== undefined && <KeyChord chord={chord} />}
     </>
   );

@@ -1,13 +1,20 @@
 /** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import { type PaletteItem, paletteSectionsFor } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Combobox } from './combobox.tsx';
-import { authorQuery } from '../search/use-search.ts';
 
 export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
-  const { openSearch, run, selectGroup, setGroupListSearch } = useActions();
+  const { openDialog, openDirectChat, openSearch, run, selectGroup, setGroupListSearch } =
+    useActions();
   const state = useChat((now) => now);
+
+  /** The person's card says why no chat can begin. */
+  async function writeTo(who: PersonKey): Promise<void> {
+    const opened = await openDirectChat({ who });
+    if (!opened.ok) openDialog({ kind: 'person', who });
+  }
 
   function choose(item: PaletteItem): void {
     // Close first, because a command may open another dialog.
@@ -17,7 +24,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
         void selectGroup({ group: item.group });
         return;
       case 'person':
-        openSearch(`${authorQuery(item.label)} `);
+        void writeTo(item.who);
         return;
       case 'command':
         run(item.command);

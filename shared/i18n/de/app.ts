@@ -89,7 +89,7 @@ export const app = {
     nothing: 'Nichts gefunden.',
     commands: 'Befehle',
     searchFor: (query: string) => `Nach „${query}“ suchen`,
-    whatTheySaid: 'was sie gesagt haben',
+    writeTo: 'Chat zu zweit',
   },
 
   update: {

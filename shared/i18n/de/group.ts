@@ -10,6 +10,7 @@ export const group = {
     title: 'Gruppen',
     muted: 'stumm',
     draft: 'Entwurf',
+    unsent: 'Noch nicht gesendet',
     called: 'Du wirst erwähnt, oder jemand hat dir geantwortet',
     calledAloud: 'du wirst erwähnt, oder jemand hat dir geantwortet',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} neu`,

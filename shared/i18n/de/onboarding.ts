@@ -61,6 +61,7 @@ export const onboarding = {
     groupName: 'Name der Gruppe',
     groupNameExample: 'Wochenende am See',
     name: 'Dein Name',
+    otherName: (name: string) => `Einen anderen Namen als „${name}“ verwenden`,
     memberAddress: 'Adresse',
     haveCode: 'Ich habe einen Code',
     code: 'Code',

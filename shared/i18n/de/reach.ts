@@ -22,9 +22,9 @@ export const reach = {
     reveals:
       'Öffentliche Server und Mitglieder sehen deine Internetadresse, aber kein Server sieht deine Nachrichten.',
     wouldReveal:
-      'Öffentliche Server und Mitglieder sehen dann die Internetadresse jedes Mitglieds, aber kein Server sieht die Nachrichten.',
+      'Öffentliche Server und Mitglieder sehen dann die Internetadresse jedes Mitglieds. Nachrichten warten dort verschlüsselt.',
     yesReveals:
-      'Damit sie von überall funktioniert, sehen Mitglieder und öffentliche Server eure Internetadressen. Kein Server sieht die Nachrichten.',
+      'Damit sie von überall funktioniert, sehen Mitglieder und öffentliche Server eure Internetadressen. Nachrichten warten dort verschlüsselt.',
     question: 'Soll diese Gruppe auch von zu Hause funktionieren?',
     yes: 'Von überall nutzen',
     notNow: 'Jetzt nicht',

@@ -91,7 +91,7 @@ export const app = {
     nothing: 'Nothing found.',
     commands: 'Commands',
     searchFor: (query: string) => `Search for “${query}”`,
-    whatTheySaid: 'what they said',
+    writeTo: 'chat of two',
   },
 
   update: {

@@ -10,6 +10,7 @@ export const group = {
     title: 'Groups',
     muted: 'muted',
     draft: 'Draft',
+    unsent: 'Not sent yet',
     called: 'You are mentioned or answered',
     calledAloud: 'you are mentioned or answered',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} new`,

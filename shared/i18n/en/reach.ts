@@ -21,10 +21,10 @@ export const reach = {
     },
     reveals: 'Members and public servers see your internet address. No server sees your messages.',
     wouldReveal:
-      'Members and public servers then see everybody’s internet address. No server sees the messages.',
+      'Members and public servers then see everybody’s internet address. Messages wait sealed on those servers.',
     /** Beside the yes, where no question precedes it. */
     yesReveals:
-      'To work from anywhere, it shows everybody’s internet address to members and public servers. No server sees the messages.',
+      'To work from anywhere, it shows everybody’s internet address to members and public servers. Messages wait sealed on those servers.',
     question: 'Should this group also work from home?',
     yes: 'Work from anywhere',
     notNow: 'Not now',
