@@ -19,6 +19,7 @@ const USAGE = `npm run year -- [options]
   --claims A,B   runs faults on groups of e2e/year/claims/plans.ts, or "all", and checks their ticks and status panels
   --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
   --cuts [TAP…]  kills the app after each effect of these taps of e2e/year/cuts/taps/, or of all: text, text@server or @server
+                 with --mutant NAME of e2e/year/cuts/mutants.ts: adds that bug, and cuts the tap that shows it
   --only N       with --cuts: checks only cut N
   --log          prints the peers' logs, and each device's status after each visit`;
 
@@ -47,6 +48,12 @@ if (values.cuts) {
   const only = values.only === undefined ? null : wholeNumber('only', values.only, { min: 0 });
   await import('../host/register.ts');
   const { runCuts } = await import('./cuts/run.ts');
+  if (values.mutant !== undefined) {
+    const { CUT_MUTANTS } = await import('./cuts/mutants.ts');
+    const chosen = CUT_MUTANTS[oneOf('mutant', values.mutant, Object.keys(CUT_MUTANTS))];
+    chosen?.apply();
+    if (chosen !== undefined && positionals.length === 0) positionals.push(chosen.tap);
+  }
   const exitCode = await runCuts(positionals, { isLogged: values.log, only });
   await new Promise((resolve) => void process.stdout.write('', resolve));
   process.exit(exitCode);

@@ -54,7 +54,8 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
     ...devices.map(({ key, picture }) => picture && `a picture of ${authorName(status, key)}`),
     ...namesOf(screen, 'admins').map((name) => `${name} is an admin`),
     ...(status.topics ?? []).map(
-      ({ isClosed, name }) => `${isClosed ? 'closed ' : ''}topic ${name}`,
+      ({ isClosed, isForAnnouncements, name }) =>
+        `${isForAnnouncements ? 'announcement ' : isClosed ? 'closed ' : ''}topic ${name}`,
     ),
     ...(status.pins ?? []).map(() => 'a pin'),
     ...(status.formerGroupIds ?? []).map(() => 'a fork'),

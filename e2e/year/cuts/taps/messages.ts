@@ -114,6 +114,11 @@ export const MESSAGE_TAPS = {
     request: 'closeTopic',
     args: async (visit) => ({ ...(await topicAt(visit)), isClosed: true }),
   },
+  announce: {
+    by: 'Ada',
+    request: 'reserveForAnnouncements',
+    args: topicAt,
+  },
   'move-message': {
     ...byBen,
     request: 'moveMessage',

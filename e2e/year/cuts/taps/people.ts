@@ -113,6 +113,15 @@ export const PEOPLE_TAPS = {
       people: [await visit.member('Ben'), await visit.member('Cleo')],
     }),
   },
+  'start-anew': {
+    by: 'Ben',
+    request: 'startGroupWith',
+    args: async (visit) => ({
+      groupName: 'Committee',
+      people: [await visit.member('Cleo')],
+      succeeds: await visit.group(),
+    }),
+  },
   add: {
     by: 'Ada',
     prepare: withBenInvited,

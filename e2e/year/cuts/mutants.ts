@@ -1,0 +1,51 @@
+/** For each rule of main/groups/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
+import { PeopleStore } from '../../../main/groups/people/people-store.ts';
+import { Announcements } from '../../../main/peer/push/announcements.ts';
+import { Debts } from '../../../main/peer/services/debts.ts';
+import { PushScheduler } from '../../../shared/push/push-scheduler.ts';
+
+interface CutMutant {
+  readonly tap: string;
+  /** Changes the product for the rest of the process. */
+  readonly apply: () => void;
+}
+
+export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
+  /** A lock-out is begun before its intent is stored. */
+  'unstored-intent': {
+    tap: 'lock-out@phones',
+    apply() {
+      PeopleStore.prototype.saveDurably = () => Promise.resolve(true);
+    },
+  },
+  /** A push counts as sent once it is decided on, so the next start owes nothing. */
+  'marked-first': {
+    tap: 'let-in@phones',
+    apply() {
+      const begin = Reflect.get(Announcements.prototype, 'begin');
+      Announcements.prototype.begin = function (name, alert) {
+        const isNew = begin.call(this, name, alert);
+        this.onAnswered([alert]);
+        return isNew;
+      };
+    },
+  },
+  /** Pushes leave a second after their letter. */
+  'late-push': {
+    tap: 'text@phones',
+    apply() {
+      const claim = Reflect.get(PushScheduler.prototype, 'claim');
+      PushScheduler.prototype.claim = function (...args) {
+        const made = claim.apply(this, args);
+        return { ...made, onLeaving: (now) => void setTimeout(() => made.onLeaving(now), 1_000) };
+      };
+    },
+  },
+  /** What is on the disk counts as done. */
+  'early-done': {
+    tap: 'remove@phones',
+    apply() {
+      Object.defineProperty(Debts.prototype, 'current', { get: () => null });
+    },
+  },
+};
