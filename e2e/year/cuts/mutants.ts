@@ -10,6 +10,15 @@ interface CutMutant {
   readonly apply: () => void;
 }
 
+function holdPushes(ms: number): void {
+  const takeDue = Reflect.get(PushScheduler.prototype, 'takeDue');
+  const since = new WeakMap<PushScheduler, number>();
+  PushScheduler.prototype.takeDue = function (now, ...rest) {
+    if (!since.has(this) && this.isWaiting) since.set(this, now.monotonic);
+    return now.monotonic < (since.get(this) ?? 0) + ms ? [] : takeDue.call(this, now, ...rest);
+  };
+}
+
 export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
   /** A lock-out is begun before its intent is stored. */
   'unstored-intent': {
@@ -18,10 +27,11 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
       PeopleStore.prototype.saveDurably = () => Promise.resolve(true);
     },
   },
-  /** A push counts as sent once it is decided on, so the next start owes nothing. */
+  /** A push counts as sent once it is decided on, so the next start owes nothing. It is held until that is stored. */
   'marked-first': {
     tap: 'let-in@phones',
     apply() {
+      holdPushes(2_000);
       const begin = Reflect.get(Announcements.prototype, 'begin');
       Announcements.prototype.begin = function (name, alert) {
         const isNew = begin.call(this, name, alert);
@@ -33,13 +43,7 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
   /** Pushes leave a second after their letter. */
   'late-push': {
     tap: 'text@phones',
-    apply() {
-      const claim = Reflect.get(PushScheduler.prototype, 'claim');
-      PushScheduler.prototype.claim = function (...args) {
-        const made = claim.apply(this, args);
-        return { ...made, onLeaving: (now) => void setTimeout(() => made.onLeaving(now), 1_000) };
-      };
-    },
+    apply: () => holdPushes(1_000),
   },
   /** What is on the disk counts as done. */
   'early-done': {

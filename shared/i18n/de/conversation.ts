@@ -188,7 +188,7 @@ export const conversation = {
       `Bisher keine. Sie kommt, ${who === '' ? 'wenn genug von euch gleichzeitig online sind' : `sobald ${who} zurück ist`}.`,
     delivery: 'Stand',
     leftFor: 'Im Briefkasten für',
-    numberIs: (number: number) => `#${number}, für alle und für immer. ${missingNumbers}`,
+    numberIs: (number: number) => `#${number}, für alle gleich. ${missingNumbers}`,
     final: 'Hier endgültig',
     finalSince: (time: string) => `Seit ${time}`,
     finalEarlier: 'Schon bevor dieser Computer die Zeit notiert hat',

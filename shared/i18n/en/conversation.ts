@@ -193,7 +193,7 @@ export const conversation = {
       `None so far. It gets its number ${who === '' ? 'when enough of you are online together' : `as soon as ${who} is back`}.`,
     delivery: 'Status',
     leftFor: 'Waits in the mailbox for',
-    numberIs: (number: number) => `#${number}, for everybody and for good. ${missingNumbers}`,
+    numberIs: (number: number) => `#${number}, the same for everybody. ${missingNumbers}`,
     final: 'Final here',
     finalSince: (time: string) => `Since ${time}`,
     finalEarlier: 'Since before this computer noted the time',
