@@ -343,3 +343,16 @@ test('the TCP address of a peer is its last once it has no DHT address any more'
   made.setPeers([member(2)]);
   expect(made.isLastAddress(target)).toBe(true);
 });
+
+test('sparing attempts become rare within a minute, also if each is slow to fail', () => {
+  isSparing = true;
+  const made = dialler(new Map(), {
+    open(target, address) {
+      dialled.push({ target, address, at: Date.now() });
+      setTimeout(() => made.onDialFailed(target, false), 20_000);
+    },
+  });
+  made.setPeers([member(2)]);
+  vi.advanceTimersByTime(10 * 60_000);
+  expect(dialled.at(-1).at).toBeLessThan(60_000);
+});

@@ -13,6 +13,7 @@ import {
   parseAddressList,
   type SeedAddress,
 } from '../../util/addresses.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import {
   DIAL_TURN_MS,
   DIALS_AT_ONCE,
@@ -26,6 +27,7 @@ import {
   REDIAL_REFUSED_MS,
   REDIAL_SPARING_AFTER_MS,
   REDIAL_SPARING_EACH_MS,
+  REDIAL_SPARING_TRIED_MS,
 } from './limits.ts';
 import type { PeerInfo } from '../../../shared/model.ts';
 
@@ -44,6 +46,8 @@ interface DialState {
   attempts: number;
   /** How long the peer counts as offline, milliseconds: the sum of the redial delays since the backoff was last reset. */
   awayMs: number;
+  /** When the first of these attempts began; null before it. */
+  triedSince: number | null;
   /** The current delay is the long backoff for an offline peer. */
   isInLongBackoff: boolean;
   /** See {@link DiallerOwner.isSparing}; as of the last attempt. */
@@ -135,7 +139,7 @@ export class Dialler {
 
   #restart(state: DialState, waitMs?: number): void {
     state.attempts = 0;
-    state.awayMs = 0;
+    markPresent(state);
     cancelTimer(state);
     this.#schedule(state, waitMs);
   }
@@ -152,7 +156,7 @@ export class Dialler {
   }
 
   #resetBackoff(state: DialState): void {
-    state.awayMs = 0;
+    markPresent(state);
     if (state.isInLongBackoff) this.#restart(state);
   }
 
@@ -209,7 +213,7 @@ export class Dialler {
   onDisconnected(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
     for (const state of this.#states()) {
       if (state.id !== id) continue;
-      state.awayMs = 0;
+      markPresent(state);
       if (state.isInLongBackoff) cancelTimer(state);
       if (state.busy) continue;
       state.attempts = how.good ? 0 : state.attempts + 1;
@@ -340,6 +344,7 @@ export class Dialler {
       if (isListedSeed || this.#owner.isConnectedOrRedialling(id)) return;
     }
     state.busy = true;
+    state.triedSince ??= monotonicNow();
     this.#holdTurn(state);
     this.#owner.open(state, address);
   }
@@ -357,6 +362,7 @@ function newDialState(id: PeerId | null): DialState {
     addresses: [],
     attempts: 0,
     awayMs: 0,
+    triedSince: null,
     isInLongBackoff: false,
     isSparing: false,
     busy: false,
@@ -364,8 +370,14 @@ function newDialState(id: PeerId | null): DialState {
   };
 }
 
-function isRare({ awayMs, isSparing }: DialState): boolean {
-  return isSparing && awayMs > REDIAL_SPARING_AFTER_MS;
+function markPresent(state: DialState): void {
+  state.awayMs = 0;
+  state.triedSince = null;
+}
+
+function isRare({ awayMs, isSparing, triedSince }: DialState): boolean {
+  const triedMs = triedSince === null ? 0 : monotonicNow() - triedSince;
+  return isSparing && (awayMs > REDIAL_SPARING_AFTER_MS || triedMs > REDIAL_SPARING_TRIED_MS);
 }
 
 function hasAddresses({ addresses }: DialState): boolean {

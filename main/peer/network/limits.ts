@@ -316,6 +316,9 @@ export const REDIAL_INDIRECT_MAX_MS = 20_000;
  */
 export const REDIAL_SPARING_AFTER_MS = 8_000;
 
+/** That counts only the waits between attempts. Attempts that are slow to fail become rare after this long. */
+export const REDIAL_SPARING_TRIED_MS = 30_000;
+
 /** Then the delay is this many milliseconds per offline peer, and at least three times as many. */
 export const REDIAL_SPARING_EACH_MS = 10 * 60_000;
 
