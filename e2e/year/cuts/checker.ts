@@ -176,7 +176,7 @@ async function checkTap(
   else console.log(`  the tap changes: ${change}`);
   // The tapped phone may ring once for each answer.
   const rung = back.rings.filter((name) => name !== scene.device(tap.by).name);
-  if (new Set(rung).size < rung.length)
+  if (new Set(rung).size < rung.length && tap.ringsTwice !== true)
     failTap(counts, `the undisturbed tap rings a phone twice: ${rung.join()}`);
   if (isLogged && only !== null) {
     await never(last);

@@ -5,7 +5,12 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
-import { isCurrentMember, isFormerMember, type MemberPerson } from '../../../shared/model.ts';
+import {
+  type InviteKey,
+  isCurrentMember,
+  isFormerMember,
+  type MemberPerson,
+} from '../../../shared/model.ts';
 import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
@@ -44,7 +49,8 @@ export function addInvitation(
     group,
     carrier: carrier.origin,
     person,
-    until: wallNow() + LIFETIME_MS,
+    // Unique, since it identifies an invite whose key was not stored before a kill.
+    until: Math.max(wallNow() + LIFETIME_MS, ...store.data.sent.map(({ until }) => until + 1)),
     told: [],
     ...(earlier && { earlier }),
   };
@@ -107,6 +113,7 @@ async function advance(
   const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
   if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
     sent.isWithdrawn = true;
+  sent.inviteKey ??= target && unrecordedInviteOf(context, sent, target);
   if (sent.isWithdrawn === true) return withdraw(context, sent);
   if (target === undefined || carrier === undefined) return false;
   const addressee = { carrier, person: sent.person };
@@ -143,6 +150,18 @@ async function advance(
     sent.told = [];
   sent.isWithdrawn = true;
   return withdraw(context, sent);
+}
+
+/** The app may have been closed after it had made the invite, and before it stored its key. */
+function unrecordedInviteOf(
+  { store }: PeopleContext,
+  sent: SentInvitation,
+  { peer }: ActiveMembership,
+): InviteKey | undefined {
+  const isFree = (key: InviteKey): boolean => store.data.sent.every((one) => one.inviteKey !== key);
+  return peer.membership
+    .invites()
+    .find(({ key, link, until }) => link !== null && until === sent.until && isFree(key))?.key;
 }
 
 function rememberJoin({ store }: PeopleContext, invited: Contact, joiner: Contact): void {
@@ -216,6 +235,7 @@ async function tell(
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
     await pages.serve(target.session.ref);
   if (to.length === 0) return;
+  if (!(await store.saveDurably())) return;
   const link = member === undefined ? await linkFor(sent, target) : undefined;
   if (link === null) return;
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.

@@ -24,7 +24,6 @@ export function guardedRelays(pool: Relays, guard: Guard): Relays {
         ...request,
         priority: () => valueOr('receipt', request.priority),
         build: () => valueOr(Promise.resolve(null), request.build).catch(() => null),
-        onFirstCopy: () => guard(() => request.onFirstCopy?.()),
       }),
     lacks: (relay, ids) => pool.lacks(relay, ids),
     tokensOf: (relay) => pool.tokensOf(relay),

@@ -70,8 +70,6 @@ export interface PostRequest {
    * is sent at once. Null cancels the post and costs no token.
    */
   readonly build: () => Promise<OutgoingEvent | null>;
-  /** Called once a relay has the event, which may be long before a slow one answers. */
-  readonly onFirstCopy?: () => void;
   /** Withdraws the request unless it is built already. */
   readonly signal: AbortSignal;
 }

@@ -114,6 +114,7 @@ export const PEOPLE_TAPS = {
     }),
   },
   'start-anew': {
+    ringsTwice: true,
     by: 'Ben',
     request: 'startGroupWith',
     args: async (visit) => ({

@@ -132,14 +132,12 @@ export class PostQueue {
     const tried = new Set(targets);
     /** The addresses that hold a copy, or are being given one. */
     const usedAddresses = new Set(targets.map(({ url }) => addressOf(url)));
-    let copies = 0;
     const writeCopy = async (relay: RelayConnection): Promise<string[]> => {
       const previous = this.#writes.get(relay) ?? Promise.resolve(true);
       const written = previous.then(() => write(relay, event, signer));
       this.#writes.set(relay, written);
       const isPlaced =
         (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event)));
-      if (isPlaced && ++copies === 1) request.onFirstCopy?.();
       if (isPlaced) return [relay.url];
       usedAddresses.delete(addressOf(relay.url));
       const [substitute] = this.#readyRelays(
