@@ -46,5 +46,5 @@ export type Tap = (Request | { readonly request: null }) & {
 
 /** The screen says “Still sending: keep this open”. */
 export function isOwing({ app }: ChatState): boolean {
-  return 'owed' in app && app.owed !== undefined;
+  return app.owed !== undefined;
 }
