@@ -46,7 +46,6 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   setPicture: cutBy('group-picture'),
   restrictInfo: cutBy('restrict-info'),
   markRead: cutBy('read'),
-  markPartlyRead: cutBy('read-partly'),
   markUnread: cutBy('mark-as-read'),
 
   makeInvite: cutBy('invite'),
@@ -160,6 +159,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   openLab: LOCAL,
   openLink: LOCAL,
 
+  markPartlyRead: OWN_DEVICES,
   pinGroup: OWN_DEVICES,
   archiveGroup: OWN_DEVICES,
   bookmarkMessage: OWN_DEVICES,

@@ -134,6 +134,5 @@ export const MESSAGE_TAPS = {
   },
   'restrict-info': { ...byAda, request: 'restrictInfo', args: inClub({ isOn: true }) },
   read: { ...reading, request: 'markRead', args: newestSeq },
-  'read-partly': { ...reading, request: 'markPartlyRead', args: newestSeq },
   'mark-as-read': { ...reading, request: 'markUnread', args: inClub({ isOn: false }) },
 } satisfies Record<string, Tap>;
