@@ -369,7 +369,13 @@ describe('a browser', () => {
 test.each([true, false])(
   'after two days only an admin is offered a recovery file: %s',
   async (admin) => {
-    const recovery = { file: null, coverable: ['Lake'], uncovered: [], refused: [], staysSoleAdmin: [] };
+    const recovery = {
+      file: null,
+      coverable: ['Lake'],
+      uncovered: [],
+      refused: [],
+      staysSoleAdmin: [],
+    };
     const members = status().members.map((one) => ({ ...one, admin }));
     onTouchScreen(BROWSER_CAPABILITIES, {
       app: appView({ recovery, groups: [groupCard({ joinedAt: Date.now() - 2 * 86_400_000 })] }),
@@ -390,7 +396,13 @@ test.each([
 ])('a recovery offer that was passed over %d days ago is shown: %s', async (days, isShown) => {
   localStorage.setItem('lockstep recovery offered', String(Date.now() - days * 86_400_000));
   onTestFinished(() => localStorage.clear());
-  const recovery = { file: null, coverable: ['Lake'], uncovered: [], refused: [], staysSoleAdmin: [] };
+  const recovery = {
+    file: null,
+    coverable: ['Lake'],
+    uncovered: [],
+    refused: [],
+    staysSoleAdmin: [],
+  };
   onTouchScreen(BROWSER_CAPABILITIES, {
     app: appView({ recovery, groups: [groupCard({ joinedAt: 1 })] }),
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
