@@ -36,7 +36,8 @@ export function contact(id: number, part: Partial<ContactView> = {}): ContactVie
     ...place,
     name,
     colour: id % 12,
-    memberships: [{ ...place, name }],
+    memberships: [place],
+    names: [name],
     adding: 'possible',
     ...part,
   };
@@ -44,12 +45,9 @@ export function contact(id: number, part: Partial<ContactView> = {}): ContactVie
 
 /** Seven people, some of whom can't be added. */
 export function contacts(): readonly ContactView[] {
-  const memberships = [
-    { group: 'choir', who: keyOf(2), name: 'Ben Okafor' },
-    { group: 'board', who: keyOf(2), name: 'Treasurer' },
-  ];
+  const memberships = ['choir', 'board'].map((group) => ({ group, who: keyOf(2) }));
   return [
-    contact(2, { memberships }),
+    contact(2, { memberships, names: ['Ben Okafor', 'Treasurer'] }),
     contact(3, { adding: 'too-old' }),
     contact(4, { adding: 'lost' }),
     contact(5),

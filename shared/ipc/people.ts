@@ -49,8 +49,10 @@ export type AddingState =
 
 /** A person with whom the user shares a group. The inherited fields are those of the group that reaches them best. */
 export interface ContactView extends PersonView {
-  /** Each of the user's groups that they are in, with their name there. */
-  readonly memberships: readonly (PersonInGroup & Pick<PersonView, 'name'>)[];
+  /** Each of the user's groups that they are in. */
+  readonly memberships: readonly PersonInGroup[];
+  /** Their names in those groups. */
+  readonly names: readonly string[];
   readonly adding: AddingState;
 }
 

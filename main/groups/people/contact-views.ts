@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { AddingState, ContactView } from '../../../shared/ipc/people.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { Contact } from '../user/through-carrier.ts';
-import { type LinkedContacts, personViewOf } from '../user/address-book.ts';
+import { type LinkedContacts, nameOf, personViewOf, placeOf } from '../user/address-book.ts';
 import type { PeopleContext } from './people-context.ts';
 import { isSentToAny } from './sent-invitations.ts';
 
@@ -18,7 +18,8 @@ export function contactViewsOf(
     const best = contacts.find((one) => obstacleFor(context, one, target) === null) ?? contacts[0];
     return {
       ...personViewOf(best),
-      memberships: contacts.map(personViewOf),
+      memberships: contacts.map(placeOf),
+      names: contacts.map(nameOf),
       adding: addingStateOf(context, [best, ...contacts], target),
     };
   });

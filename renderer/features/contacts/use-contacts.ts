@@ -42,7 +42,7 @@ export function placeKeyOf({ group, who }: PersonInGroup): string {
 /** Whether the query matches a name that the person has in any of the user's groups. */
 export function isFoundBy(
   query: string,
-  person: Pick<ContactView, 'name'> & Partial<Pick<ContactView, 'memberships'>>,
+  person: Pick<ContactView, 'name'> & Partial<Pick<ContactView, 'names'>>,
 ): boolean {
-  return [person, ...(person.memberships ?? [])].some(({ name }) => nameMatches(name, query));
+  return [person.name, ...(person.names ?? [])].some((name) => nameMatches(name, query));
 }
