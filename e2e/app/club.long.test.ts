@@ -12,6 +12,7 @@ import { expect, test } from 'vitest';
 import { needs } from '../../main/platform/testing/needs.ts';
 import { sizeOfWebp } from '../../shared/files/webp.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { axeViolations } from './axe.ts';

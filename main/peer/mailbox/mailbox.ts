@@ -143,7 +143,7 @@ export class Mailbox implements StatusExtension {
     const { allowed = [], dial } = this.#deps.mailboxOptions?.fileServers ?? {};
     const line = (await this.#deps.mailboxOptions?.relays())?.line;
     return Promise.all(
-      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, dial, line)),
+      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, { dial, line })),
     );
   }
 

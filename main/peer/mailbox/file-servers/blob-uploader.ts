@@ -94,13 +94,11 @@ export class BlobUploader {
     };
     let confirmed = Promise.resolve(true);
     for (let index = 0; index < source.partCount; index++) {
-      const outcome = await this.#sendPart(
-        server,
-        index,
-        upload,
-        { ...source, sealedPart },
+      const outcome = await this.#sendPart(server, index, upload, {
+        ...source,
+        sealedPart,
         isSecondCopy,
-      );
+      });
       if (!(await confirmed) || outcome === 'failed') return false;
       confirmed = confirm(index, outcome);
     }
@@ -112,8 +110,7 @@ export class BlobUploader {
     server: string,
     index: number,
     upload: UploadState,
-    source: BlobSource,
-    isSecondCopy: boolean,
+    source: BlobSource & { readonly isSecondCopy: boolean },
   ): Promise<Uint8Array | 'failed' | 'present'> {
     const { client, isClosed, topology, mailStore } = this.#context;
     let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
@@ -129,7 +126,7 @@ export class BlobUploader {
     if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
     mailStore.scheduleSave();
     part ??= await source.sealedPart(index);
-    return part !== null && (await client.upload(server, hash, part, isSecondCopy)) === null
+    return part !== null && (await client.upload(server, hash, part, source.isSecondCopy)) === null
       ? part
       : 'failed';
   }

@@ -39,6 +39,18 @@ type Failure = Exclude<ServerProbe['result'], 'keeps'>;
 /** `missing`: every server has answered, and none with the part. `in-doubt`: only some have answered. */
 export type DownloadFailure = 'missing' | 'in-doubt' | 'unreachable';
 
+interface Routing {
+  /** See `FileServerOptions`. */
+  readonly dial?: ReadonlyMap<string, string> | undefined;
+  readonly line?: SharedLine | undefined;
+}
+
+/** One server's try at a download. */
+interface Attempt {
+  readonly abort: AbortController;
+  bytes: number;
+}
+
 export async function hashOfPart(part: Uint8Array): Promise<string> {
   return hexOf(await crypto.sha256Async(part));
 }
@@ -63,14 +75,13 @@ export class BlossomClient {
 
   /**
    * `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads.
-   * A club server among the group's `relays` is shown its own pass. For `dial`, see `FileServerOptions`.
+   * A club server among the group's `relays` is shown its own pass.
    */
   constructor(
     allowed: readonly string[] | RegExp,
     secret: Uint8Array,
     relays: () => readonly string[] = () => [],
-    dial?: ReadonlyMap<string, string>,
-    line: SharedLine = new SharedLine(),
+    { dial, line = new SharedLine() }: Routing = {},
   ) {
     this.#line = line;
     this.#dial = dial;
@@ -83,13 +94,13 @@ export class BlossomClient {
   async download(servers: readonly string[], hash: string): Promise<Uint8Array | DownloadFailure> {
     const msOf = (server: string): number => this.#downloadMs.get(server) ?? 0;
     const untried = servers.toSorted((a, b) => msOf(a) - msOf(b) || 0);
-    const running = new Map<string, Promise<void>>();
+    const running = new Map<string, { readonly attempt: Attempt; readonly done: Promise<void> }>();
     const answers: (Uint8Array | Failure)[] = [];
-    const won = new AbortController();
-    const downloadFrom = async (server: string): Promise<void> => {
+    const downloadFrom = async (server: string, attempt: Attempt): Promise<void> => {
       const start = monotonicNow();
       if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
-      const answer = await this.#getVerified(server, hash, won.signal);
+      const answer = await this.#getVerified(server, hash, attempt);
+      if (attempt.abort.signal.aborted) return;
       this.#downloadMs.set(server, typeof answer === 'string' ? Infinity : monotonicNow() - start);
       answers.push(answer);
       running.delete(server);
@@ -99,13 +110,23 @@ export class BlossomClient {
     const isSilent = (server: string): boolean => this.#line.fileServer(server).heardAt <= since;
     while (answers.length < servers.length) {
       const next = [...running.keys()].every(isSilent) ? untried.shift() : undefined;
-      if (next !== undefined) running.set(next, downloadFrom(next));
+      const hedge: Attempt = { abort: new AbortController(), bytes: 0 };
+      if (next !== undefined)
+        running.set(next, { attempt: hedge, done: downloadFrom(next, hedge) });
       since = monotonicNow();
-      await waitAtMost(Promise.race(running.values()), this.hedgeMs);
+      await waitAtMost(Promise.race([...running.values()].map(({ done }) => done)), this.hedgeMs);
       const part = answers.find((answer) => typeof answer !== 'string');
-      if (part === undefined) continue;
-      won.abort();
-      return part;
+      // Two servers that deliver would halve a slow line, so only the one that is ahead goes on.
+      const behind = [...running]
+        .filter(([server, { attempt }]) => attempt.bytes > 0 && !isSilent(server))
+        .sort(([, a], [, b]) => b.attempt.bytes - a.attempt.bytes)
+        .slice(1);
+      for (const [server, { attempt }] of part === undefined ? behind : running) {
+        attempt.abort.abort();
+        running.delete(server);
+        untried.push(server);
+      }
+      if (part !== undefined) return part;
     }
     if (!answers.includes('dropping')) return 'unreachable';
     return answers.includes('unreachable') ? 'in-doubt' : 'missing';
@@ -130,7 +151,7 @@ export class BlossomClient {
     isSecondCopy = false,
   ): Promise<Failure | null> {
     if (this.#unconfirmed.has(`${server} ${hash}`)) return null;
-    const put: Put = (name, bytes, tags) => this.#put(server, name, bytes, isSecondCopy, tags);
+    const put: Put = (name, bytes, tags) => this.#put(server, name, bytes, { isSecondCopy, tags });
     const canHalve = body.length > SAFE_BODY_BYTES && this.#clubAt(server) !== undefined;
     if (!canHalve || !this.needsHalves(server)) {
       const answer = await put(hash, body);
@@ -213,8 +234,7 @@ export class BlossomClient {
     server: string,
     hash: string,
     body: Uint8Array,
-    isSecondCopy: boolean,
-    tags?: Tags,
+    { isSecondCopy, tags }: { readonly isSecondCopy: boolean; readonly tags: Tags | undefined },
   ): Promise<HttpOutcome> {
     if (this.#isCoolingDown(server)) return 'lost';
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
@@ -237,17 +257,17 @@ export class BlossomClient {
   async #getVerified(
     server: string,
     hash: string,
-    signal: AbortSignal,
+    attempt: Attempt,
   ): Promise<Uint8Array | Failure> {
-    const responseBody = await this.#get(server, hash, signal);
+    const responseBody = await this.#get(server, hash, attempt);
     if (responseBody === null) return 'unreachable';
     return (await hashOfPart(responseBody)) === hash ? responseBody : 'dropping';
   }
 
   /** The unverified body; null if the server does not answer. */
-  async #get(server: string, hash: string, signal?: AbortSignal): Promise<Uint8Array | null> {
+  async #get(server: string, hash: string, attempt?: Attempt): Promise<Uint8Array | null> {
     const answer = await this.#line.download(server, this.#closing.signal, () =>
-      this.#request(server, hash, { method: 'GET', headers: {} }, signal),
+      this.#request(server, hash, { method: 'GET', headers: {} }, attempt),
     );
     return typeof answer === 'string' || isTransient(answer.status) ? null : answer.body;
   }
@@ -311,7 +331,7 @@ export class BlossomClient {
     server: string,
     path: string,
     fields: RequestFields,
-    signal?: AbortSignal,
+    attempt?: Attempt,
   ): Promise<HttpOutcome> {
     if (this.#isCoolingDown(server)) return 'lost';
     const allowed = this.#allowed;
@@ -323,8 +343,15 @@ export class BlossomClient {
       responseBytesMax: SEALED_PART_BYTES_MAX,
       line: this.#line,
       timing,
-      signals: [this.#closing.signal, signal ?? [], fields.turn?.signal ?? []].flat(),
-      onData: () => void (timing.heardAt = monotonicNow()),
+      signals: [
+        this.#closing.signal,
+        attempt?.abort.signal ?? [],
+        fields.turn?.signal ?? [],
+      ].flat(),
+      onData: (bytes) => {
+        timing.heardAt = monotonicNow();
+        if (attempt !== undefined) attempt.bytes += bytes;
+      },
     });
     this.#hasHeard ||= typeof answer !== 'string';
     if (answer !== 'timeout') return answer;
@@ -357,13 +384,12 @@ export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
   relays: readonly string[] = [],
-  dial?: ReadonlyMap<string, string>,
-  line?: Pick<SharedLine, 'roundTripMs'>,
+  { dial, line }: Routing = {},
 ): Promise<ServerProbe> {
   const own = new SharedLine();
   own.relay('').trackAnswer(line?.roundTripMs ?? 0);
   const secret = secureRandomBytes(BLOB_KEY_BYTES);
-  const client = new BlossomClient(allowed, secret, () => relays, dial, own);
+  const client = new BlossomClient(allowed, secret, () => relays, { dial, line: own });
   const probe = (bytes: number): Promise<ServerProbe['result']> => {
     const key = secureRandomBytes(BLOB_KEY_BYTES);
     const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(bytes));

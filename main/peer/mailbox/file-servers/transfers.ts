@@ -90,13 +90,10 @@ export class FileServerTransfers implements FileServerPort {
       logger,
       topology,
       mailStore,
-      client: new BlossomClient(
-        allowed,
-        identity.privateKey,
-        () => topology.relays,
+      client: new BlossomClient(allowed, identity.privateKey, () => topology.relays, {
         dial,
-        deps.relays.line,
-      ),
+        line: deps.relays.line,
+      }),
       directory: directories.blobPointers,
       self: group.self,
       announce: () => {

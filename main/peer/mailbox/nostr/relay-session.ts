@@ -267,7 +267,10 @@ export class RelaySession {
 
   async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<RelayAcknowledgement | null> {
     this.#eventBytes.set(event.id, event.content.length);
-    const answer = this.#replyTo(`ok ${event.id}`, this.#replyTimeoutMs);
+    // An answer to a frame that may have been repeated says nothing about the round trip (Karn's rule).
+    const answer = this.#hasAnswered
+      ? this.#replyTo(`ok ${event.id}`, this.#replyTimeoutMs)
+      : this.#replies.wait(`ok ${event.id}`, this.#replyTimeoutMs);
     const send = (): void => this.#socket.send(type, event);
     const repeat = this.#hasAnswered
       ? undefined

@@ -24,7 +24,8 @@ function slowLine(shape: LineShape) {
 async function timeUntil(isMet: () => unknown, msMax: number): Promise<number> {
   const start = performance.now();
   while (!(await isMet())) {
-    if (performance.now() - start > msMax) expect.fail(`not met within ${msMax} ms: ${isMet}`);
+    if (performance.now() - start > msMax)
+      expect.fail(`not met within ${msMax} ms: ${String(isMet)}`);
     await sleep(SECOND);
   }
   return performance.now() - start;
@@ -37,7 +38,7 @@ function poolFor(urls: readonly string[]) {
 }
 
 function clientFor(urls: readonly string[], line = new SharedLine()) {
-  const client = new BlossomClient(urls, randomBytes(32), () => [], undefined, line);
+  const client = new BlossomClient(urls, randomBytes(32), () => [], { line });
   onTestFinished(() => client.close());
   return client;
 }
@@ -183,7 +184,7 @@ test('probes pass on a slow line, once its round trip is known', async () => {
   const results = [];
   for (let n = 0; n < 3; n++) results.push((await pool.probe(relays[0].url)).result);
   const { url } = servers[0];
-  results.push((await probeFileServer(url, [url], [], undefined, pool.line)).result);
+  results.push((await probeFileServer(url, [url], [], { line: pool.line })).result);
   expect(results).toEqual(['unreachable', 'unreachable', 'keeps', 'keeps']);
 });
 
