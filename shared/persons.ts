@@ -70,6 +70,15 @@ export function isLockedOut(person: PersonKey, { members }: Pick<PeerStatus, 'me
   return devices.length > 0 && devices.every(({ retired }) => retired === true);
 }
 
+export function isRemovalUnsent(
+  person: PersonKey,
+  status: Pick<PeerStatus, 'members' | 'unsentExclusions'>,
+): boolean {
+  const isRemoved = ({ excluded, key }: MemberPerson): boolean =>
+    key === person && excluded === true;
+  return isExclusionUnsent(person, status) && personsOf(status.members).some(isRemoved);
+}
+
 /** How this device has been retired: by its own user, or by an admin. Null if it is not. */
 export function retirementOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,

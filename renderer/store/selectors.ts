@@ -18,11 +18,12 @@ import {
 import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
 import {
   devicesOf,
+  isRemovalUnsent,
   memberWithId,
-  selfMemberOf,
   personKeyOf,
   personOf,
   personsOf,
+  selfMemberOf,
 } from '../../shared/persons.ts';
 import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
@@ -271,7 +272,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
     devices.toSorted((a, b) => weight(a) - weight(b)).map((device) => [device.key, device]),
   );
   return personsOf(status.members)
-    .filter((member) => !isFormerMember(member))
+    .filter((member) => !isFormerMember(member) || isRemovalUnsent(member.key, status))
     .map(
       ({ id, key }) =>
         best.get(key) ?? {

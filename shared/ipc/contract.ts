@@ -117,6 +117,8 @@ export interface GroupCard {
     readonly who: PersonKey;
     readonly isLockOut?: true | undefined;
   };
+  /** The user has opened the direct chat again after a lock-out. */
+  readonly isOpenDespiteLockOut?: true;
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
   /** The user's move of this club to a new server. One that was `refused` can begin again. */

@@ -218,8 +218,8 @@ export const DIRECT_REQUESTS = {
     orError<null>,
   ),
   unblock: groupRequest({ who: key }, orError<null>),
-  /** Opens a direct chat that a lock-out has closed. */
-  reopenChat: groupRequest({}, orError<null>),
+  /** Opens a direct chat that a lock-out has closed, or takes that back. */
+  reopenChat: groupRequest({ isOpen: v.boolean() }, orError<null>),
 };
 
 const personInGroup = v.strictObject({ group, who: key });

@@ -160,9 +160,14 @@ export class DirectService {
     return this.#directStore.blocks;
   }
 
-  reopenChat({ group }: Args<'reopenChat'>): Promise<Outcome> {
+  reopenChat({ group, isOpen }: Args<'reopenChat'>): Promise<Outcome> {
     return this.#command(async () => {
       const session = this.#deps.manager.get(group);
+      if (!isOpen) {
+        session?.directChat.heedLockOut();
+        closeLostChats(this.#finder(), this.#deps.manager.list());
+        return ok(null);
+      }
       if (session?.directChat.overruleLockOut() !== true) return notReady(t.errors.notPossible);
       const opened = await session.opener.reopenGroup();
       return opened.ok ? opened : notReady(opened.error.message);

@@ -118,11 +118,14 @@ test('a lock-out closes the chats of two, until their owner opens them again', a
     false,
   );
 
-  valueOf(await ben.direct.reopenChat({ group }));
+  valueOf(await ben.direct.reopenChat({ group, isOpen: true }));
   await ben.quit().then(() => ben.start());
   await until(() => expect(ben.group('Cleo').hasConnectedPeer).toBe(true));
   await ben.say('Cleo', 'found');
   await untilChatting(ben, lost, ['before', 'found']);
+  expect(ben.card('Cleo').isOpenDespiteLockOut).toBe(true);
+  valueOf(await ben.direct.reopenChat({ group, isOpen: false }));
+  expect(ben.manager.get(group).card().replacement?.isLockOut).toBe(true);
 });
 
 test('a lock-out finds the group that somebody has joined by invitation, without a proof of their device', async () => {

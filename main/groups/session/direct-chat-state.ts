@@ -8,7 +8,7 @@ import type { SessionContext } from '../session-context.ts';
 
 export type DirectCardFields = Pick<
   GroupCard,
-  'colours' | 'isDirect' | 'replacement' | 'sentAhead'
+  'colours' | 'isDirect' | 'isOpenDespiteLockOut' | 'replacement' | 'sentAhead'
 >;
 
 type Replacement = NonNullable<GroupCard['replacement']>;
@@ -42,6 +42,7 @@ export class DirectChatState {
           colours,
           ...(sentAhead && { sentAhead }),
           ...(replacement && { replacement }),
+          ...(groupSettings?.openDespite && !replacement && { isOpenDespiteLockOut: true }),
         }
       : {};
   }
@@ -102,6 +103,11 @@ export class DirectChatState {
     const overruled = [...openDespite, replacement.who];
     this.#context.updateSettingsNow({ replacement: undefined, openDespite: overruled });
     return true;
+  }
+
+  /** The next reconciliation closes the chat, if the lock-out still holds. */
+  heedLockOut(): void {
+    this.#context.updateSettingsNow({ openDespite: undefined });
   }
 
   #close(replacement: Replacement): void {

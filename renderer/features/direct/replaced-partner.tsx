@@ -1,4 +1,5 @@
-/** Stands in for the composer of a direct chat whose other person an admin has locked out or replaced. */
+/** Stands in for the composer of a direct chat whose other person an admin has locked out or replaced, and warns in one that is open again. */
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
@@ -10,21 +11,45 @@ import './direct.css';
 export function ReplacedPartner() {
   const { openDirectChat, reopenChat } = useActions();
   const { problem, run } = useCommand();
+  const [askedIn, setAskedIn] = useState('');
   const card = useChat(({ app }) => {
     const selected = selectedGroup(app);
-    return selected?.replacement === undefined ? null : selected;
+    return selected?.replacement || selected?.isOpenDespiteLockOut ? selected : null;
   });
-  if (card?.replacement === undefined) return null;
+  const texts = t.direct.replaced;
+  const setOpen = (isOpen: boolean): void =>
+    void run(
+      () => reopenChat({ isOpen }),
+      () => setAskedIn(''),
+    );
+  if (card === null) return null;
+  if (card.replacement === undefined)
+    return (
+      <p className="reopened-chat" role="status">
+        {texts.risk(sanitizeLine(card.name))}{' '}
+        <Button look="link" onClick={() => setOpen(false)}>
+          {texts.closeAgain}
+        </Button>
+      </p>
+    );
+  const isAsked = askedIn === card.ref;
   const { admin, group, isLockOut, who } = card.replacement;
   const name = sanitizeLine(card.name);
   return (
     <div className="replaced-partner">
       <p role="status">
-        {t.direct.replaced[isLockOut ? 'lockedOut' : 'body'](sanitizeLine(admin), name)}
+        {isAsked
+          ? texts.question(name)
+          : texts[isLockOut ? 'lockedOut' : 'body'](sanitizeLine(admin), name)}
       </p>
       {isLockOut ? (
         card.phase === 'open' && (
-          <Button onClick={() => void run(() => reopenChat({}))}>{t.direct.replaced.reopen}</Button>
+          <Button
+            look={isAsked ? 'alarm' : 'plain'}
+            onClick={() => (isAsked ? setOpen(true) : setAskedIn(card.ref))}
+          >
+            {isAsked ? texts.confirm : texts.reopen}
+          </Button>
         )
       ) : (
         <Button look="primary" onClick={() => void run(() => openDirectChat({ group, who }))}>

@@ -247,7 +247,7 @@ function GroupLine(props: {
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupPreview group={group} />
-              {group.hasUnsent && !isSelected && (
+              {group.hasUnsent && (
                 <Clock className="group-unsent" size={12} role="img" aria-label={t.groups.unsent} />
               )}
               {unread > 0 && group.mentions > 0 && (

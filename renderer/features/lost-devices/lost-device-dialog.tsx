@@ -1,11 +1,11 @@
 /** “Lost their device?” for an admin: locks the member's devices out and, if she says so, gives their place to a newcomer. */
-import { Smartphone } from 'lucide-react';
 import { useState } from 'react';
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { plainName } from '../../../shared/names.ts';
+import { isLockedOut } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { skeletonOf } from '../../../shared/util/confusables.ts';
 import { useMinute } from '../../hooks/use-today.ts';
@@ -17,6 +17,7 @@ import {
   personEntryOf,
 } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ListButton } from '../../ui/menu/list-button.tsx';
 import { BoundedList } from '../contacts/bounded-list.tsx';
@@ -50,9 +51,15 @@ export function LostDeviceDialog(props: {
       </Dialog>
     );
   }
-  if (isPicking) {
+  // A lock-out that is done leaves only the question who the person is now.
+  const isDone = isLockedOut(who, status);
+  if (isPicking || (isDone && heir === undefined)) {
     return (
-      <Dialog title={texts.who(name)} onBack={() => pick(undefined)} onClose={onClose}>
+      <Dialog
+        title={texts.who(name)}
+        onBack={isDone ? undefined : () => pick(undefined)}
+        onClose={onClose}
+      >
         <p>{texts.pick(name)}</p>
         <BoundedList
           label={t.people.title}
@@ -70,13 +77,11 @@ export function LostDeviceDialog(props: {
       onClose={onClose}
     >
       {candidates.length > 0 && (
-        <ListButton
-          label={heir === undefined ? texts.open : texts.becomes(authorName(status, heir), name)}
-          {...(heir === undefined && { Icon: Smartphone })}
-          onClick={() => setPicking(true)}
-        >
-          {heir !== undefined && <MemberAvatar who={heir} size="large" />}
-        </ListButton>
+        <Button onClick={() => setPicking(true)}>
+          <span className="truncate">
+            {heir === undefined ? texts.open : texts.becomes(authorName(status, heir), name)}
+          </span>
+        </Button>
       )}
     </LockOutDialog>
   );

@@ -8,6 +8,8 @@ import './still-sending.css';
 /** How long a debt lasts before it is shown. A message has a clock of its own meanwhile. */
 const QUICK_MS = { actions: 200, messages: 2_000 };
 
+const FLOATS_MS = 1_500;
+
 function useIsStillSending(): boolean {
   const owed = useChat(({ app }) => app.owed ?? null);
   const delayFor = (next: Debt | null, shown: Debt | null): number =>
@@ -17,11 +19,12 @@ function useIsStillSending(): boolean {
   return (useDelayedValue(owed, delayFor, null) ?? actions) !== null;
 }
 
-/** It floats, so that nothing moves when it comes and goes. */
+/** At first it floats, so that nothing moves for a short wait. Then it takes a row of its own. */
 export function StillSending() {
   const isShown = useIsStillSending();
+  const isLasting = useDelayedValue(isShown, (next) => (next ? FLOATS_MS : 0), false);
   return (
-    <p className="still-sending" role="status">
+    <p className="still-sending" role="status" data-lasting={isShown && isLasting}>
       {isShown && t.mailbox.stillSending}
     </p>
   );

@@ -71,7 +71,7 @@ export function LostDeviceActions(props: CardProps) {
   return (
     <ListButton
       Icon={Lock}
-      label={t.contacts.lost.open}
+      label={hasDevice ? t.contacts.lost.open : t.contacts.lost.comeBack.open}
       onClick={() => openDialog({ kind: isOnlyAdmin ? 'only-admin' : 'lost-device', who })}
     />
   );

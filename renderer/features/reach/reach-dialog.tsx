@@ -25,7 +25,9 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.reach.title} onClose={onClose}>
       <ReachLine command={yes} />
-      {!isLocal && <p>{isClub ? `${explained} ${t.mailbox.club.sees}` : t.reach.reveals}</p>}
+      {reachOf(status) === 'anywhere' && (
+        <p>{isClub ? `${explained} ${t.mailbox.club.sees}` : t.reach.reveals}</p>
+      )}
       <Uninformed />
       {/* A browser would be left with no way to the others. */}
       {listens && (!isLocal || status.staysOut === true) && (

@@ -18,7 +18,7 @@ export function StayOutLink() {
   return (
     <>
       {' '}
-      {t.reach.reveals}{' '}
+      {!isOut && `${t.reach.reveals} `}
       {listens && (
         <Button
           look="link"

@@ -1,14 +1,17 @@
 /** Topic components outside the bar: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, FolderInput } from 'lucide-react';
+import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
+import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isClosedToUser, mayManage, topicById, topicsIn } from '../../store/topics.ts';
 import { Submenu } from '../../ui/menu/submenu.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 
@@ -69,15 +72,30 @@ export function MoveToTopicMenu(props: { readonly message: ShownText }) {
 
 /** Creates a topic and switches to it. */
 export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
-  const { getOrCreateTopic, selectTopic } = useActions();
+  const { getOrCreateTopic, reserveForAnnouncements, selectTopic } = useActions();
+  const mayAnnounce = useChat(({ status }) => isAdmin(status));
+  const [isAnnouncing, setAnnouncing] = useState(false);
 
   async function open(name: string) {
     const opened = await getOrCreateTopic({ name });
-    if (opened.ok) await selectTopic({ topic: opened.value });
-    return opened;
+    if (!opened.ok) return opened;
+    await selectTopic({ topic: opened.value });
+    return isAnnouncing ? reserveForAnnouncements({ topic: opened.value }) : opened;
   }
 
-  return <NameDialog {...t.topics.open} name="" onSave={open} onClose={onClose} />;
+  const { begin, forAdmins } = t.topics.announcements;
+  return (
+    <NameDialog {...t.topics.open} name="" onSave={open} onClose={onClose}>
+      {mayAnnounce && (
+        <ToggleField
+          label={begin}
+          hint={forAdmins}
+          checked={isAnnouncing}
+          onChange={setAnnouncing}
+        />
+      )}
+    </NameDialog>
+  );
 }
 
 export function RenameTopicDialog(props: {

@@ -46,7 +46,12 @@ export const direct = {
       label: 'Gesperrt',
       lockedOut: (admin: string, name: string) =>
         `${admin} hat die Geräte von ${name} gesperrt. Wer eines hat, könnte diesen Chat lesen, deshalb ist er geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
-      reopen: 'Wieder öffnen',
+      reopen: 'Wieder öffnen …',
+      question: (name: string) =>
+        `Hat ${name} dir persönlich gesagt, dass kein Gerät verloren ist? Sonst liest hier vielleicht jemand Fremdes mit.`,
+      confirm: 'Ja, öffnen',
+      risk: (name: string) => `Die Geräte von ${name} wurden gesperrt und lesen hier weiter mit.`,
+      closeAgain: 'Wieder schließen',
       body: (admin: string, name: string) =>
         `${admin} hat das neue Gerät von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,
       write: 'An das neue Gerät schreiben',

@@ -74,6 +74,7 @@ export const people = {
         `Die Geräte von ${name} bekommen in den angekreuzten Gruppen und in Chats zu zweit nichts Neues mehr, und der Link, mit dem ${name} kam, verfällt, endgültig.`,
       isNamesake: (name: string) => `Ja, das ist ${name} …`,
       lockingOut: 'Aussperren noch nicht gesendet',
+      removing: 'Entfernen noch nicht gesendet',
       unsentRow: (name: string) =>
         `Noch nicht gesendet: ${name} bekommt weiter die Nachrichten der anderen`,
       lockedOut: 'Geräte gesperrt',
@@ -96,8 +97,7 @@ export const people = {
       appointed: (name: string, people: readonly string[]) =>
         `Prüfe, wen ${name} zum Admin gemacht hat: ${and(people)}.`,
       lockOut: {
-        outlook: (name: string) =>
-          `${name} behält die Plätze und kann mit neuem Link zurückkommen.`,
+        outlook: (name: string) => `${name} bleibt Mitglied und kann mit neuem Link zurückkommen.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Wegen der älteren App von ${and(people)} wird ${name} hier vielleicht entfernt und verliert die Plätze.`,
         confirm: 'Sperren',
@@ -111,7 +111,7 @@ export const people = {
           `Das Lockstep von ${newcomer} ist dafür zu alt. Bitte zuerst um ein Update.`,
         becomes: (newcomer: string, name: string) => `${newcomer} tritt an die Stelle von ${name}`,
         outlook: (name: string) =>
-          `${name} bekommt Namen und Plätze nach dem Annehmen zurück, sobald dein Gerät wieder an war.`,
+          `${name} bekommt Namen und Plätze nach dem Annehmen zurück, sobald deine App davon erfährt.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Hier werden die Plätze von ${name} stattdessen frei, wegen der älteren App von ${and(people)}.`,
         passRights: (groups: readonly string[]) =>

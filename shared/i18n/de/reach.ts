@@ -22,7 +22,7 @@ export const reach = {
     reveals:
       'Öffentliche Server und Mitglieder sehen deine Internetadresse, aber kein Server sieht deine Nachrichten.',
     wouldReveal:
-      'Öffentliche Server und Mitglieder sehen dann die Internetadresse jedes Mitglieds. Nachrichten warten dort verschlüsselt.',
+      'Bisher geht sie nur in diesem Netz. Von überall sehen Mitglieder und öffentliche Server eure Internetadressen, und Nachrichten warten dort verschlüsselt.',
     yesReveals:
       'Damit sie von überall funktioniert, sehen Mitglieder und öffentliche Server eure Internetadressen. Nachrichten warten dort verschlüsselt.',
     question: 'Soll diese Gruppe auch von zu Hause funktionieren?',

@@ -48,8 +48,13 @@ export const direct = {
     replaced: {
       label: 'Locked out',
       lockedOut: (admin: string, name: string) =>
-        `${admin} has locked out ${name}’s devices. Whoever has one could read this chat, so it is closed. Unsent messages stay here.`,
-      reopen: 'Open it again',
+        `${name}’s devices were locked out by ${admin}. Whoever has one could read this chat, so it is closed. Unsent messages stay here.`,
+      reopen: 'Open it again…',
+      question: (name: string) =>
+        `Has ${name} told you in person that no device is lost? Otherwise a stranger may read all that you write here.`,
+      confirm: 'Yes, open it',
+      risk: (name: string) => `${name}’s devices were locked out, and still read this chat.`,
+      closeAgain: 'Close it again',
       body: (admin: string, name: string) =>
         `${admin} confirmed ${name}’s new device. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,
       write: 'Write to the new device',

@@ -57,7 +57,7 @@ export const onboarding = {
     groupName: 'Name of the group',
     groupNameExample: 'Lake weekend',
     name: 'Your name',
-    otherName: (name: string) => `Use another name than “${name}”`,
+    otherName: (name: string) => `Use another name for me than “${name}”`,
     memberAddress: 'Address',
     haveCode: 'I have a code',
     code: 'Code',

@@ -73,6 +73,7 @@ export const people = {
       lockedOut: 'Devices locked out',
       /** Until a relay or another member has the record. */
       lockingOut: 'Lock-out not sent yet',
+      removing: 'Removal not sent yet',
       unsentRow: (name: string) => `Not sent yet: ${name} still gets the others’ messages`,
       warning: (by: string, name: string, group: string) =>
         `${by} says that ${name} has lost a device, which still reads in ${group}.`,
@@ -93,7 +94,7 @@ export const people = {
       appointed: (name: string, people: readonly string[]) =>
         `Check whom ${name} has made admin: ${and(people)}.`,
       lockOut: {
-        outlook: (name: string) => `${name} keeps the seats, and can come back with a new link.`,
+        outlook: (name: string) => `${name} stays a member, and can come back with a new link.`,
         olderApps: (name: string, people: readonly string[]) =>
           `${name} may be removed here and lose the seats, because of the older app of ${and(people)}.`,
         confirm: 'Lock out',
@@ -107,7 +108,7 @@ export const people = {
           `${newcomer}’s Lockstep is too old for this. Ask for an update first.`,
         becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
         outlook: (name: string) =>
-          `${name} gets name and seats back after accepting, once your device has been on again.`,
+          `${name} gets name and seats back by accepting, when your app next hears of it.`,
         olderApps: (name: string, people: readonly string[]) =>
           `Here ${name}’s seats become free instead, because of the older app of ${and(people)}.`,
         passRights: (groups: readonly string[]) => `Also give back admin rights in ${and(groups)}`,

@@ -21,7 +21,7 @@ export const reach = {
     },
     reveals: 'Members and public servers see your internet address. No server sees your messages.',
     wouldReveal:
-      'Members and public servers then see everybody’s internet address. Messages wait sealed on those servers.',
+      'Now it works only in this network. From anywhere, members and public servers see everybody’s internet address, and messages wait sealed on those servers.',
     /** Beside the yes, where no question precedes it. */
     yesReveals:
       'To work from anywhere, it shows everybody’s internet address to members and public servers. Messages wait sealed on those servers.',
