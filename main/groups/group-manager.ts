@@ -141,6 +141,12 @@ export class GroupManager {
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of settingsStore.joins())
       await this.#openIfIdle(join.ref, resumeJoinParams(join));
+    // A kill may have come after a left group's folder had gone, and before its settings did.
+    for (const { leaving, ref } of settingsStore.groups()) {
+      const session = this.get(ref);
+      if (leaving !== undefined && session?.phase.kind === 'ended' && !this.#isShutDown)
+        await this.leavePermanently(session, leaving);
+    }
     if (!this.#isShutDown) await removeMarkedFolders(settingsStore.folder, logger);
   }
 

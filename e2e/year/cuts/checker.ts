@@ -130,6 +130,14 @@ async function measure(setting: Setting, first: Cut, last: Cut, ends: Ends): Pro
   return { untapped, back: await liveOn(setting, last, 'back'), never, last };
 }
 
+/** A further phone that rings makes nothing untrue that the screen has said. */
+function brokenPromises(expected: End, { facts, rings }: End): string {
+  return differenceOf(expected, {
+    facts,
+    rings: rings.filter((name) => expected.rings.includes(name)),
+  });
+}
+
 /** Returns what the cut's line says of it, and its faults. */
 async function judge(
   { tap }: Setting,
@@ -138,9 +146,9 @@ async function judge(
   { back, last, never, untapped }: Yardsticks,
 ): Promise<{ readonly state: string; readonly faults: string }> {
   const isAccepted = cut.looksDone || (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
-  const isVoid = !isAccepted && differenceOf(untapped, end) === '';
+  const isVoid = !isAccepted && ['', `but: ${tap.mayLeave}`].includes(differenceOf(untapped, end));
   const lost = isVoid ? '' : differenceOf(back, end);
-  const untrue = cut.looksDone ? differenceOf(await never(last), await never(cut)) : '';
+  const untrue = cut.looksDone ? brokenPromises(await never(last), await never(cut)) : '';
   const state = cut.looksDone ? 'looks done' : isAccepted ? 'accepted' : 'not accepted';
   const remark = isVoid
     ? ', void'

@@ -38,6 +38,8 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly looksDone?: (screen: ChatState) => boolean;
   /** The answer promises nothing, as in a dialog that goes on to show progress: until it looks done, a kill may leave nothing. */
   readonly isAcceptedWhenDone?: true;
+  /** A fact that the product keeps on purpose from a tap that was not accepted. */
+  readonly mayLeave?: string;
   /** It sends two things that each ring. */
   readonly ringsTwice?: true;
   /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */

@@ -153,7 +153,8 @@ export class GroupSession {
 
   /** See `Peer.debt`. */
   get debt(): Debt | null {
-    return this.openGroup?.peerHandle.newestInstance.debt ?? null;
+    const isRunning = this.phase.kind === 'open' || this.phase.kind === 'joining';
+    return isRunning ? (this.peerHandle?.newestInstance.debt ?? null) : null;
   }
 
   get #presenceView(): PresenceView {

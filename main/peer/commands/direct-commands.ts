@@ -52,7 +52,12 @@ export class DirectCommands {
         'only its founder can make a group a direct chat, while alone in it',
       );
     }
-    const invite = await membership.makeInvite({ until: 0, uses: 1 });
+    // A kill may have come between these two records.
+    const left = membership
+      .invites()
+      .find(({ device, uses }) => device === undefined && uses === 1);
+    const invite =
+      left === undefined ? await membership.makeInvite({ until: 0, uses: 1 }) : ok(left);
     if (!invite.ok) return invite;
     const terms = encodeDirectTerms({ ...addressee, inviteKey: invite.value.key });
     return (await outbox.sendWithoutEvent(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);

@@ -63,6 +63,8 @@ function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
 }
 
 export class MailPoster {
+  /** A relay has stored a whole letter since startup. */
+  hasPosted = false;
   readonly #deps: MailPosterDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => this.#deps.guard(() => this.#run()));
@@ -144,6 +146,7 @@ export class MailPoster {
       this.#isWoken = false;
       const planned = await this.#plan();
       isMore = planned !== null && (await this.#post(planned));
+      this.hasPosted ||= isMore;
       if (planned !== null && !isMore) this.#isWoken = true;
       this.#deps.onChange();
     }

@@ -29,8 +29,7 @@ import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends RunningMailboxDeps {
-  /** Null while the mailbox does not run. */
-  readonly onDebts: (debts: MailDebts | null) => void;
+  readonly onDebts: (debts: MailDebts) => void;
   readonly loadPushSender: (owner: MailPushSenderOwner) => Promise<MailPushSender>;
 }
 
@@ -254,8 +253,9 @@ export class MailboxLifecycle {
     const mailStore = await this.loadMailStore();
     if (mailStore === null) return;
     mailStore.updateSettings({ isOut });
-    await mailStore.save();
+    // Stored last: afterwards this device could not tell the others any more.
     await this.#startOrStop();
+    await mailStore.save();
   }
 
   /** Starts or stops the running mailbox. Calls are serialised. */

@@ -286,12 +286,18 @@ export class Mailbox implements StatusExtension {
     if (this.#mailboxLifecycle.isClosed) return;
     const { deliveries, unsent, ...due } = this.#deliveryStatus();
     const running = this.#running;
-    this.#deps.onDebts(
-      running && {
-        unsent: this.topology.absent.length === 0 ? null : unsent,
-        other: due.unwelcomed > 0 ? 'actions' : running.debt,
-      },
-    );
+    const hasAbsent = this.topology.absent.length > 0;
+    // A fork is no record. Every letter names it.
+    const owesFork =
+      this.#deps.options.fork?.kind === 'create' &&
+      (running === null
+        ? this.#mailboxLifecycle.isFetching
+        : hasAbsent && !running.hasPostedLetter);
+    this.#deps.onDebts({
+      unsent: running !== null && hasAbsent ? unsent : null,
+      other:
+        owesFork || (running !== null && due.unwelcomed > 0) ? 'actions' : (running?.debt ?? null),
+    });
     this.#status = this.#statusWith(due);
     const before = this.#reported;
     this.#reported = {

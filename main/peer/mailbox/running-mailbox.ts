@@ -75,6 +75,10 @@ export class RunningMailbox {
     return this.#numberedAt;
   }
 
+  get hasPostedLetter(): boolean {
+    return this.#parts.poster.hasPosted;
+  }
+
   /** Null unless this peer is joining. */
   get joiner(): MailJoiner | null {
     return this.#joiner;
@@ -90,9 +94,10 @@ export class RunningMailbox {
     if (this.#parts.groupSync.awaitsHeartbeat) this.wake();
   }
 
-  /** Whether work is under way that no record shows: a welcome's push, an upload, or the first preview of an invite. */
+  /** Whether work is under way that no record shows: a join request, a welcome's push, an upload, or the first preview of an invite. */
   get debt(): Debt | null {
-    if (this.#context.pushSender.isOwing || this.#parts.previewPoster.isPostingFirst)
+    const { pushSender } = this.#context;
+    if (pushSender.isOwing || this.#parts.previewPoster.isPostingFirst || this.#joiner?.isOwing)
       return 'actions';
     const { isTransferring, unposted } = this.transfers.status;
     return isTransferring === true && unposted > 0 ? 'messages' : null;
@@ -124,6 +129,7 @@ export class RunningMailbox {
   postGreetings(): void {
     this.retryRelays();
     this.#deps.guard(() => this.#joiner?.requester.postIfDue());
+    this.#context.onChange();
   }
 
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */

@@ -27,7 +27,7 @@ const POLL_MS = 500;
 const UNCONFIRMED_MS_MAX = 30_000;
 
 export interface MailDebts {
-  /** The user's records that no relay or device has; null while all devices are connected, and nothing is posted. */
+  /** The user's records that no relay or device has; null while nothing is posted, as when all devices are connected. */
   readonly unsent: readonly MessageId[] | null;
   /** Welcomes, pushes, uploads and previews. */
   readonly other: Debt | null;
@@ -103,8 +103,8 @@ export class Debts implements StatusExtension {
     this.#settle((id, unsent) => (unsent.seq ?? Infinity) <= seq || id <= newest);
   }
 
-  onMail(mail: MailDebts | null): void {
-    const unsent = mail?.unsent ?? null;
+  onMail(mail: MailDebts): void {
+    const { unsent } = mail;
     this.#mail = mail;
     // The mailbox's state knows what an earlier run has left.
     if (unsent !== null && !this.#hasEarlierRun) {

@@ -71,6 +71,8 @@ export const DEVICE_TAPS = {
     prepare: (scene) => Promise.resolve(scene.device(NEW_PHONE)),
     request: 'confirmDevice',
     args: pair,
+    // The confirmed device is listed before it gets any invite, so that it can always be retired.
+    mayLeave: 'Ben.phone has another device',
     looksDone: (screen) => screen.app.devices?.initiator?.kind === 'linked' && !isOwing(screen),
     isAcceptedWhenDone: true,
   },

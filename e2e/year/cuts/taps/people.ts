@@ -34,7 +34,9 @@ function withBenInvited(scene: Scene): Promise<unknown> {
   return foundCommittee(scene, 'Ben');
 }
 
-function isRequestPosted({ phase }: ChatState): boolean {
+function isRequestPosted(screen: ChatState): boolean {
+  const { phase } = screen;
+  if (isOwing(screen)) return false;
   return (
     phase.kind === 'open' ||
     (phase.kind === 'joining' && ['checking', 'posted'].includes(phase.mail ?? ''))

@@ -1,4 +1,5 @@
 /** Keeps a joining peer's join request on the relays until it is answered. It needs no invite link, only the admission signed with one. */
+import { files } from '#platform/files';
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { type SignedSubscription, subscriptionIn } from '../../../../shared/push/section.ts';
@@ -50,6 +51,8 @@ export class JoinRequester {
   /** The post that still waits for the rate limit; null once its request is built. */
   #queuedPost: Promise<void> | null = null;
   #hasFailed = false;
+  /** The last post has reached a relay, though perhaps too few. */
+  #isStored = false;
 
   constructor(deps: JoinRequesterDeps) {
     this.#deps = deps;
@@ -65,6 +68,13 @@ export class JoinRequester {
     const { checkedOptions, greetings, mailStore } = this.#deps;
     const { features, invite } = mailStore.data.joining ?? {};
     return greetings.isDue || (invite !== undefined && features !== checkedOptions.features);
+  }
+
+  /** No relay has the request, or its newest greeting. */
+  get isOwing(): boolean {
+    const { greetings, mailStore } = this.#deps;
+    const isFirstDue = mailStore.data.joining?.requestedAt === 0 && !this.hasExpiredUnposted;
+    return isFirstDue || (greetings.isDue && !(this.#hasFailed && this.#isStored));
   }
 
   /** The last post has reached too few relays. */
@@ -107,7 +117,9 @@ export class JoinRequester {
     const { admission, greetings, groupId, keys, network, origin, mailStore } = this.#deps;
     const { key, tag } = rendezvousOf(groupId, admission.invite.key);
     let records: readonly Message[] = [];
-    const build = (): Promise<OutgoingEvent> => {
+    const build = async (): Promise<OutgoingEvent> => {
+      // A browser writes late, and a request must not outlive the stored join that awaits its answer.
+      await files.documents.whenDurable();
       this.#queuedPost = null;
       records = greetings.sign(origin);
       const signed = mailStore.data.subscriptions[keys.identity.publicKey];
@@ -121,7 +133,7 @@ export class JoinRequester {
         features: this.#deps.checkedOptions.features,
         pushedAt: mailStore.data.joining?.pushedAt,
       };
-      return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
+      return { signer: keys.signer, tag, content: sealJoinRequest(request, key) };
     };
     const result = await postStamped(this.#deps, {
       relays,
@@ -131,6 +143,7 @@ export class JoinRequester {
     });
     if (this.#abort.signal.aborted) return;
     const copies = result?.storedAt.length ?? 0;
+    this.#isStored = copies > 0;
     this.#hasFailed = copies < Math.min(2, relays.length);
     this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;

@@ -66,6 +66,7 @@ export class MailJoiner {
   #hasRefusalMail = false;
   #isUnanswered = false;
   #hasTriedPush = false;
+  #areRelaysRead = false;
   #isClosed = false;
   /** The newest posted greeting, until the other guests are known and can be notified of it. */
   #greetingToPush: Greeting | undefined;
@@ -185,6 +186,13 @@ export class MailJoiner {
     return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestPushed;
   }
 
+  /** The request, a greeting or the join pushes have yet to leave. */
+  get isOwing(): boolean {
+    if (this.#deps.mailStore.data.joining?.isRefused === true) return false;
+    const mayNotify = this.#maySendJoinPush && !this.#areRelaysRead;
+    return this.requester.isOwing || this.willNotify || mayNotify;
+  }
+
   #onChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
     this.#notifyGuests();
@@ -212,6 +220,8 @@ export class MailJoiner {
   async #whenRelaysRead(): Promise<void> {
     await this.#previewReader?.whenRead();
     if (this.#otherGuests !== null) await waitAtMost(this.#otherGuests.whenRead(), GUESTS_READ_MS);
+    this.#areRelaysRead = true;
+    if (!this.#isClosed) this.#deps.onChange();
   }
 
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */
