@@ -7,7 +7,7 @@ import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
-import { type BlockChoice, lastIdsOf } from '../user/address-book.ts';
+import { type BlockChoice, currentIdsOf } from '../user/address-book.ts';
 import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
@@ -74,7 +74,7 @@ export class DirectInbox {
 
   #storeBlock(contact: Contact, choice: BlockChoice): void {
     const byId = (this.#directStore.data.blocks ??= {});
-    for (const id of lastIdsOf(contact)) byId[id] = lastWriteOf(byId[id], choice);
+    for (const id of currentIdsOf(contact)) byId[id] = lastWriteOf(byId[id], choice);
     const inbox = this.#directStore.inboxOf(contact.carrier.origin);
     if (applyBlock(inbox, { person: contact.person, ...choice })) inbox.told = [];
   }

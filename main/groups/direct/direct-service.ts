@@ -46,7 +46,7 @@ import { DirectStore } from './direct-store.ts';
 import { directViewOf, titleSuffixesOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
-import { closeLostChats } from './lost-partners.ts';
+import { closeLostChats, lockedOutIn } from './lost-partners.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { OpenWindows } from '../user/windows.ts';
@@ -168,7 +168,9 @@ export class DirectService {
         closeLostChats(this.#finder(), this.#deps.manager.list());
         return ok(null);
       }
-      if (session?.directChat.overruleLockOut() !== true) return notReady(t.errors.notPossible);
+      const lockedOut = lockedOutIn(this.#finder()).map(({ person }) => person);
+      if (session?.directChat.overruleLockOut(lockedOut) !== true)
+        return notReady(t.errors.notPossible);
       const opened = await session.opener.reopenGroup();
       return opened.ok ? opened : notReady(opened.error.message);
     });
@@ -279,6 +281,8 @@ export class DirectService {
     this.#inbox.spreadBlocks();
     await this.#finishFoundings();
     await this.#finishAcceptances();
+    // These may have added a chat.
+    closeLostChats(this.#finder(), this.#deps.manager.list());
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {

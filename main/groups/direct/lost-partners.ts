@@ -1,27 +1,48 @@
 /** Closes the chats with each person whom an admin has locked out or replaced. Nothing moves to the new person, whom only the admin vouches for. */
+import type { PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { lockerOf, nameOf } from '../user/address-book.ts';
+import { type AddressBook, lockerOf, nameOf } from '../user/address-book.ts';
+import type { Contact } from '../user/through-carrier.ts';
 import type { ChatFinder } from './chat-finder.ts';
 
 export function closeLostChats(finder: ChatFinder, sessions: readonly GroupSession[]): void {
-  for (const carrier of finder.groups) {
-    const { members } = carrier.status;
+  for (const lost of lockedOutIn(finder)) {
+    const { carrier, locker, person } = lost;
     const group = carrier.session.ref;
-    for (const { key: person } of personsOf(members)) {
-      const locker = lockerOf({ carrier, person });
-      if (locker === undefined) continue;
-      const devices = devicesOf(person, members);
-      const heir = devices.find(({ replacedBy }) => replacedBy !== undefined)?.replacedBy;
-      const admin = nameOf({ carrier, person: locker });
-      const closed = sessions.filter(({ directChat: { replacement: known } }) => {
-        return known?.isLockOut === true && known.group === group && known.who === person;
-      });
-      const open = devices.flatMap(({ key }) => finder.sessionsWithDevice(carrier, key));
-      for (const { directChat } of [...open, ...closed]) {
-        if (heir === undefined) directChat.onPartnerLockedOut({ admin, group, who: person });
-        else directChat.onPartnerReplaced({ admin, group, who: heir });
-      }
+    const heir = devicesOf(person, carrier.status.members).find(
+      (one) => one.replacedBy,
+    )?.replacedBy;
+    const admin = nameOf({ carrier, person: locker });
+    const closed = sessions.filter(({ directChat: { replacement: known } }) => {
+      return known?.isLockOut === true && known.group === group && known.who === person;
+    });
+    const open = [lost, ...stillMemberAs(finder.book, lost, heir)].flatMap((contact) =>
+      devicesOf(contact.person, contact.carrier.status.members).flatMap(({ key }) =>
+        finder.sessionsWithDevice(contact.carrier, key),
+      ),
+    );
+    for (const { directChat } of [...open, ...closed]) {
+      if (heir === undefined) directChat.onPartnerLockedOut({ admin, group, who: person });
+      else directChat.onPartnerReplaced({ admin, group, who: heir });
     }
   }
+}
+
+export function lockedOutIn({
+  groups,
+}: ChatFinder): readonly (Contact & { readonly locker: PersonKey })[] {
+  return groups.flatMap((carrier) =>
+    personsOf(carrier.status.members).flatMap(({ key: person }) => {
+      const locker = lockerOf({ carrier, person });
+      return locker === undefined ? [] : { carrier, person, locker };
+    }),
+  );
+}
+
+/** The lost devices in the groups that have not locked them out. None if an admin has confirmed that one was found again. */
+function stillMemberAs(book: AddressBook, lost: Contact, heir?: PersonKey): readonly Contact[] {
+  const same = book.everywhere(lost);
+  if (same.some(({ person }) => person === heir)) return [];
+  return same.filter((contact) => contact.carrier !== lost.carrier && book.isLost(contact));
 }

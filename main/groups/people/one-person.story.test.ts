@@ -107,17 +107,19 @@ test('a block outlasts the group in which it began, and one unblock lifts it eve
 
 test('a lock-out closes the chats of two, until their owner opens them again', async () => {
   const [ada, ben, lost] = await open('Ada', 'Ben', 'Cleo');
-  await meet('Lab', ada, ben, lost);
+  for (const name of ['Lab', 'Choir']) await meet(name, ada, ben, lost);
   await chat(ben, lost, 'Lab');
   await ben.say('Cleo', 'before');
   await untilChatting(ben, lost, ['before']);
-  const [group, people] = [ben.group('Cleo').ref, [placeOf(lost, 'Lab', ada)]];
+  const group = ben.group('Cleo').ref;
+  const people = ['Lab', 'Choir'].map((name) => placeOf(lost, name, ada));
   valueOf(await requestsOf(ada).lockOut({ people, heir: null, passesRights: false }));
   await until(() => expect(ben.manager.get(group).card().replacement?.isLockOut).toBe(true));
   expect((await ben.session.drafts.sendText({ group, text: 'code', replyTo: null })).ok).toBe(
     false,
   );
 
+  await until(() => expect(ben.status('Choir').members.some((one) => one.retired)).toBe(true));
   valueOf(await ben.direct.reopenChat({ group, isOpen: true }));
   await ben.quit().then(() => ben.start());
   await until(() => expect(ben.group('Cleo').hasConnectedPeer).toBe(true));
@@ -148,4 +150,50 @@ test('a group that replaces one with a lost admin leaves a last message there, a
   valueOf(await requestsOf(ben).startGroupWith({ groupName: 'New club', people, succeeds }));
   await until(() => expect(cleo.texts('Club').join()).toContain('“New club”'));
   expect(ben.card('Club').isArchived).toBe(true);
+});
+
+/** Cleo's device is locked out of the lab, and is still in the choir. */
+async function halfLockedOut() {
+  const [ada, ben, lost, heir] = await open('Ada', 'Ben', 'Cleo', 'New');
+  await meet('Lab', ada, ben, lost, heir);
+  await meet('Choir', lost, ben);
+  await untilContacts(ben, ['Ada 1', 'Cleo 2', 'New 1']);
+  const people = [placeOf(lost, 'Lab', ada)];
+  const newcomer = placeOf(heir, 'Lab', ada);
+  valueOf(await requestsOf(ada).lockOut({ people, heir: newcomer, passesRights: false }));
+  await until(() => expect(ben.status('Lab').members.some((one) => one.retired)).toBe(true));
+  return { ben, heir, lost };
+}
+
+test.each(['Ben', 'Cleo'])(
+  'a chat that %s begins in a group which still has the lost device is closed',
+  async (who) => {
+    const { ben, lost } = await halfLockedOut();
+    if (who === 'Ben') valueOf(await writeTo(ben, 'Choir', 'Cleo'));
+    else await chat(lost, ben, 'Choir');
+    const session = ben.manager.list().find(({ directChat }) => directChat.isDirect);
+    await until(() => expect(session.card().replacement?.isLockOut).toBe(true));
+    expect(invitersAt(lost)).toEqual([]);
+  },
+);
+
+test('a block of the thief does not reach the owner who comes back', async () => {
+  const { ben, heir, lost } = await halfLockedOut();
+  valueOf(await writeTo(lost, 'Choir', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Cleo']));
+  valueOf(await answer(ben, 'block'));
+  valueOf(await answerInvitation(heir, ['Lab']));
+  await until(() => expect(ben.status('Lab').members.some((one) => one.isInherited)).toBe(true));
+  valueOf(await writeTo(heir, 'Lab', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Cleo']));
+});
+
+test('a chat keeps the nickname of the only group', async () => {
+  const [ada, ben] = await open('Ada', 'B');
+  await meet('Game', ada, ben);
+  valueOf(await requestsOf(ben).setNameInGroup({ group: ben.group('Game').ref, name: 'Dragon' }));
+  await chat(ada, ben, 'Game');
+  await until(() => expect(selfIn(ben, 'Ada').name).toBe('Dragon'));
+  valueOf(await requestsOf(ben).setProfileName({ name: 'Ben Example' }));
+  expect(selfIn(ben, 'Ada').name).toBe('Dragon');
 });

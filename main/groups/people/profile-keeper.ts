@@ -121,6 +121,10 @@ export class ProfileKeeper {
     const { data } = this.#document;
     const names = new Set([...(data.formerNames ?? []), this.shownName(context)]);
     data.formerNames = [...names].slice(-FORMER_NAMES_MAX);
+    // A chat has begun under the name in its group.
+    const nicknames = context.book.groups.filter((one) => this.#keepsName(one)).map(ownNameIn);
+    for (const chat of context.memberships.filter(({ status }) => status.direct !== undefined))
+      if (nicknames.includes(ownNameIn(chat))) this.#setKeepsName(chat, true);
   }
 
   async setName(context: PeopleContext, value: string): Promise<Outcome> {
@@ -190,10 +194,10 @@ export class ProfileKeeper {
       return;
     const { data } = this.#document;
     const before = data.profile;
+    if (mergeProfiles(before, note.profile).name !== before.name) this.#rememberName(context);
     const merged = mergeProfiles(before, note.profile);
     if (!isDeepEqual(merged, before)) {
       this.#trackGroups(context);
-      if (merged.name !== before.name) this.#rememberName(context);
       if (merged.picture?.file?.hash !== before.picture?.file?.hash) data.bytes = undefined;
       Object.assign(data, { profile: merged, told: [] });
       for (const { origin, ref } of context.settingsStore.groups()) {

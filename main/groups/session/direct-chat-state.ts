@@ -1,6 +1,6 @@
 /** What this device knows about a direct chat apart from its log: its colours, the texts sent ahead, and the partner's departure or replacement. */
 import type { ChatColours, GroupCard } from '../../../shared/ipc/contract.ts';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -96,12 +96,11 @@ export class DirectChatState {
       this.#close({ ...lockOut, isLockOut: true });
   }
 
-  /** The lock-out may be a mistake, or void. False if none has closed the chat. The peer is read-only until its next start. */
-  overruleLockOut(): boolean {
-    const { openDespite = [], replacement } = this.#context.groupSettings ?? {};
-    if (replacement?.isLockOut !== true) return false;
-    const overruled = [...openDespite, replacement.who];
-    this.#context.updateSettingsNow({ replacement: undefined, openDespite: overruled });
+  /** Opens the chat although these members are `lockedOut`. False if no lock-out has closed it. The peer is read-only until its next start. */
+  overruleLockOut(lockedOut: readonly PersonKey[]): boolean {
+    if (this.#context.groupSettings?.replacement?.isLockOut !== true) return false;
+    const openDespite = lockedOut.length === 0 ? undefined : [...lockedOut];
+    this.#context.updateSettingsNow({ replacement: undefined, openDespite });
     return true;
   }
 

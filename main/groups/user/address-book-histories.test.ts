@@ -48,7 +48,7 @@ const STEPS = {
     if (some) some.member.name = random.pick(NAMES);
   },
   block({ finder, inbox }, random, _, some) {
-    if (!some) return;
+    if (!some || some.member.human.isLost) return;
     const { human, key } = some.member;
     human.isBlocked = random.chance(0.6);
     inbox.setBlocked(finder().book.find({ group: some.group, who: key }), human.isBlocked);
@@ -85,7 +85,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('history %i', (seed) => {
         all.members.get(group).some((one) => one.human === human && one.retired),
       );
       expect(new Set(book.everywhere(contact))).toEqual(new Set(same.map(contactOf)));
-      expect(book.isBlocked(contact), `step ${step}`).toBe(human.isBlocked);
+      if (!retired) expect(book.isBlocked(contact), `step ${step}`).toBe(human.isBlocked);
       expect(book.isLost(contact)).toBe(isKnownLost && !retired);
       expect(nameOf(contact).startsWith(name)).toBe(true);
     }

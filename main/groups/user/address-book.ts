@@ -115,13 +115,18 @@ export class AddressBook {
     return [contact, ...linkedTo(contact, indexed(this.#contacts, allIds), allIds)];
   }
 
-  /** The last choice that the user has made about this person in any group, or about the member whose heir they are. */
+  /**
+   * The last choice that the user has made about this person in any group, or about the member whose heir they are. One about a lost device
+   * may be about its thief, and so doesn't reach its owner.
+   */
   blockOf(contact: Contact): BlockChoice | undefined {
     const { blocks } = this.#known;
     if (blocks === undefined || blocks.size === 0) return undefined;
-    const choices = this.everywhere(contact)
-      .flatMap((one) => [markOf(one), ...lastIdsOf(one), ...forebearsOf(one).map(markOf)])
-      .flatMap((mark) => blocks.get(mark) ?? []);
+    const isLost = this.isLost(contact);
+    const same = this.everywhere(contact).filter((one) => this.isLost(one) === isLost);
+    const ids = same.flatMap(currentIdsOf).filter((id) => this.#lostIds.has(id) === isLost);
+    const places = same.flatMap((one) => [one, ...forebearsOf(one)]).map(markOf);
+    const choices = [...places, ...ids].flatMap((mark) => blocks.get(mark) ?? []);
     return choices.length === 0 ? undefined : choices.reduce(lastWriteOf);
   }
 
@@ -186,12 +191,12 @@ function idsOf(devices: readonly MemberDevice[]): readonly string[] {
   return devices.flatMap(({ deviceId }) => deviceId ?? []);
 }
 
-function currentIdsOf({ carrier, person }: Contact): readonly string[] {
+export function currentIdsOf({ carrier, person }: Contact): readonly string[] {
   return idsOf(currentDevicesOf(person, carrier.status));
 }
 
 /** For a person who is locked out, the ids of the retired devices. */
-export function lastIdsOf({ carrier: { status }, person }: Contact): readonly string[] {
+function lastIdsOf({ carrier: { status }, person }: Contact): readonly string[] {
   const current = currentDevicesOf(person, status);
   return idsOf(current.length > 0 ? current : devicesOf(person, status.members));
 }
