@@ -220,6 +220,7 @@ test.each([
   ['silent', /when Ada is online, on the same Wi-Fi/],
   ['no-peer', /leads to another program\. Ask whoever invited you/],
   ['joining', /Somebody else is waiting there, too/],
+  ['kept-away', /macOS keeps Lockstep.*Apple’s Terminal/],
   ['own-address', /^This one works only on the same Wi-Fi.*Ask for a new one/],
   ['other-group', /^Needs a new invitation/],
 ] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {

@@ -410,6 +410,8 @@ export type WarningCode =
 /** Why joining through an address failed. */
 export type JoinFailureCause =
   | 'silent'
+  /** macOS denies local network access, or the host is off. */
+  | 'kept-away'
   /** Another kind of program answers. */
   | 'no-peer'
   /** The peer at that address is itself still joining. */

@@ -44,6 +44,7 @@ function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): str
 /** Causes of a failed connection attempt, ordered by how likely a member is to answer at that address later, likeliest first. */
 const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
   'joining',
+  'kept-away',
   'silent',
   'other-group',
   'no-peer',

@@ -408,7 +408,7 @@ export function needsInvitation(phase: JoiningPhase): boolean {
 
 /** Whether joining is blocked by something other than all members being offline. */
 export function isStuck({ joinFailure = 'silent', isLocalProblem }: JoiningPhase): boolean {
-  return isLocalProblem === true || (joinFailure !== 'silent' && joinFailure !== 'joining');
+  return isLocalProblem === true || !['silent', 'kept-away', 'joining'].includes(joinFailure);
 }
 
 /** The extent of a conversation's final part, and some of its rows. */

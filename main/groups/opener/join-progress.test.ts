@@ -26,3 +26,10 @@ test('a club server’s obstacle shows until a relay is usable', () => {
   progress.applyMailboxStatus({ state: 'joining', relays: [...relays, { state: 'ok' }] });
   expect(progress.phase.server).toBeUndefined();
 });
+
+test('an address that macOS may block is not hidden by a silent one', () => {
+  const progress = new JoinProgress({ kind: 'address', parsedLink: null, seeds: [] });
+  progress.applyWarning({ code: 'UNREACHABLE', about: '10.8.0.2:6001', joinFailure: 'silent' });
+  progress.applyWarning({ code: 'UNREACHABLE', about: '10.0.0.2:6001', joinFailure: 'kept-away' });
+  expect(progress.phase.joinFailure).toBe('kept-away');
+});

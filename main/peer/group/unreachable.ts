@@ -3,6 +3,8 @@ import type { JoinFailureCause, PeerError } from '../../../shared/model.ts';
 
 const FAILURE_TEXTS: Readonly<Record<JoinFailureCause, string>> = {
   silent: 'does not answer',
+  'kept-away':
+    'is off, or macOS keeps this program from the local network (start it from Apple’s Terminal)',
   'no-peer': 'is no Lockstep peer',
   joining: 'has no group itself yet',
   'own-address': 'is the address of this computer itself',

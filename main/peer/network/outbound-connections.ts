@@ -47,6 +47,12 @@ const REDIAL_OUTCOMES: Readonly<Record<DialFailure['kind'], RedialOutcome>> = {
   cut: 'cut',
   foreign: 'unknown',
   silent: 'unknown',
+  'kept-away': 'unknown',
+};
+
+const JOIN_FAILURES: Readonly<Partial<Record<DialFailure['kind'], JoinFailureCause>>> = {
+  foreign: 'no-peer',
+  'kept-away': 'kept-away',
 };
 
 /** A connection whose handshake is complete. */
@@ -290,7 +296,7 @@ export class OutboundConnections {
     if (target === null) return;
     if (target.seed) {
       const silence = this.#isOwnButClosed(address) ? 'own-address' : 'silent';
-      this.#reportJoinFailure(address, kind === 'foreign' ? 'no-peer' : silence, why);
+      this.#reportJoinFailure(address, JOIN_FAILURES[kind] ?? silence, why);
     }
     this.#owner.deps.guard(() => this.#dialThroughRelay(target, address));
     const { id } = target;

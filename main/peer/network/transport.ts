@@ -47,9 +47,10 @@ export interface Channel<Stream extends ByteStream = ByteStream> {
 export interface DialFailure {
   /**
    * `refused`: nothing listens there. `cut`: the remote end accepted, and closed before the channel was encrypted. `foreign`: another
-   * kind of program listens there. `silent`: a timeout, or no route.
+   * kind of program listens there. `silent`: a timeout, or no route. `kept-away`: no route into an own subnet on macOS, which
+   * also reports a missing local network permission that way.
    */
-  readonly kind: 'refused' | 'cut' | 'foreign' | 'silent';
+  readonly kind: 'refused' | 'cut' | 'foreign' | 'silent' | 'kept-away';
   /** The system's error, for logs. */
   readonly why: string;
 }

@@ -3,16 +3,17 @@ import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { probePort } from './port-probe.ts';
+import { TlsTransport } from './tls-transport.ts';
 
 /** The error of the next connection attempt, and its delay. */
 let answer = { code: '', afterMs: 0 };
 
 vi.mock('node:net', async (original) => ({
   ...(await original<typeof import('node:net')>()),
-  connect: () => {
+  connect: ({ host: address }) => {
     const socket = new EventEmitter();
     const failed = setTimeout(() => {
-      socket.emit('error', Object.assign(new Error(answer.code), { code: answer.code }));
+      socket.emit('error', Object.assign(new Error(answer.code), { code: answer.code, address }));
       socket.emit('close');
     }, answer.afterMs);
     return Object.assign(socket, {
@@ -50,4 +51,14 @@ test.each([
   const examined = probePort({ host: '192.168.1.9', port: 6001 }, platform);
   await vi.advanceTimersByTimeAsync(5_000);
   expect(await examined).toBe(expected);
+});
+
+test.each([
+  ['192.168.1.9', 'kept-away'],
+  ['10.0.0.9', 'silent'],
+])('on macOS, a dial to %s without a route fails as %s', async (host, kind) => {
+  answer = { code: 'EHOSTUNREACH', afterMs: 0 };
+  const dialled = new TlsTransport(undefined, 'darwin').dial({ host, port: 6001 });
+  await vi.advanceTimersByTimeAsync(0);
+  expect(await dialled).toMatchObject({ error: { kind } });
 });

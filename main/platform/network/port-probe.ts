@@ -13,7 +13,10 @@ export async function probePort(
   platform: NodeJS.Platform = process.platform,
 ): Promise<AddressProbeResult> {
   const { host } = address;
-  const transport = new TlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
+  const transport = new TlsTransport(
+    platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS,
+    platform,
+  );
   const dialled = await transport.dial(address);
   if (dialled.ok) {
     dialled.value.stream.destroy();
@@ -23,9 +26,7 @@ export async function probePort(
   if (kind === 'refused') return 'not-running';
   if (kind === 'cut' || kind === 'foreign') return 'other-program';
   if (why === 'ENOTFOUND' || why === 'EAI_AGAIN') return 'no-name';
-  if (isInOwnSubnet(host)) {
-    // macOS fails at once with this code if the app lacks the local network permission.
-    return platform === 'darwin' && why === 'EHOSTUNREACH' ? 'kept-away' : 'silent';
-  }
+  if (kind === 'kept-away') return kind;
+  if (isInOwnSubnet(host)) return 'silent';
   return isPrivateHost(host) ? 'other-network' : 'behind-router';
 }

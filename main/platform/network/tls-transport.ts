@@ -44,7 +44,7 @@ import { type OverdueHandler, StepTimer } from '../../peer/network/step-timer.ts
 import { TcpListener } from './listener.ts';
 import { currentHosts, latestInterfaces, readRoute, watchNetwork } from './network-watch.ts';
 import { answerInviteRequest, INVITE_REQUEST_PROTOCOL } from './invite-request.ts';
-import { originOf, whereaboutsOf } from './subnets.ts';
+import { isInOwnSubnet, originOf, whereaboutsOf } from './subnets.ts';
 import { connectTcp } from './tcp-connect.ts';
 
 /** The only version that peers accept. */
@@ -58,6 +58,7 @@ const DHT_ONLY: DialFailure = { kind: 'silent', why: 'reached through the intern
 /** Opens nothing before `listen` or `dial`. */
 export class TlsTransport implements Transport<Duplex> {
   readonly #connectMs: number;
+  readonly #platform: NodeJS.Platform;
   /** Aborts each dial that is under way. */
   readonly #dialling = new Set<() => void>();
   /** The open sockets of both directions: dialled and accepted. */
@@ -70,7 +71,8 @@ export class TlsTransport implements Transport<Duplex> {
   #unwatch = (): void => undefined;
 
   /** `connectMs`: when a TCP connect is overdue. */
-  constructor(connectMs = CONNECT_MS) {
+  constructor(connectMs = CONNECT_MS, platform: NodeJS.Platform = process.platform) {
+    this.#platform = platform;
     this.#connectMs = connectMs;
   }
 
@@ -198,7 +200,7 @@ export class TlsTransport implements Transport<Duplex> {
         settle(err(NO_ANSWER));
       };
       const failed = (error: NodeJS.ErrnoException): void => {
-        settle(err(failureOf(error, socket !== null)));
+        settle(err(failureOf(error, socket !== null, this.#platform)));
       };
       const steps = new StepTimer(abort, onOverdue);
       const connectMs = this.#connectMs + Math.min(patienceMs, CONNECT_MS);
@@ -307,9 +309,15 @@ export function remoteAddressOf({ remoteAddress = '', remotePort = 0 }: Socket):
   return formatAddress({ host: remoteAddress, port: remotePort });
 }
 
-function failureOf(error: NodeJS.ErrnoException, isConnected: boolean): DialFailure {
+function failureOf(
+  error: NodeJS.ErrnoException & { readonly address?: string },
+  isConnected: boolean,
+  platform: NodeJS.Platform,
+): DialFailure {
   const why = error.code ?? error.message;
   if (why === 'ECONNREFUSED') return { kind: 'refused', why };
   if (why === 'ECONNRESET' || why === 'EPIPE') return { kind: 'cut', why };
+  if (platform === 'darwin' && why === 'EHOSTUNREACH' && isInOwnSubnet(error.address ?? ''))
+    return { kind: 'kept-away', why };
   return { kind: isConnected ? 'foreign' : 'silent', why };
 }

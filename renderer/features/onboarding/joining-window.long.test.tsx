@@ -129,6 +129,7 @@ test('a phone whose invitation has ended is offered its backup and its recovery 
 test.each([
   ['10.0.0.2:6001', 'silent', true],
   ['10.0.0.2:6001', 'no-peer', true],
+  ['10.0.0.2:6001', 'kept-away', false],
   ['10.0.0.2:6002', 'silent', false],
 ])(
   'a guest at %s (%s) is told to look for the port: %s',

@@ -281,7 +281,8 @@ function BackgroundJoinHint() {
   );
 }
 
-function mayLackPort({ invited, isLocalProblem, joinLabel }: JoiningPhase): boolean {
+function mayLackPort({ invited, isLocalProblem, joinFailure, joinLabel }: JoiningPhase): boolean {
+  if (joinFailure === 'kept-away') return false;
   return invited === undefined && isLocalProblem !== true && hasDefaultPort(joinLabel);
 }
 
@@ -291,6 +292,7 @@ function adviceFor(phase: JoiningPhase): string {
   if (isLocalProblem === true) return hint ?? '';
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
+  if (joinFailure === 'kept-away') return t.joining.leads['kept-away'];
   if (phase.invited === undefined) return t.nearby.nobodyAt(joinLabel);
   if (phase.invited.isByServer === true) return t.club.admits;
   return t.joining.needed[addressScopeOf([joinLabel])](inviterIn(phase));

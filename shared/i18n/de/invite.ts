@@ -239,7 +239,7 @@ export const invite = {
       silent: (who: string) =>
         `${who} ist in deinem Netz und antwortet nicht. Der Computer ist aus, oder seine Firewall sperrt dich aus. Derselbe Test auf dem anderen Computer zeigt, wie man dich hereinlässt.`,
       'kept-away': (who: string) =>
-        `${who} ist in deinem Netz und nicht zu erreichen. Der Computer ist aus, oder macOS lässt Lockstep nicht in dein Netz. Öffne in den Systemeinstellungen „Datenschutz & Sicherheit“ und dort „Lokales Netzwerk“, und erlaube es Lockstep oder dem Programm, aus dessen Terminal du es gestartet hast, etwa iTerm oder VS Code. Ist es schon erlaubt, schalte es dort aus und wieder ein.`,
+        `${who} ist in deinem Netz und nicht zu erreichen. Der Computer ist aus, oder macOS lässt Lockstep nicht in dein Netz. Hast du Lockstep in iTerm, VS Code oder Ähnlichem gestartet, beende es und starte es in Apples Terminal. Sonst erlaube es in den Systemeinstellungen unter „Datenschutz & Sicherheit“, „Lokales Netzwerk“. Ist es schon erlaubt, schalte es dort aus und wieder ein.`,
       'other-network': (who: string, place: string) =>
         `${who} war zuletzt in einem anderen Netz, unter ${place}.`,
       'behind-router': (who: string, place: string) =>

@@ -171,6 +171,8 @@ export const onboarding = {
       `Das Lockstep von ${who} ist zu alt, um mit deinem zu reden. Bitte dort um ein Update.`,
     joinFailures: {
       silent: (address: string) => `${address} antwortet nicht. Lockstep versucht es weiter.`,
+      'kept-away': (address: string) =>
+        `${address} ist nicht zu erreichen. Lockstep versucht es weiter.`,
       'no-peer': (address: string) =>
         `Unter ${address} antwortet ein anderes Programm. Lockstep versucht es weiter.`,
       joining: (address: string) =>
@@ -260,6 +262,8 @@ export const onboarding = {
     leads: {
       astray:
         'Hier führt diese Adresse zu einem anderen Computer als dem der Gruppe. Prüf die Adresse, oder bitte um eine Einladung.',
+      'kept-away':
+        'Der Computer ist aus, oder macOS lässt Lockstep nicht in dein Netz. Hast du Lockstep in iTerm, VS Code oder Ähnlichem gestartet, beende es und starte es in Apples Terminal. Sonst erlaube es in den Systemeinstellungen unter „Datenschutz & Sicherheit“, „Lokales Netzwerk“.',
       'no-peer':
         'Die Adresse, die du bekommen hast, führt zu einem anderen Programm. Bitte um eine neue Einladung.',
       joining:

@@ -245,7 +245,7 @@ export const invite = {
       silent: (who: string) =>
         `${who} is in your network and doesn’t answer. The computer is off, or its firewall keeps you out. This same test on that computer says how to let you in.`,
       'kept-away': (who: string) =>
-        `${who} is in your network and can’t be reached. The computer is off, or macOS keeps Lockstep from your network. In the System Settings, open Privacy & Security, then Local Network, and allow Lockstep, or the program from whose terminal you started it, such as iTerm or VS Code. If it is allowed already, switch it off and on again.`,
+        `${who} is in your network and can’t be reached. The computer is off, or macOS keeps Lockstep from your network. If you started Lockstep in iTerm, VS Code or the like, quit it and start it in Apple’s Terminal. Otherwise allow it in the System Settings, under Privacy & Security, Local Network. If it is allowed already, switch it off and on again.`,
       'other-network': (who: string, place: string) =>
         `${who} was last in another network, at ${place}.`,
       'behind-router': (who: string, place: string) =>

@@ -162,6 +162,7 @@ export const onboarding = {
     /** Reasons why an address does not lead to the group. */
     joinFailures: {
       silent: (address: string) => `${address} does not answer; still trying.`,
+      'kept-away': (address: string) => `${address} can’t be reached; still trying.`,
       'no-peer': (address: string) => `Another program answers at ${address}; still trying.`,
       joining: (address: string) =>
         `Somebody at ${address} is looking for the group, too; still trying.`,
@@ -257,6 +258,8 @@ export const onboarding = {
     leads: {
       astray:
         'Here this address leads to another computer than the group’s. Check the address, or ask for an invitation.',
+      'kept-away':
+        'That computer is off, or macOS keeps Lockstep from your network. If you started Lockstep in iTerm, VS Code or the like, quit it and start it in Apple’s Terminal. Otherwise allow it in the System Settings, under Privacy & Security, Local Network.',
       'no-peer':
         'The address that you were given leads to another program. Ask whoever invited you for a new invitation.',
       joining:
