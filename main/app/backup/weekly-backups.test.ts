@@ -74,6 +74,28 @@ test('a missing drive is reported once, and used as soon as it is back', async (
   expect(await checkOn(9)).toBe('01-01 01-09');
 });
 
+test.each(['NAME.nextcloud', 'NAME.owncloud', 'NAME.acme_virtual', '.NAME.icloud'])(
+  'backups go on, and three stay, where a cloud client replaces each by %s',
+  async (form) => {
+    const { damage, folder, weekly } = await started();
+    for (const number of [8, 15, 22]) {
+      const newest = readdirSync(folder).find((name) => name.endsWith('.lockstep-backup'));
+      renameSync(join(folder, newest), join(folder, form.replace('NAME', newest)));
+      await weekly.check(day(number));
+      expect(damage.warnings).toEqual([]);
+    }
+    const dates = readdirSync(folder).map((name) => /2027-(\S+)/.exec(name)[1]);
+    expect(dates.toSorted()).toEqual(['01-08', '01-15', '01-22']);
+  },
+);
+
+test('a file that the user has renamed still identifies the drive, and is never deleted', async () => {
+  const { checkOn, folder } = await started();
+  const [first] = readdirSync(folder);
+  renameSync(join(folder, first), join(folder, `${first}.keep`));
+  expect(await checkOn(8, 15, 22)).toBe('01-01 01-08 01-15 01-22');
+});
+
 test('the last file with a group that is damaged now stays', async () => {
   const { checkOn, damage, leftOut } = await started();
   leftOut.push({ ref: 'a', title: 'Choir' });

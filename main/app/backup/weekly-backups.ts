@@ -19,6 +19,8 @@ import { WEEK_MS, weeklyStateOf } from './weekly-state.ts';
 const FIRST_CHECK_MS = 5_000;
 const CHECK_INTERVAL_MS = 5 * 60_000;
 const KEPT_FILES = 3;
+/** What iCloud, Nextcloud, ownCloud and its branded clients leave in place of a file that is only in the cloud. Others keep the name. */
+const PLACEHOLDER = /^\.(.+)\.icloud$|^(.+)\.(?:nextcloud|owncloud|\w+_virtual)$/;
 
 interface WeeklyBackupsDeps {
   readonly root: string;
@@ -152,7 +154,7 @@ export class WeeklyBackups {
       leftOutRefs: leftOut.map(({ ref }) => ref),
     };
     this.#store.update({ madeAt: now, weekly });
-    await Promise.allSettled(names.slice(0, -KEPT_FILES).map((old) => rm(join(folder, old))));
+    await removeFiles(folder, names.slice(0, -KEPT_FILES));
   }
 
   /** Shows the plan's problem in place of an earlier one. One that lasts is repeated every week. */
@@ -176,8 +178,18 @@ export class WeeklyBackups {
   }
 }
 
-/** Identifies the user's drive. The path alone does not: a mount point stays without its drive, and another stick gets the same letter. */
+/** Removes these files, or their placeholders. Best effort. */
+async function removeFiles(folder: string, names: readonly string[]): Promise<void> {
+  const found = await readdir(folder).catch(() => []);
+  const old = found.filter((entry) => names.includes(entry.replace(PLACEHOLDER, '$1$2')));
+  await Promise.allSettled(old.map((entry) => rm(join(folder, entry))));
+}
+
+/**
+ * Identifies the user's drive. The path alone does not: a mount point stays without its drive, and another stick gets the same letter.
+ * Any cloud client's placeholder counts, since it contains the file's name.
+ */
 async function hasEarlierFile({ folder, names }: WeeklyPlan): Promise<boolean> {
   const found = await readdir(folder).catch(() => []);
-  return found.some((name) => names.includes(name));
+  return found.some((entry) => names.some((name) => entry.includes(name)));
 }
