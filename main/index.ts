@@ -67,6 +67,7 @@ import { systemRegion } from './app/system/region.ts';
 import { delaySleep } from './app/system/sleep-inhibitor.ts';
 import { suspendOnSleep } from './app/system/sleep.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
+import { writeCheckoutShortcut } from './app/system/start-menu.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import { UpdateChecker } from './app/updates/updates.ts';
@@ -130,8 +131,9 @@ denyHosts();
 runNetworkServiceInProcess();
 // Otherwise Electron builds a menu of its own before ours.
 Menu.setApplicationMenu(null);
-// A source checkout has no Start menu shortcut, so Windows identifies the app by its executable.
-app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
+// A source checkout must not take the installed app's notifications.
+const appUserModelId = app.isPackaged ? APP_ID : process.execPath;
+app.setAppUserModelId(appUserModelId);
 // The system language applies until the settings are loaded.
 setAppLanguage('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
 const commandLine = readCommandLine(process.argv.slice(1));
@@ -224,6 +226,7 @@ function boot(
   nativeTheme.themeSource = settingsStore.settings().theme;
   setAppLanguage(settingsStore.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
+  writeCheckoutShortcut(appUserModelId);
 
   const findFile: FindFile = (group, message) =>
     manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
