@@ -29,8 +29,9 @@ async function share(file: File): Promise<OfferOutcome> {
   if (!('canShare' in navigator) || !navigator.canShare(data)) return 'failed';
   return navigator.share(data).then(
     () => 'shared',
-    ({ name }: Error) => {
-      if (name === 'AbortError') return 'cancelled';
+    ({ message, name }: Error) => {
+      // WebKit first reads the whole file into memory. Only the message tells a failed read from a closed sheet.
+      if (name === 'AbortError') return message.includes('reading files') ? 'failed' : 'cancelled';
       return name === 'NotAllowedError' ? 'needs-tap' : 'failed';
     },
   );
