@@ -10,6 +10,7 @@ import { readIfPresent, readManifest } from '../lib/files.mjs';
 import { nodeModules, projectNode } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
 import { UserError, say, step } from '../lib/terminal.mjs';
+import { signedExecutable } from './mac-signature.mjs';
 import {
   standInExecutable,
   standInFolder,
@@ -29,7 +30,7 @@ const inDist =
  * @typedef {object} ElectronRuntime
  * @property {'override' | 'official' | 'stand-in'} kind
  * @property {string} executable
- * @property {string} dist the folder that holds it
+ * @property {string} dist the folder that holds it, or on macOS its unsigned original
  * @property {string} version
  */
 
@@ -52,7 +53,8 @@ export function findElectron() {
   const dist = join(packageFolder, 'dist');
   const official = join(dist, inDist);
   if (existsSync(official) && versionIn(dist) === pinnedVersion()) {
-    return { kind: 'official', executable: official, dist, version: pinnedVersion() };
+    const version = pinnedVersion();
+    return { kind: 'official', executable: signedExecutable(version) ?? official, dist, version };
   }
   const executable = standInExecutable();
   if (executable === null) return null;
