@@ -31,14 +31,14 @@ function tarballOf(version: string): Buffer {
 }
 
 async function openRegistry() {
-  const versions = {};
+  const [versions, time] = [{}, {}];
   const tarballs = new Map<string, Buffer>();
   const server = createServer(({ url = '' }, response) => {
     // The real registry lets a list of versions expire after five minutes.
     response.setHeader('cache-control', 'public, max-age=0');
     if (url !== `/${NAME}`) return void response.end(tarballs.get(url));
     response.setHeader('content-type', 'application/json');
-    response.end(JSON.stringify({ name: NAME, 'dist-tags': {}, versions }));
+    response.end(JSON.stringify({ name: NAME, 'dist-tags': {}, versions, time }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(async () => void (await once(server.close(), 'close')));
@@ -47,6 +47,7 @@ async function openRegistry() {
     const [path, bytes] = [`/${NAME}/-/${NAME}-${version}.tgz`, tarballOf(version)];
     const integrity = `sha512-${createHash('sha512').update(bytes).digest('base64')}`;
     tarballs.set(path, bytes);
+    time[version] = new Date().toISOString();
     versions[version] = { name: NAME, version, dist: { tarball: url + path, integrity } };
     return integrity;
   };
@@ -65,8 +66,10 @@ async function openProject(npm: string) {
   writeFileSync(npmrc, `registry=${registry.url}\n`);
   const inherited = Object.keys(process.env).filter((name) => /^npm_/i.test(name));
   const env = { ...Object.fromEntries(inherited.map((name) => [name, undefined])), HOME: home };
+  const run = (...args: string[]) => capture(process.execPath, [npm, ...args], { cwd, env });
   return {
     npmrc,
+    run,
     /** Publishes this version, and locks it without a download address. */
     pull(version: string): void {
       const dependencies = { [NAME]: version };
@@ -81,7 +84,7 @@ async function openProject(npm: string) {
     },
     /** Returns the version that is installed afterwards. */
     async start(): Promise<string> {
-      const { code, output } = await capture(process.execPath, [npm, 'start'], { cwd, env });
+      const { code, output } = await run('start');
       expect(code, output).toBe(0);
       return readFileSync(join(cwd, 'node_modules', NAME, 'bin', 'node'), 'utf8');
     },
@@ -105,6 +108,18 @@ describe.each(['10.9.11', '11.19.1', '12.2.3'])('with npm %s', (version) => {
     project.pull('1.0.1');
     appendFileSync(project.npmrc, 'prefer-offline=true\n');
     expect(await project.start()).toBe('1.0.1');
+  });
+
+  test('a user who refuses new packages is told so, and the advice works', async () => {
+    const project = await openProject(npm);
+    const isOld = version.startsWith('10.');
+    appendFileSync(project.npmrc, isOld ? 'before=2020-01-01\n' : 'min-release-age=7\n');
+    project.pull('1.0.0');
+    const { output } = await project.run('start');
+    expect(output).not.toContain('check the network');
+    const [advice] = (isOld ? /ci .*--before=.*/ : /ci .*--min-release-age=.*/).exec(output);
+    expect(await project.run(...advice.split(' '))).toMatchObject({ code: 0 });
+    expect(await project.start()).toBe('1.0.0');
   });
 
   test('the user’s own settings may allow the scripts of some packages', async () => {

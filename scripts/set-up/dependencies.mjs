@@ -111,6 +111,22 @@ const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: '1' };
  */
 const limitMs = 1_800_000;
 
+/**
+ * Without download addresses, npm applies the user's limit on a package's age to locked versions too. Only the user may lift it, and
+ * `npm start` does not pass these options on.
+ */
+function adviceFor(/** @type {string} */ output) {
+  if (!output.includes('with a date before'))
+    return 'Most often the package registry cannot be reached: check the network or proxy, then run this again.';
+  return (
+    'Your npm settings refuse packages that are this new. To allow the locked versions once, run\n' +
+    '  npm ci --ignore-scripts --min-release-age=0\n' +
+    'or, if your setting is "before",\n' +
+    '  npm ci --ignore-scripts --before=2100-01-01\n' +
+    'and then this again.'
+  );
+}
+
 /** @param {string} folder @param {'ci' | 'install'} command */
 async function install(folder, command) {
   // These flags override the environment and the user's npm settings, such as NODE_ENV=production.
@@ -123,12 +139,10 @@ async function install(folder, command) {
     `--fetch-timeout=${limitMs}`,
   ];
   const { code, output } = await runNpm([command, ...options], { cwd: folder, env, limitMs });
-  if (code !== 0) {
+  if (code !== 0)
     throw new UserError(
-      `${tail(output)}\n\nnpm ${command} failed; its reason is above. Most often the package ` +
-        'registry cannot be reached: check the network or proxy, then run this again.',
+      `${tail(output)}\n\nnpm ${command} failed; its reason is above. ${adviceFor(output)}`,
     );
-  }
   // npm treats the Node package as optional, because there is one per platform.
   if (nodePackage === null || existsSync(join(folder, relative(root, projectNode)))) return;
   throw new UserError(
