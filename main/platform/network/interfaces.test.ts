@@ -77,11 +77,21 @@ test.each([
   ['Mullvad', { netmask: '255.255.255.255' }],
   ['Ethernet 2', { mac: '00:05:9a:3c:7a:00' }],
   ['LAN-Verbindung', { mac: '00:ff:42:5e:d2:9e' }],
+  ['Ethernet 3', { mac: '54:5b:b3:13:42:0f' }],
 ])('the VPN %s with the default route follows the local networks', (name, traits) => {
   const computer = computerIn({ [name]: '10.8.0.2', desk: '10.0.9.1', WLAN: '192.168.1.5' });
   Object.assign(computer[name][0], traits);
   const hosts = advertisedHosts(['10.8.0.2', '192.168.1.5'], computer);
   expect(hosts).toEqual(['192.168.1.5', '10.0.9.1', '10.8.0.2']);
+});
+
+test.each([
+  ['Ethernet', '54:bf:64:13:42:8f'],
+  ['WLAN', '54:14:f3:13:42:0f'],
+])('%s with the MAC address %s is not taken for Check Point’s VPN', (name, mac) => {
+  const computer = computerIn({ desk: '10.0.9.1', [name]: '192.168.1.5' });
+  computer[name][0].mac = mac;
+  expect(advertisedHosts(['192.168.1.5'], computer)[0]).toBe('192.168.1.5');
 });
 
 test('without a default route, VirtualBox’s adapter on Windows comes last', () => {

@@ -20,6 +20,12 @@ const TUNNEL_MAC =
   /^(?:00:00:00:00:00:00|00:ff:|00:05:9a:3c:|00:09:0f:(?:aa|fe):00:|02:50:41:00:)/i;
 
 /**
+ * Check Point's adapter is called “Ethernet” with a number. Its MAC address starts with 54, is random in the middle, and ends with a
+ * small number. The rare real adapter that matches only follows the other networks.
+ */
+const CHECK_POINT_MAC = /^54:.*:[01].$/;
+
+/**
  * IPv4 addresses that are unlikely to be reachable: link-local ones (RFC 3927), and those that every machine has in an
  * IPv6-only network (RFC 7335).
  */
@@ -98,6 +104,7 @@ function isTunnelInterface(name: string, addresses: readonly NetworkInterfaceInf
   return (
     TUNNEL.test(name) ||
     addresses.some(({ mac }) => TUNNEL_MAC.test(mac)) ||
+    (name.startsWith('Ethernet') && addresses.some(({ mac }) => CHECK_POINT_MAC.test(mac))) ||
     (v4.length > 0 && v4.every(({ netmask }) => netmask === '255.255.255.255'))
   );
 }
