@@ -30,7 +30,7 @@ test('an IPv6 host in brackets is accepted', async () => {
 
 test('an excluded port is skipped', async () => {
   const free = await nextFreePort('127.0.0.1', 20_000);
-  expect(await nextFreePort('127.0.0.1', free, new Set([free]))).toBeGreaterThan(free);
+  expect(await nextFreePort('127.0.0.1', free, new Set([free]), 'darwin')).toBeGreaterThan(free);
 });
 
 test('a port is proposed even for a host that this machine does not have', async () => {
