@@ -1,8 +1,8 @@
 /**
  * electron-builder's afterPack hook: removes the default app of a development runtime, which would start instead of
- * ours.
+ * ours, and adds the runtime's licences to a Mac's package.
  */
-import { rm } from 'node:fs/promises';
+import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** @param {import('electron-builder').AfterPackContext} context */
@@ -11,4 +11,9 @@ export default async function afterPack(context) {
   for (const name of ['app', 'default_app.asar']) {
     await rm(join(resources, name), { recursive: true, force: true });
   }
+  if (context.electronPlatformName !== 'darwin') return;
+  // They lie beside Electron.app, and of an unpacked `electronDist` electron-builder copies only that.
+  const dist = String(context.packager.config.electronDist);
+  await copyFile(join(dist, 'LICENSE'), join(resources, 'LICENSE.electron.txt'));
+  await copyFile(join(dist, 'LICENSES.chromium.html'), join(resources, 'LICENSES.chromium.html'));
 }
