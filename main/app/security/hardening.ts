@@ -157,8 +157,8 @@ async function isGranted(
 }
 
 /**
- * Disables host resolution in Chromium, for the renderer and for Chromium's own requests. Must run before the app is
- * ready.
+ * Disables host resolution in Chromium, for the renderer and for Chromium's own requests. That includes the download of a proxy
+ * script (PAC), whose host Electron does not tell. Must run before the app is ready.
  */
 export function denyHosts(): void {
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ^NOTFOUND');
