@@ -33,7 +33,7 @@ export type RecordedConnectionEvent =
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolFrame }
   | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly ephemeral: EphemeralFrame }
   | { readonly kind: 'refused'; readonly refused: ConnectionRefused }
-  | { readonly kind: 'unreachable'; readonly address: string };
+  | { readonly kind: 'unreachable'; readonly address: string; readonly cause: string };
 
 export interface TestPeerOptions {
   readonly id: PeerId;
@@ -108,7 +108,7 @@ export class TestPeer {
         onEphemeral: (from, ephemeral) => note({ kind: 'ephemeral', from, ephemeral }),
         onRefused: (refused) => note({ kind: 'refused', refused }),
         onDialFailed: () => undefined,
-        onSeedUnreachable: (address) => note({ kind: 'unreachable', address }),
+        onSeedUnreachable: (address, cause) => note({ kind: 'unreachable', address, cause }),
         onAddressChanged: () => undefined,
         onDhtReachability: () => undefined,
       },

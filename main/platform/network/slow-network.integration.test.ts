@@ -164,6 +164,16 @@ describe('a connection', () => {
     expect(caller.up).toEqual([2]);
   });
 
+  test('that macOS forbids is reported as such to a joining peer', async () => {
+    const dial = vi.spyOn(TlsTransport.prototype, 'dial');
+    dial.mockResolvedValue(err({ kind: 'kept-away', why: 'EHOSTUNREACH' }));
+    closing.push(() => dial.mockRestore());
+    const caller = await start(1, { group: null });
+    caller.links.addSeed(`${HOST}:6001`);
+    await pass(200);
+    expect(caller.notes).toMatchObject([{ kind: 'unreachable', cause: 'kept-away' }]);
+  });
+
   test('of a stranger that trickles bytes is closed after 10 s', async () => {
     await start(2, { isAtHost: true });
     const dialling = new TlsTransport().dial({ host: HOST, port: 6001 });
