@@ -85,7 +85,7 @@ test.each(['NAME.nextcloud', 'NAME.owncloud', 'NAME.acme_virtual', '.NAME.icloud
       expect(damage.warnings).toEqual([]);
     }
     const dates = readdirSync(folder).map((name) => /2027-(\S+)/.exec(name)[1]);
-    expect(dates.toSorted()).toEqual(['01-08', '01-15', '01-22']);
+    expect(dates.toSorted((a, b) => a.localeCompare(b))).toEqual(['01-08', '01-15', '01-22']);
   },
 );
 
