@@ -318,7 +318,7 @@ export class AdmissionControl {
     const removal = this.#roster.excluded.get(key);
     if (removal === undefined) return null;
     const isFinal = this.#roster.isExclusionFinal(key);
-    const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
+    const vouchers = this.#roster.exclusionProofFor(key, VOUCHERS_MAX + 1).slice(0, -1);
     return {
       ...REFUSALS.removed,
       evidence: encodeExclusionEvidence({ message: removal, isFinal, vouchers }),

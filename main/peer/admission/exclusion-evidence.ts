@@ -4,13 +4,13 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 
-/** The maximum number of admissions in the evidence of a removal. */
+/** The maximum number of vouchers in the evidence of a removal. */
 export const VOUCHERS_MAX = 32;
 
 export interface ExclusionEvidence {
   /** The signed removal or retirement. */
   readonly message: Message;
-  /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
+  /** The admissions and appointments that a shorter log needs to accept it (`Roster.exclusionProofFor`). Older apps read only the admissions. */
   readonly vouchers?: readonly Message[];
   /** Whether the sender has committed it. */
   readonly isFinal: boolean;

@@ -1,7 +1,6 @@
 /** This peer's own exclusion, by a removal or a retirement: verifies the evidence that a member sends, stores the record, and asks again at each start. */
-import { payloadOf } from '../../../shared/record/payload.ts';
 import { RETIREMENT } from '../../../shared/record/record-types.ts';
-import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   decodeExclusionEvidence,
   type ExclusionEvidence,
@@ -61,11 +60,12 @@ export class OwnExclusion {
     const decoded = decodeExclusionEvidence(bytes);
     if (decoded === null) return false;
     const { isFinal, message, vouchers = [] } = decoded;
-    const newVouchers = vouchers.filter((voucher) => {
-      const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
-      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.joiner);
-      return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
-    });
+    const newVouchers = vouchers.filter(
+      (voucher) =>
+        roster.lacksProofRecord(voucher) &&
+        group.isIntact(voucher) &&
+        directories.applyEvidence(voucher, 'pending'),
+    );
     const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldExclude(message)) {
       if (directories.applyEvidence(message, 'pending')) this.persistIfOwn(evidence, 'back');

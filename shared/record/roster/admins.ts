@@ -108,6 +108,11 @@ export class Admins {
     return rank !== NO_RANK && rank <= this.#rankInForce(seq);
   }
 
+  /** Whether the member is an admin, and no interim one. */
+  isLasting(who: PersonKey, seq: Seq): boolean {
+    return this.#rankOf(who, seq) === 0;
+  }
+
   /** Whether admin `by` may remove or dismiss `who`. */
   mayRemoveOrDemote(by: PersonKey, who: PersonKey, seq: Seq): boolean {
     return this.isAdmin(by, seq) && this.#rankOf(by, seq) <= this.#rankOf(who, seq);

@@ -308,6 +308,11 @@ export class Roster {
     return isDismissed;
   }
 
+  /** See `Admins.isLasting`. */
+  isLastingAdmin(who: PersonKey): boolean {
+    return this.#current.adminRights.isLasting(who, PENDING_SEQ);
+  }
+
   /** See `Admins.sharesForkRank`. */
   sharesForkRank(who: PersonKey): boolean {
     return this.#current.adminRights.sharesForkRank(who, PENDING_SEQ);
@@ -493,8 +498,8 @@ export class Roster {
   }
 
   /**
-   * The record that excluded `device`, preceded by the admissions and appointments on which its author's right rests. Only the last
-   * `limit` records are returned.
+   * The record that excluded `device`, preceded by the admissions and appointments on which its author's right rests, and by the device's
+   * own admission, which a newcomer may lack (R6). Only the last `limit` records are returned.
    */
   exclusionProofFor(device: PeerKey, limit: number): readonly Message[] {
     const { admittedDevices, evidence, excluded } = this.#current;
@@ -513,8 +518,23 @@ export class Roster {
       add(record);
       add(evidence.get(this.personOf(author)));
     };
-    add(excluded.get(device));
+    const exclusion = excluded.get(device);
+    if (exclusion === undefined) return [];
+    addRightsOf(device);
+    add(exclusion);
     return [...proof].slice(-limit);
+  }
+
+  /**
+   * Whether a record of such a proof adds to this roster. An appointment that is no newer than the last known one doesn't: a dismissed
+   * admin could present his old one.
+   */
+  lacksProofRecord({ body, sentAt }: Message): boolean {
+    const payload = payloadOf(body);
+    if (payload.kind === 'admission') return !this.admittedDevices.has(payload.joiner);
+    if (payload.kind !== 'appointment' || !payload.isAdmin) return false;
+    const known = this.#current.evidence.get(this.personOf(payload.who));
+    return sentAt > (known?.sentAt ?? 0);
   }
 
   /** The admissions that lead from the person's first device to this device, in that order. */
