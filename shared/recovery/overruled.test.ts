@@ -28,8 +28,9 @@ test.each([
   ['a second older by the same clock', [NEW, ['ada', 'old', DAY_MS + 1_000]], ['new']],
   ['a later decision since', [NEW, OLD, ['cleo', 'newest', MINUTE]], []],
   ['the repeat', [NEW, OLD, REPEAT], []],
-  ['a second try, as with a wrong clock', [NEW, OLD, REPEAT, ['cleo', 'x', 2 * DAY_MS]], []],
-  ['a record that is older still', [NEW, OLD, REPEAT, ['cleo', 'x', 4 * DAY_MS]], ['new']],
+  ['a second try, as with a wrong clock', [NEW, OLD, REPEAT, ['ben', 'x', 2 * DAY_MS]], []],
+  ['an old record of a third device', [NEW, OLD, REPEAT, ['cleo', 'x', 2 * DAY_MS]], ['new']],
+  ['a record that is older still', [NEW, OLD, REPEAT, ['ben', 'x', 4 * DAY_MS]], ['new']],
   ['another own old record', [NEW, OLD, REPEAT, ['ada', 'x', 2 * DAY_MS]], ['new']],
   ['somebody else’s later decision', [['cleo', 'new', DAY_MS], OLD], []],
 ])('after %s', (_, log, due) => {

@@ -28,9 +28,11 @@ interface SubjectState {
   readonly latest: Decision;
   /** The decision that holds: the last in the log. */
   readonly last: Decision;
-  /** The `sentAt` of the record that a repeat of `latest` has undone; null before the first repeat. */
-  readonly undoneAt: number | null;
+  /** The devices whose records a repeat of `latest` has undone, each with the `sentAt` of the last such record. */
+  readonly undoneAt: ReadonlyMap<PeerKey, number>;
 }
+
+const NONE_UNDONE: SubjectState['undoneAt'] = new Map();
 
 export class Overruled {
   readonly #subjects = new Map<string, SubjectState>();
@@ -74,10 +76,12 @@ function isOverruled({ last, latest }: SubjectState): boolean {
 
 function stateAfter(state: SubjectState | undefined, next: Decision): SubjectState {
   if (state !== undefined) {
-    if (isRepeat(state, next)) return { ...state, last: next, undoneAt: state.last.sentAt };
+    const { last, undoneAt } = state;
+    if (isRepeat(state, next))
+      return { ...state, last: next, undoneAt: new Map(undoneAt).set(last.author, last.sentAt) };
     if (isLate(state, next)) return { ...state, last: next };
   }
-  return { latest: next, last: next, undoneAt: null };
+  return { latest: next, last: next, undoneAt: NONE_UNDONE };
 }
 
 function isRepeat(state: SubjectState, { author, sentAt, value }: Decision): boolean {
@@ -87,10 +91,10 @@ function isRepeat(state: SubjectState, { author, sentAt, value }: Decision): boo
 }
 
 /**
- * If clocks are over a day apart, a new record of another device looks like an old one. So after a repeat that device has the last word,
- * unless its record is older still than the one that was undone, and so cannot be an answer to the repeat.
+ * If clocks are over a day apart, a new record of another device looks like an old one. So a device whose record a repeat has undone
+ * has the last word, unless its next record is older still, and so cannot be an answer to the repeat. No other device has (R4).
  */
 function isLate({ latest, undoneAt }: SubjectState, { author, sentAt }: Decision): boolean {
   if (author === latest.author) return sentAt < latest.sentAt;
-  return sentAt < latest.sentAt - SIMULTANEOUS_MS && (undoneAt === null || sentAt < undoneAt);
+  return sentAt < latest.sentAt - SIMULTANEOUS_MS && sentAt < (undoneAt.get(author) ?? Infinity);
 }
