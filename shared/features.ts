@@ -51,6 +51,8 @@ export const FEATURE = {
   people: 19,
   /** Follows an admin's word that the group works from anywhere (record/reach.ts). Older apps use only its mailbox. */
   reach: 20,
+  /** Ranks rival forks by their weight (recovery/forks.ts). Older apps rank them by their own log. */
+  forkWeights: 21,
 } as const;
 
 /** The features of this build. */

@@ -63,6 +63,8 @@ export function reactionToFork(
 export interface TakeoverObservations {
   /** The named successor or an admin has made the fork, or an admin has followed it. */
   readonly isEntitled: boolean;
+  /** This peer has no history yet, or none that reaches its own admission. */
+  readonly isNewcomer: boolean;
   /** The last seq that this peer's history shares with the fork. */
   readonly sharedTo: Seq;
   /** The seq of this peer's last final message. Any later entries record only elections and voter sets. */
@@ -77,7 +79,7 @@ export interface TakeoverObservations {
 export function reactionToTakeover(
   observed: TakeoverObservations,
 ): Exclude<ForkReaction, 'forget'> {
-  const { isEntitled, lastMessageSeq, sharedTo, status } = observed;
+  const { isEntitled, isNewcomer, lastMessageSeq, sharedTo, status } = observed;
   const { connected, isQuorum } = statusQuorumOf(status);
   const meetsQuorum =
     (isQuorum && connected.some((id) => id !== status.id)) ||
@@ -85,7 +87,9 @@ export function reactionToTakeover(
   if (meetsQuorum || lastMessageSeq > sharedTo) return 'ask';
   if (isEntitled) return 'follow';
   // The records that entitle the fork's author may be among the mail that is being reposted.
-  return mayHaveMissedMail(status.mailbox) && status.commit < sharedTo ? 'wait' : 'ask';
+  if (mayHaveMissedMail(status.mailbox) && status.commit < sharedTo) return 'wait';
+  // A newcomer can't tell who is an admin, and would be in the fork had it joined a moment later (R5).
+  return isNewcomer ? 'follow' : 'ask';
 }
 
 /**

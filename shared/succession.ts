@@ -133,7 +133,7 @@ export function stallOf(status: PeerStatus, observed: Observations): Stall | nul
   const { diverged, established, progress, succession, voterSets } = status;
   const self = selfMemberOf(status);
   if (diverged || progress !== null) return null;
-  if (voterSets.length === 0 && (succession === undefined || status.commit === 0)) return null;
+  if (voterSets.length === 0 && status.commit === 0) return null;
   if (self === null || isFormerMember(self)) return null;
   const { absent } = statusQuorumOf(status);
   const voters = votersOf(status).filter(({ id }) => absent.includes(id));
@@ -188,7 +188,13 @@ function stallWithTypedIds(
   observed: Observations,
   absent: readonly MemberDevice[],
 ): Stall['kind'] | null {
-  if (absent.length === 0 || statusQuorumOf(status).isQuorum) return null;
+  if (status.voterSets.length === 0) return isForkLost(status, observed) ? 'voters-silent' : null;
+  if (absent.length === 0) return null;
+  if (statusQuorumOf(status).isQuorum) {
+    // A sole voter that doesn't lead is in doubt, and former members can't answer it.
+    const isUnanswered = soleVoterOf(status) === status.key && absent.every(isFormerMember);
+    return isUnanswered ? 'voters-gone' : null;
+  }
   const isOwnRetired = (voter: MemberDevice): boolean =>
     voter.retired === true && personKeyOf(voter) === personKeyOf(status);
   if (absent.some(isOwnRetired) && !isQuorumAmong(status, (voter) => !isOwnRetired(voter)))
@@ -199,4 +205,17 @@ function stallWithTypedIds(
       ? observed.now - (mailbox.withoutQuorumSince ?? Infinity) >= QUORUM_LOST_AFTER_MS
       : absent.every((voter) => silenceOf(status, observed, voter) >= STALLED_AFTER_MS);
   return isLost ? 'no-quorum' : null;
+}
+
+/** Whether no member can supply the first entry of the fork that this peer has followed: each is connected and lacks it, or is long gone. */
+function isForkLost(status: PeerStatus, observed: Observations): boolean {
+  const others = status.members.filter((each) => each.key !== status.key && isCurrentMember(each));
+  // A peer that has just restarted has met nobody yet.
+  if (others.length > 0 && !status.peers.some(isLive)) return false;
+  return others.every((member) => {
+    const peer = status.peers.find((each) => each.key === member.key && isLive(each));
+    return peer === undefined
+      ? silenceOf(status, observed, member) >= STALLED_AFTER_MS
+      : peer.commit > 0 && peer.commit <= status.commit;
+  });
 }

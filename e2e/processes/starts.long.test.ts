@@ -281,7 +281,7 @@ describe('beside a running pair', () => {
       await group.final([1, 2], group.send(1, 1));
     }));
 
-  test('a folder that was rolled back continues as another voter', () =>
+  test('a folder that was rolled back keeps its id, and catches up', () =>
     onPair(async (group) => {
       const [folder, backup] = [group.cluster.dataOf(1), join(home, 'backup')];
       const restart = async (id: number): Promise<void> => {
@@ -301,17 +301,13 @@ describe('beside a running pair', () => {
       cpSync(backup, folder, { recursive: true });
       const old = await group.start(1);
       expect((await old.event('error')).code).toBe('ROLLED_BACK');
-      const { id } = await old.statusWhere(
-        'has a new vote',
-        ({ established, voters, ...status }) => {
-          return established && voters.includes(status.id) && !voters.includes(1);
-        },
+      await old.statusWhere(
+        'has its vote again',
+        ({ established, id, stale, voters }) =>
+          established && stale !== true && id === 1 && voters.includes(1),
       );
       await say(old, 'three');
       await group.final([1, 2], ['three']);
       expect(old.texts()).toContain('two');
-      // A service restarts with its original id, and must never regain the old vote.
-      await old.quit();
-      expect((await (await group.start(1)).event('ready')).id).toBe(id);
     }));
 });

@@ -1,6 +1,8 @@
 /** Invites, removals and devices that race each other, a partition, or a member who is away. */
 import { describe, expect, test } from 'vitest';
+import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { until } from '../../main/peer/testing/peers.ts';
+import { sleep } from '../../main/util/clock.ts';
 import { HeadlessGroup, type HeadlessRun } from './headless-group.ts';
 
 /** The peer's fatal error code, or `in` once it is admitted. */
@@ -143,4 +145,48 @@ test('one person has three of five votes, and the power fails at home: talk goes
   expect([...ada.texts, ...ben.texts]).toEqual([]);
   await group.restart(3, 4, 5);
   expect(await group.agreedTexts()).toEqual(['anybody?', 'me']);
+});
+
+describe('a newcomer who stops before it has caught up', () => {
+  const [ADA, BEN, CLEO, DAN] = [APP_FOUNDER_ID, 3, 2, 1];
+
+  /** Ben becomes an admin after a long history. Dan joins by Cleo's invite, and stops once he has this many entries. */
+  async function stoppedAt(entries: number) {
+    const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+    await group.commit(ADA, ...Array.from({ length: 150 }, (_, at) => `${at} `.repeat(2_000)));
+    await group.commit(ADA, { cmd: 'admin', member: group.peer(BEN).status.key });
+    const { commit } = group.peer(ADA).status;
+    const dan = group.spawn(DAN, '--invite', await group.peer(CLEO).invite({ uses: 1 }));
+    const hasEnough = (): boolean =>
+      dan.all('ready').length > 0 && dan.peer !== null && dan.status.commit >= entries;
+    while (!hasEnough()) await sleep(1);
+    const { commit: reached, key } = dan.status;
+    group.cutOff(DAN);
+    await group.kill(DAN);
+    group.cutOff();
+    expect(reached).toBeLessThan(commit);
+    return { group, key };
+  }
+
+  test.each([0, 1])('is told of its removal, with at least %i entries', async (entries) => {
+    const { group, key } = await stoppedAt(entries);
+    await group.commit(BEN, { cmd: 'remove', member: key });
+    await group.spawn(DAN).event('error', { code: 'REMOVED' });
+    await group.kill();
+    await group.spawn(DAN).event('error', { code: 'REMOVED' });
+  });
+
+  test.each([0, 1])(
+    'follows an admin’s fork unasked, with at least %i entries',
+    async (entries) => {
+      const { group } = await stoppedAt(entries);
+      await group.kill(ADA, CLEO);
+      group.peer(BEN).send({ cmd: 'go-on' });
+      await group.peer(BEN).reaches({ voters: [BEN] });
+      await group.start(CLEO);
+      const dan = await group.start(DAN);
+      expect(await dan.event('gone-on')).toMatchObject({ isHere: true });
+      await dan.reaches({ leader: BEN, established: true });
+    },
+  );
 });

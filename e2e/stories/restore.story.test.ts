@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { letPass } from '../../main/peer/mailbox/scenarios/testing/world.ts';
-import { until } from '../../main/peer/testing/peers.ts';
+import { startPeer, until } from '../../main/peer/testing/peers.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { HeadlessGroup, type HeadlessRun } from './headless-group.ts';
 
@@ -171,4 +171,73 @@ test('with typed ids, a restored backup of the higher of two voters reuses no se
   await restored.quit();
   await group.start(2);
   await group.commit(2, 'alone');
+});
+
+test('with typed ids, a copy whose log shows two voters keeps the only vote', async () => {
+  const group = await HeadlessGroup.of([1, 2]);
+  await group.backUp(1);
+  await group.peer(2).quit();
+  for (const text of ['alone', 'alone again']) {
+    await group.peer(1).quit();
+    await group.start(1);
+    await group.commit(1, text);
+  }
+  await group.start(2);
+  await group.settled();
+  await group.peer(2).quit();
+  await group.restore(1);
+  await group.restart(1, 2);
+  await group.commit(2, 'after');
+  expect(await agreedTexts(group)).toEqual(['alone', 'alone again', 'after']);
+});
+
+test.each([true, false])(
+  'with typed ids, two restored voters of three keep their ids (marked: %s)',
+  async (isMarked) => {
+    const group = await HeadlessGroup.of([1, 2, 3]);
+    for (const id of [1, 2]) await group.backUp(id, { isMarked });
+    await group.kill(3);
+    await group.commit(2, 'after an election');
+    await group.start(3);
+    await group.settled();
+    await sleep(2_000);
+    for (const id of [1, 2]) await group.restore(id);
+    await group.restart(3, 1, 2);
+    await group.commit(2, 'after');
+    expect(await agreedTexts(group)).toEqual(['after an election', 'after']);
+  },
+);
+
+test.each([
+  ['this version', false],
+  ['an older app', true],
+])('a member’s fork by %s gives way to the admin’s', async (_, isOlder) => {
+  const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+  await group.kill();
+  for (const id of [ADA, BEN]) {
+    if (isOlder && id === BEN) {
+      const { peer } = await startPeer(id, { data: group.dataOf(id), fork: { kind: 'create' } });
+      await peer.close();
+    }
+    const run = await group.start(id);
+    if (run.status.formerGroupIds === undefined) run.send({ cmd: 'go-on' });
+    await run.reaches({ voters: [id], established: true });
+    await group.commit(id, `by ${id}`);
+    await group.kill();
+  }
+  const [ada, ben] = await group.restart(ADA, BEN);
+  await ben.event('gone-on', { isHere: false });
+  await sleep(20_000);
+  expect(ada.all('gone-on')).toEqual([]);
+  const { conflict, conflictWith, isSplit } = ada.status;
+  expect({ conflict, conflictWith, isSplit }).toEqual(
+    isOlder ? { conflict: true, conflictWith: [ben.status.key], isSplit: true } : {},
+  );
+
+  ben.send({ cmd: 'come-along' });
+  await ben.event('final', { text: `by ${ADA}` });
+  expect(await agreedTexts(group)).toEqual([`by ${ADA}`, `by ${BEN}`]);
+  await group.kill(BEN);
+  await sleep(5_000);
+  expect(ada.status.conflict).toBeUndefined();
 });

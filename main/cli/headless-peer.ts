@@ -166,7 +166,7 @@ export class HeadlessPeer {
    */
   fork(kind: ForkRequest['kind']): boolean {
     if (this.#isQuitting || this.#pendingFork !== null) return true;
-    this.#pendingFork = forkRequestOf(kind, this.#announcedFork);
+    this.#pendingFork = forkRequestOf(kind, this.#announcedFork, this.#peer?.status());
     // Use `stop` rather than `close`, so that submitted messages are persisted first.
     if (this.#pendingFork !== null) void this.#peer?.stop();
     return this.#pendingFork !== null;

@@ -151,8 +151,8 @@ export interface PeerOptions {
 }
 
 export type ForkRequest =
-  /** Start a fork. */
-  | { readonly kind: 'create' }
+  /** Start a fork. `by` decides its weight (shared/recovery/forks.ts); without that it has none. */
+  | { readonly kind: 'create'; readonly by?: 'admin' | 'member' }
   /** Give up the final entries that differ from the group's (data-folder/repair.ts). */
   | { readonly kind: 'repair' }
   /** Follow a fork, whose `roots` one of its members has sent. Unless it `isAutomatic`, the user consents to a repair too. */

@@ -200,9 +200,11 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return onAgreed(state, event);
     case 'left':
       return state.hasLeft ? state : { ...state, hasLeft: true };
-    case 'forked':
-      // The author of a fork has its whole history.
-      return { ...state, doubt: null, conflict: null, repair: null };
+    case 'forked': {
+      // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
+      const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
+      return { ...state, doubt: null, conflict: null, repair };
+    }
     case 'followed':
       return onFollowed(state, event);
     case 'cut': {
@@ -294,6 +296,8 @@ function onFollowed(state: Recovery, { askedAt, by, differs, keptTo, left }: Fol
     ...state,
     // Answers about another fork count for nothing.
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
+    // The lost original may have voted in this fork, so a refusal there raises a new doubt (R9).
+    unmet: [],
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.
     repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo, left: [left] },

@@ -1,4 +1,5 @@
-/** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. */
+/** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. Dan has an older app. */
+import { OWN_FEATURES } from '../features.ts';
 import { HEALTHY } from './recovery.ts';
 import { reactionToRefusal, stanceOf } from './stance.ts';
 import { DAY_MS } from '../util/durations.ts';
@@ -16,9 +17,10 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }
     key,
     voter: voters.includes(key),
     admin: key === 'ada',
+    features: key === 'dan' ? 0 : OWN_FEATURES,
     excluded: changes.isExcludedBySelf?.(key),
   }));
-  const { abstains, action, awaited, commitLimit, doubt, hold } = stanceOf({
+  const { abstains, action, awaited, commitLimit, doubt, hold, splitFrom } = stanceOf({
     now: { wall: NOW, monotonic: 60_000 },
     status: {
       ...{ id: IDS[self], key: self, commit: 10, members, peers: [], progress: null },
@@ -40,6 +42,7 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }
     abstains && 'abstains',
     doubt === 'confirmed' && doubt,
     awaited.length > 0 && `awaits ${awaited.join(' ')}`,
+    splitFrom.length > 0 && `split from ${splitFrom.join(' ')}`,
     commitLimit < Infinity && `up to ${commitLimit}`,
     action.kind !== 'none' && action.kind,
   ]
@@ -56,12 +59,19 @@ const restored = (answers = {}, changes = {}) => doubting('restored', answers, c
 
 function forked(changes = {}) {
   const fork = { by: 'cleo', from: 11, sharedTo: 10, since: 0, heardAt: 60_000, partedAt: null };
-  const standing = { id: 'cleo’s', rivalry: null, hasMembers: changes.author !== 'removed' };
+  const standing = {
+    id: 'cleo’s',
+    heardIn: [],
+    rivalry: null,
+    hasFollowers: false,
+  };
   return { forks: [{ ...fork, ...standing, isEntitled: true, author: 'member', ...changes }] };
 }
 
-const rival = (changes) =>
-  forked({ rivalry: { hasLowerId: false, isByAdmin: true, isOwnByAdmin: true, ...changes } });
+const UNWEIGHED = { kind: 'unweighed', hasLowerId: false, isByAdmin: true, isOwnByAdmin: true };
+const rival = (changes) => forked({ rivalry: { ...UNWEIGHED, ...changes } });
+const weighed = (prevails, ...heardIn) =>
+  forked({ rivalry: { kind: 'weighed', prevails }, heardIn });
 
 const FOLLOWS = 'forking, up to 10, follow';
 const ALL = { ben: 10, cleo: 8, dan: 10 };
@@ -125,7 +135,12 @@ test.each([
   [
     'typed ids wait for a voter',
     { voters: ['ada', 'ben'], hasTypedIds: true, ...restored({ dan: 10 }, OVERDUE) },
-    'in-doubt, awaits ben',
+    `${WAITS}, awaits ben`,
+  ],
+  [
+    '… and for a second one only a day',
+    { ...THREE, hasTypedIds: true, ...restored({ ben: 10 }, OVERDUE) },
+    'confirmed',
   ],
   [
     'no vote, one witness',
@@ -148,8 +163,34 @@ test.each([
   ['a removed member’s fork', forked({ author: 'removed', isEntitled: false }), ''],
   [
     'the same, which a member has followed',
-    forked({ author: 'removed', isEntitled: false, hasMembers: true }),
+    forked({ author: 'removed', isEntitled: false, hasFollowers: true }),
     'ask',
+  ],
+  ['a heavier rival', weighed(true, 'cleo', 'dan'), FOLLOWS],
+  ['a lighter rival', weighed(false, 'cleo'), ''],
+  ['… in which an older app is', weighed(false, 'cleo', 'dan'), 'split from dan'],
+  [
+    'a worse rival that an older app has made',
+    forked({ rivalry: UNWEIGHED, heardIn: ['cleo'] }),
+    'split from cleo',
+  ],
+  [
+    '… whose member has come over',
+    {
+      ...forked({ rivalry: UNWEIGHED, heardIn: ['cleo'] }),
+      status: { peers: [{ id: 2, key: 'cleo', connected: true }] },
+    },
+    '',
+  ],
+  [
+    'a newcomer without history',
+    { ...forked({ isEntitled: false }), status: { commit: 0 } },
+    FOLLOWS,
+  ],
+  [
+    'a newcomer short of its admission',
+    { ...forked({ isEntitled: false }), isAuthorised: () => false },
+    FOLLOWS,
   ],
   ['the worse rival', rival({ hasLowerId: false }), ''],
   ['a member’s rival of an admin’s fork', rival({ hasLowerId: true, isByAdmin: false }), ''],
@@ -177,6 +218,16 @@ test.each([
   ],
   ['a fork that the store has refused', { ...forked(), hasForkFailed: true }, 'ask'],
   ['a fork with typed ids', { ...forked(), hasTypedIds: true }, 'ask'],
+  [
+    'a member’s, after a tap',
+    { ...forked({ isEntitled: false }), hasTypedIds: true, repairedAfter: 5 },
+    'ask',
+  ],
+  [
+    '… that another has followed',
+    { ...forked({ isEntitled: false, hasFollowers: true }), hasTypedIds: true, repairedAfter: 5 },
+    FOLLOWS,
+  ],
 
   ['the successor', NAMED, 'take-over'],
   ['the successor lacks a message', { ...NAMED, status: { commit: 9 } }, ''],
@@ -215,14 +266,8 @@ test.each([
   ['a known old copy', { doubt: { kind: 'restored' } }, 'promise-again'],
   ['a member that was away during the restore', { unmet: ['ben'] }, 'promise-again'],
   ['one that was met since', { unmet: ['cleo'] }, 'restart-as-old-copy'],
-  ['typed ids, the higher of two', { hasTypedIds: true, id: 4 }, 'restart-as-old-copy'],
-  ['typed ids, the lower of two', { hasTypedIds: true }, 'take-new-id'],
-])('a refusal by Ben: %s', (_, { hasTypedIds = false, id = 2, ...recovery }, reaction) => {
-  const members = [
-    { id, key: 'ada', voter: true },
-    { id: 3, key: 'ben', voter: true },
-  ];
-  const status = { key: 'ada', members, voterSets: [[id, 3].sort((a, b) => a - b)] };
-  const situation = { hasTypedIds, status, recovery: { ...HEALTHY, ...recovery } };
+  ['a peer that has lost its log', { commit: 0 }, 'take-new-id'],
+])('a refusal by Ben: %s', (_, { commit = 10, ...recovery }, reaction) => {
+  const situation = { status: { commit }, recovery: { ...HEALTHY, ...recovery } };
   expect(reactionToRefusal(situation, 'ben')).toBe(reaction);
 });

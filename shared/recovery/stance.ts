@@ -3,16 +3,17 @@
  * from the stored `Recovery`, observations and the time alone. main/peer/succession/ gathers those before each turn of the replica, and
  * carries the stance out.
  */
+import { FEATURE, membersWithout } from '../features.ts';
 import {
   type ForkAnnouncement,
   type ForkReaction,
   reactionToFork,
   reactionToTakeover,
 } from '../fork-policy.ts';
-import { isLive, type PeerKey, type Seq } from '../model.ts';
+import { isCurrentMember, isLive, type PeerKey, type Seq } from '../model.ts';
 import { isQuorumOfEach } from '../quorum-view.ts';
 import type { PeerStatus } from '../status/peer.ts';
-import { soleVoterOf, STALLED_AFTER_MS, stallOf } from '../succession.ts';
+import { STALLED_AFTER_MS, stallOf } from '../succession.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
 import type { ForkStanding } from './forks.ts';
 import {
@@ -34,6 +35,8 @@ export interface SeenFork extends ForkAnnouncement, ForkStanding {
   /** See `ForkObservations.partedAt`. */
   readonly partedAt: number | null;
   readonly reported: ForkReaction | null;
+  /** The devices that were in it when they were last heard. */
+  readonly heardIn: readonly PeerKey[];
 }
 
 export interface Situation {
@@ -87,6 +90,8 @@ export interface Stance {
   readonly challenges: boolean;
   /** The witnesses that are not connected. */
   readonly unmet: readonly PeerKey[];
+  /** The members in a fork that this peer won't follow, and that they may never leave because an older app is involved (R3). */
+  readonly splitFrom: readonly PeerKey[];
   /** The highest seq that may become final, because the fork to be followed replaces the later ones. */
   readonly commitLimit: Seq;
   readonly action:
@@ -95,7 +100,7 @@ export interface Stance {
 }
 
 export function stanceOf(situation: Situation): Stance {
-  const { forks, hasHandedOver, hasTypedIds, mail, now, recovery, status, witnesses } = situation;
+  const { forks, hasHandedOver, mail, now, recovery, status, witnesses } = situation;
   const { doubt, hasLeft } = recovery;
   const awaited = doubt === null ? [] : awaitedIn(situation, doubt);
   const outcome = doubt === null ? 'moot' : outcomeOf(situation, doubt, awaited);
@@ -111,12 +116,13 @@ export function stanceOf(situation: Situation): Stance {
   ] as const;
   return {
     hold: holds.find((reason) => reason !== false) ?? null,
-    abstains: isInDoubt && doubt?.kind === 'restored' && !hasTypedIds,
+    abstains: isInDoubt && doubt?.kind === 'restored',
     doubt: outcome,
     awaited: isInDoubt ? awaited : [],
     challenges:
       isInDoubt && mail === 'read' && doubt?.challenge === null && needsChallenge(doubt.kind),
     unmet: witnesses.filter((key) => !isConnected(status, key)),
+    splitFrom: forks.flatMap((fork) => splitBy(fork, status)),
     commitLimit: followed?.sharedTo ?? Infinity,
     action: actionOf(situation, followed, isInDoubt),
   };
@@ -124,15 +130,14 @@ export function stanceOf(situation: Situation): Stance {
 
 /**
  * What to do when the member `by` remembers a higher promise of this peer than its folder holds (S7). An old copy can't know whether the
- * quorum has come to need its id, so it keeps the id, and doubts its log (M8). With typed ids only a sole voter does, and any other peer
- * takes a new id (S11).
+ * quorum has come to need its id, so it keeps the id, and doubts its log (M8, R1). Only a peer that has lost its whole log takes a new id (S11).
  */
 export function reactionToRefusal(
-  { hasTypedIds, recovery, status }: Pick<Situation, 'hasTypedIds' | 'recovery' | 'status'>,
+  { recovery, status }: Pick<Situation, 'recovery' | 'status'>,
   by: PeerKey,
 ): 'promise-again' | 'restart-as-old-copy' | 'take-new-id' {
   const { doubt, unmet } = recovery;
-  if (hasTypedIds && soleVoterOf(status) !== status.key) return 'take-new-id';
+  if (status.commit === 0) return 'take-new-id';
   const isExplained = doubt === null ? unmet.includes(by) : doubt.kind === 'restored';
   return isExplained ? 'promise-again' : 'restart-as-old-copy';
 }
@@ -180,18 +185,20 @@ function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
   // Nothing has become final without one of a quorum, not even another voter set.
   if (!needsChallenge(kind) || isQuorumOfEach(answered, status.voterSets)) return ahead;
   const isOverdue = waitedMs >= ANSWERS_AWAITED_MS;
+  const needsVoter = hasTypedIds && answered.length === 0;
   // One witness may have missed the same entries. The votes may have moved since, even to this device, so any other may hold them.
   const isNeeded = (key: PeerKey): boolean => {
     const hasVote = voters.some((voter) => voter.key === key);
     const wasActive = activeAt(key) === 0 || activeAt(key) > since - STALLED_AFTER_MS;
-    return hasVote && hasTypedIds ? true : wasActive && !isOverdue;
+    return hasVote && needsVoter ? true : wasActive && !isOverdue;
   };
   return [...ahead, ...witnesses.filter((key) => !(key in answers) && isNeeded(key))];
 }
 
-/** A descendant prevails, then an admin's fork, then the lower id. */
+/** A descendant prevails, then the greater weight or, without weights, an admin's fork, and then the lower id. */
 function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerStatus): boolean {
   if (rivalry === null) return true;
+  if (rivalry.kind === 'weighed') return rivalry.prevails;
   if (rivalry.isOutlived) return false;
   const { hasLowerId, hasOwnAuthor, isByAdmin, isOwnByAdmin } = rivalry;
   // A shorter log may lack the appointment of either author.
@@ -199,23 +206,38 @@ function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerS
   return isByAdmin === isOwnByAdmin ? hasLowerId : isByAdmin;
 }
 
+function splitBy(fork: SeenFork, status: PeerStatus): readonly PeerKey[] {
+  if (prevails(fork, status)) return [];
+  const judgeByLog =
+    fork.rivalry?.kind === 'weighed'
+      ? membersWithout(FEATURE.forkWeights, status.members)
+      : status.members.filter(isCurrentMember);
+  return judgeByLog.flatMap(({ key }) =>
+    fork.heardIn.includes(key) && !isConnected(status, key) ? key : [],
+  );
+}
+
 function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {
   const { hasForkFailed, hasTypedIds, lastMessageSeq, now, status, withoutQuorumSince } = situation;
-  const { author, hasMembers, isEntitled, partedAt, reported, sharedTo } = fork;
+  const { author, hasFollowers, isEntitled, partedAt, reported, sharedTo } = fork;
   // A fork that a member has followed outlives its author's membership.
-  if (author === 'removed' && (hasTypedIds || !hasMembers)) return 'forget';
+  if (author === 'removed' && !hasFollowers) return 'forget';
+  if (!prevails(fork, status)) return 'forget';
+  const repair = runningRepairOf(situation.recovery, now.wall);
+  // Without weights the order of rivals can go in a circle: each pair is judged at another entry, and a cut makes the log too short to judge.
+  if (hasForkFailed || repair?.left?.includes(fork.id) === true) return 'ask';
+  // The user has asked for the group's order, and an admin has since said which one that is. So does the weight of a rival, whose
+  // author may be an admin only in the other order, and with typed ids a second member (R7).
+  const isSettled = hasTypedIds ? hasFollowers : fork.rivalry?.kind === 'weighed';
+  const isChosen = isEntitled || (isSettled && author !== 'dismissed');
+  if (isChosen && repair !== null) return 'follow';
   if (hasTypedIds)
     return (
       reported ?? reactionToFork(fork, { now: now.monotonic, withoutQuorumSince, partedAt, status })
     );
-  if (!prevails(fork, status)) return 'forget';
-  const repair = runningRepairOf(situation.recovery, now.wall);
-  // The order of rivals can go in a circle: each pair is judged at another entry, and a cut makes the log too short to judge.
-  if (hasForkFailed || repair?.left?.includes(fork.id) === true) return 'ask';
-  // The user has asked for the group's order, and an admin has since said which one that is.
-  if (isEntitled && repair !== null) return 'follow';
   if (author === 'dismissed') return 'ask';
-  return reactionToTakeover({ isEntitled, lastMessageSeq, sharedTo, status });
+  const isNewcomer = status.commit === 0 || !situation.isAuthorised(status.key);
+  return reactionToTakeover({ isEntitled, isNewcomer, lastMessageSeq, sharedTo, status });
 }
 
 function actionOf(

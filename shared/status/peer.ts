@@ -43,6 +43,8 @@ export type Whereabouts = 'no-network' | 'other-network' | 'unknown';
 export interface SuccessionStatus {
   /** This peer has read its mail, and knows of no history that it lacks. */
   readonly isInformed: boolean;
+  /** The user is an admin, and no interim one. Only then does this device's fork gain weight. */
+  readonly isLastingAdmin?: true;
   /** Since when a record that a user has caused has been pending, while nothing became final. */
   readonly waitingSince?: number;
   /** When the newest final message that is over a week old was written; 0 if there is none. */
@@ -67,6 +69,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly conflict?: true;
   /** Those members' devices. */
   readonly conflictWith?: readonly PeerKey[];
+  /** They are all in a rival fork, and an older app may keep them there. This peer has no entries to give up for them. */
+  readonly isSplit?: true;
   /** This peer has just given up its own order for the group's. */
   readonly isRepaired?: true;
   /** Absent if the group has typed ids. */

@@ -165,7 +165,7 @@ export class GroupOpener implements OpenerState {
 
   /** Forks the group without members who never return, follows another member's fork, or repairs a log that differs. */
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
-    const fork = forkRequestOf(how, this.#announcedFork);
+    const fork = forkRequestOf(how, this.#announcedFork, this.#attempt?.peerHandle?.status());
     if (fork === null || this.#forking !== null) return this.#forking ?? Promise.resolve(ok(null));
     this.#forking = this.#reopenOn(fork).finally(() => {
       this.#forking = null;

@@ -254,8 +254,6 @@ test('a lost device that has the vote costs a fork, of which the admin is told f
     await ben.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') }),
   );
   await untilContacts(ada, ['Ben 1', 'Benjamin 1']);
-  // Without the history, Ben couldn't tell that Ada is an admin, and would be asked about her fork.
-  await until(() => expect(ben.status('Club').commit).toBe(ada.status('Club').commit));
   expect(await confirm(ada, earlier, ben)).toMatchObject([{ isVoteNeeded: true }]);
   valueOf(await answerInvitation(ben, ['Club']));
   await until(() => expect(peopleViewOf(ada).sent).toEqual([]));

@@ -13,7 +13,9 @@ import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { recordId } from '../../../shared/record/record.ts';
+import { weightAfter } from '../../../shared/recovery/forks.ts';
 import { type RecoveryEvent, reduce } from '../../../shared/recovery/recovery.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { compareBytes, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -26,7 +28,9 @@ import {
   hasHadId,
   lastSharedSeq,
   lineageOf,
+  nonceOf,
   readRoots,
+  weightOf,
 } from '../keys/group-id.ts';
 import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../keys/identity.ts';
 import type { AnnouncedFork } from '../peer-event.ts';
@@ -42,7 +46,11 @@ const ID_TRIES_MAX = 1_024;
 export function forkRequestOf(
   kind: ForkRequest['kind'],
   announced: AnnouncedFork | null,
+  status: Pick<PeerStatus, 'succession'> | undefined,
 ): ForkRequest | null {
+  // With typed ids there is no succession, and only the id ranks a fork.
+  if (kind === 'create' && status?.succession !== undefined)
+    return { kind, by: status.succession.isLastingAdmin === true ? 'admin' : 'member' };
   if (kind !== 'follow') return { kind };
   return announced && { kind, roots: announced.roots, isAutomatic: announced.followsAutomatically };
 }
@@ -60,7 +68,7 @@ export async function forkGroup(
   const currentGroup = groupOf(roots);
   const next =
     request.kind === 'create'
-      ? createFork(currentGroup, durable, metadata.privateKey)
+      ? createFork(currentGroup, durable, metadata.privateKey, request)
       : decodeFork(currentGroup, request.roots);
   if (next === null) return err('that is no group with the same history');
   const { fork } = next.roots;
@@ -143,24 +151,27 @@ function createFork(
   currentGroup: GroupIdentity,
   { commitIndex, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
+  { by }: Extract<ForkRequest, { kind: 'create' }>,
 ): GroupIdentity {
+  const parent = { weight: weightOf(currentGroup), forks: lineageOf(currentGroup).length - 1 };
+  const weight = by === undefined ? null : weightAfter(parent, by);
   const identity = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === commitIndex)?.hash ?? tailPrev.hash;
   const { roots } = currentGroup;
-  const withNonce = (nonce: number): GroupIdentity => {
+  const atTry = (count: number): GroupIdentity => {
     const former = lineageOf(currentGroup).map((old, i) =>
-      i === 0 ? { ...old, from: nonce } : old,
+      i === 0 ? { ...old, from: nonceOf(weight, count) } : old,
     );
     const fork = { from: commitIndex + 1, hash, former, by: identity.publicKey };
     const signature = identity.sign(forkSignedBytes(fork));
     return groupOf({ ...roots, fork: { ...fork, signature } });
   };
   const candidates: GroupIdentity[] = [];
-  for (let nonce = 1; nonce <= ID_TRIES_MAX && candidates.length < ID_CANDIDATES; nonce++) {
-    const next = withNonce(nonce);
+  for (let count = 1; count <= ID_TRIES_MAX && candidates.length < ID_CANDIDATES; count++) {
+    const next = atTry(count);
     if (roots.fork === null || compareBytes(next.id, currentGroup.id) < 0) candidates.push(next);
   }
-  return candidates.sort((a, b) => compareBytes(b.id, a.id))[0] ?? withNonce(1);
+  return candidates.sort((a, b) => compareBytes(b.id, a.id))[0] ?? atTry(1);
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `currentGroup`. */

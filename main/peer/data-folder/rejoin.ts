@@ -1,7 +1,7 @@
 /**
  * Recovery from a rollback, such as a snapshot that came back. Other peers have seen this peer promise epochs that its data folder has no
- * record of, so its vote must not count as before. It goes on as a known old copy (M8 in shared/protocol/README.md), or becomes a voter
- * again under a new id (S11). It keeps its key, and so its name, rights and messages.
+ * record of, so its vote must not count as before. It goes on as a known old copy (M8 in shared/protocol/README.md), or, if it has no log,
+ * becomes a voter again under a new id (S11). It keeps its key, and so its name, rights and messages.
  */
 import { UNTRUSTED_EPOCH_MAX } from '../../../shared/protocol/trust.ts';
 import { compareEpochs, type Epoch } from '../../../shared/protocol/types.ts';

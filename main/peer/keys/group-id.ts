@@ -12,6 +12,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
+import type { ForkOrder } from '../../../shared/recovery/forks.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { bytesOfHex, compareBytes, concatBytes } from '../../util/bytes.ts';
 import { DIGEST_BYTES, GROUP_ID_BYTES, secureRandomBytes, sha256 } from './identity.ts';
@@ -32,7 +33,7 @@ export interface GroupFork extends ForkPoint {
   readonly hash: Uint8Array;
   /**
    * The group's earlier ids, oldest first. Members who were offline during a fork still use these as their KNOCK keys. The first is the
-   * origin, and no fork point: its `from` is a nonce (data-folder/fork.ts).
+   * origin, and no fork point: its `from` is a nonce (see {@link nonceOf}).
    */
   readonly former: readonly FormerGroupId[];
   /** The forking member's signature over all other fields. */
@@ -99,11 +100,26 @@ export function isInvitedGroup(
   return bytesEqual(group.id, id) || (bytesEqual(group.origin, origin) && hasHadId(group, id));
 }
 
-/** Whether the members of `other` should follow `fork`: it descends from `other`, or is the rival with the lower id. */
-export function supersedes(fork: GroupIdentity, other: GroupIdentity): boolean {
-  if (hasHadId(other, fork.id)) return false;
-  return hasHadId(fork, other.id) || compareBytes(fork.id, other.id) < 0;
+/** Above every count of tries, and so above the nonces of older apps. */
+const WEIGHT_UNIT = 2_048;
+
+/** A fork's nonce carries its weight, and the count of tries for a suitable id (data-folder/fork.ts). */
+export function nonceOf(weight: number | null, count: number): number {
+  return (weight === null ? 0 : weight + 1) * WEIGHT_UNIT + count;
 }
+
+/** See `ForkOrder.weightOf`. It is the author's word, capped by the number of forks. */
+export function weightOf({ roots: { fork } }: GroupIdentity): number | null {
+  if (fork === null) return 0;
+  const weight = Math.floor((fork.former[0]?.from ?? 0) / WEIGHT_UNIT) - 1;
+  return weight < 0 ? null : Math.min(weight, fork.former.length);
+}
+
+export const FORK_ORDER: ForkOrder<GroupIdentity> = {
+  descends: (fork, from) => hasHadId(fork, from.id) && !bytesEqual(fork.id, from.id),
+  weightOf,
+  hasLowerId: (fork, other) => compareBytes(fork.id, other.id) < 0,
+};
 
 /** The last seq at which the histories of two lineages are equal: each fork that only one of them has replaces the later entries. */
 export function lastSharedSeq(a: readonly FormerGroupId[], b: readonly FormerGroupId[]): Seq {

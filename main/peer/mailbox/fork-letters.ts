@@ -3,14 +3,15 @@ import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Seq } from '../../../shared/model.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { supersedes } from '../../../shared/recovery/forks.ts';
 import {
+  FORK_ORDER,
   type GroupIdentity,
   groupOf,
   hasHadId,
   lastSharedSeq,
   lineageOf,
   readRoots,
-  supersedes,
 } from '../keys/group-id.ts';
 import type { ReceivedLetter } from './fragments.ts';
 
@@ -36,7 +37,11 @@ export function otherForkOf({ fork, groupId }: Letter, own: GroupIdentity): Othe
   const other = r.error === null ? groupOf(roots) : null;
   if (other === null || !bytesEqual(other.id, groupId)) return { prevails: false, sharedTo: 0 };
   const sharedTo = Math.max(0, lastSharedSeq(lineage, lineageOf(other)));
-  return { prevails: supersedes(other, own), isRival: !hasHadId(other, own.id), sharedTo };
+  return {
+    prevails: supersedes(other, own, FORK_ORDER),
+    isRival: !hasHadId(other, own.id),
+    sharedTo,
+  };
 }
 
 /** Whether a letter has the last entry that both forks share. It completes a refill, although that entry can't become final here. */

@@ -136,6 +136,7 @@ export function assembleMail(
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
       if (isNewest) deps.testimony.onLetter(letter);
+      if (isNewest) deps.forkAnnouncements.trackForkOf(letter.sender.key, letter.groupId);
       if (isNewest) deps.storageReceipts.onLetter(letter);
     },
     onExclusionNotice: (notice, postedAt) => admission.exclusionNotices.track(notice, postedAt),

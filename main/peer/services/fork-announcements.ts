@@ -3,19 +3,13 @@ import type { ForkAnnouncement, ForkReaction } from '../../../shared/fork-policy
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { type ForkClaim, judgeForks } from '../../../shared/recovery/forks.ts';
+import { type ForkClaim, judgeForks, supersedes } from '../../../shared/recovery/forks.ts';
 import type { SeenFork } from '../../../shared/recovery/stance.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { decodeFork } from '../data-folder/fork.ts';
 import type { GroupParts } from '../group/parts.ts';
-import {
-  type GroupIdentity,
-  hasHadId,
-  lastSharedSeq,
-  lineageOf,
-  supersedes,
-} from '../keys/group-id.ts';
+import { FORK_ORDER, type GroupIdentity, lastSharedSeq, lineageOf } from '../keys/group-id.ts';
 
 type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'runner'>;
 
@@ -37,6 +31,8 @@ export class ForkAnnouncements {
   #withoutQuorumSince: number | null = monotonicNow();
   /** Each author's best fork. One that was restored, or has followed a rival, may have made several that don't descend from each other. */
   readonly #claims = new Map<PeerKey, Claim>();
+  /** The group id with which each member was last heard, unless it has been connected since. */
+  readonly #forkIds = new Map<PeerKey, Uint8Array>();
   #heardAt = 0;
 
   constructor(deps: ForkAnnouncementsDeps) {
@@ -58,6 +54,11 @@ export class ForkAnnouncements {
 
   onDisconnected(key: PeerKey): void {
     this.#disconnectedAt.set(key, monotonicNow());
+    this.#forkIds.delete(key);
+  }
+
+  trackForkOf(member: PeerKey, groupId: Uint8Array): void {
+    if (this.#deps.group.roster.admittedDevices.has(member)) this.#forkIds.set(member, groupId);
   }
 
   afterTurn({ status }: Ready): void {
@@ -73,7 +74,10 @@ export class ForkAnnouncements {
     const claim = known ?? this.#add(evidence, follower !== null);
     if (claim === null) return;
     this.#heardAt = claim.heardAt = monotonicNow();
-    if (follower !== null) claim.followers.add(follower);
+    if (follower !== null) {
+      claim.followers.add(follower);
+      this.trackForkOf(follower, claim.fork.id);
+    }
     this.#deps.runner.schedule();
   }
 
@@ -87,7 +91,7 @@ export class ForkAnnouncements {
     if (!isByFormerMember && !knownGroup.forkEvidence.isByMember(by, evidence)) return null;
     const earlier = this.#claims.get(by);
     if (earlier !== undefined && bytesEqual(fork.id, earlier.fork.id)) return earlier;
-    if (earlier !== undefined && !supersedes(fork, earlier.fork)) return null;
+    if (earlier !== undefined && !supersedes(fork, earlier.fork, FORK_ORDER)) return null;
     const sharedTo = lastSharedSeq(lineageOf(knownGroup), lineageOf(fork));
     const since = monotonicNow();
     const claim: Claim = {
@@ -116,13 +120,15 @@ export class ForkAnnouncements {
       ...claim,
       id: hexOf(claim.fork.id),
       partedAt: this.#disconnectedAt.get(claim.by) ?? null,
+      heardIn: [...this.#forkIds].flatMap(([key, id]) =>
+        bytesEqual(id, claim.fork.id) ? key : [],
+      ),
     }));
     return judgeForks<GroupIdentity, (typeof claims)[number]>(claims, {
       self,
       own: knownGroup?.roots.fork ? { fork: knownGroup, by: knownGroup.roots.fork.by } : null,
       successor: successor !== null && roster.isAuthorised(successor) ? successor : null,
-      descends: (fork, from) => hasHadId(fork, from.id) && !bytesEqual(fork.id, from.id),
-      supersedes,
+      ...FORK_ORDER,
       lastSharedSeq: (a, b) => lastSharedSeq(lineageOf(a), lineageOf(b)),
       isMember: (key) => roster.isCurrentMember(key),
       isAdmin: (key) => roster.mayChooseServers(key),

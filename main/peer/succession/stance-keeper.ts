@@ -35,10 +35,11 @@ export interface StanceKeeperDeps extends ServiceParts {
 export class StanceKeeper implements StatusExtension {
   readonly #deps: StanceKeeperDeps;
   /** The stance that the replica has been told of. */
-  #applied: Pick<Stance, 'abstains' | 'awaited' | 'hold'> = {
+  #applied: Pick<Stance, 'abstains' | 'awaited' | 'hold' | 'splitFrom'> = {
     hold: null,
     abstains: false,
     awaited: [],
+    splitFrom: [],
   };
   /** `own`: this folder has written a departure, or is about to. */
   #departure: 'none' | 'own' | 'handing-over' = 'none';
@@ -64,8 +65,9 @@ export class StanceKeeper implements StatusExtension {
 
   extend(status: PeerStatus): PeerStatus {
     const { options, recovery } = this.#deps;
-    const { awaited } = this.#applied;
-    const rivals = rivalsOf(recovery.current, status);
+    const { awaited, splitFrom } = this.#applied;
+    const inOwnFork = rivalsOf(recovery.current, status);
+    const rivals = [...new Set([...inOwnFork, ...splitFrom])];
     const isRepaired =
       options.fork?.kind === 'repair' && runningRepairOf(recovery.current, wallNow()) !== null;
     if (!recovery.differs && !isRepaired && awaited.length + rivals.length === 0) return status;
@@ -74,6 +76,7 @@ export class StanceKeeper implements StatusExtension {
       ...(recovery.differs ? { diverged: true } : isRepaired && { isRepaired }),
       ...(awaited.length > 0 && { awaited }),
       ...(rivals.length > 0 && { conflict: true, conflictWith: rivals }),
+      ...(splitFrom.length > 0 && inOwnFork.length === 0 && { isSplit: true }),
     };
   }
 
@@ -152,15 +155,17 @@ export class StanceKeeper implements StatusExtension {
     const isHealthy = recovery.current.doubt === null && !recovery.differs && this.hold === null;
     const hasNews =
       forkAnnouncements.hasNews || this.#departure === 'handing-over' || this.#isListedAsGone;
-    if (isHealthy && !hasNews) return;
+    if (isHealthy && !hasNews && this.#applied.splitFrom.length === 0) return;
     const [before, stance] = [this.#applied, this.#decide()];
     this.#applied = stance;
     if (stance.doubt !== 'open') this.#endDoubt(stance);
     else if (stance.challenges) testimony.challenge();
     if ((before.hold === null) !== (stance.hold === null))
       this.#tell({ kind: stance.hold === null ? 'read' : 'hold' });
-    if (before.hold !== stance.hold || before.awaited.join() !== stance.awaited.join())
-      status.invalidate();
+    const namesOthers = (['awaited', 'splitFrom'] as const).some(
+      (list) => before[list].join() !== stance[list].join(),
+    );
+    if (before.hold !== stance.hold || namesOthers) status.invalidate();
     if (stance.action.kind !== 'none') this.#actSoon();
   }
 
@@ -237,11 +242,10 @@ export class StanceKeeper implements StatusExtension {
   /** Handles a member's claim that this peer has made higher promises (M8). Returns false if the peer may have to take a new id (S11). */
   keepsIdAfter({ key, promised }: ConnectionRefused): boolean {
     const { group, lifecycle, recovery, runner } = this.#deps;
-    if (key === null || runner.commitIndex === 0) return false;
+    if (key === null) return false;
     const { current } = recovery;
-    const { hasTypedIds } = group;
     const status = this.#deps.status.current();
-    const reaction = reactionToRefusal({ hasTypedIds, recovery: current, status }, key);
+    const reaction = reactionToRefusal({ recovery: current, status }, key);
     if (reaction === 'promise-again')
       this.#tell({
         kind: 'promise',

@@ -60,6 +60,7 @@ export class Succession implements StatusExtension {
       stance.isCaughtUp(status) && !stance.isAboutToFork && !mayHaveMissedMail(status.mailbox);
     const succession: SuccessionStatus = {
       isInformed,
+      ...(group.roster.isLastingAdmin(group.selfPerson) && { isLastingAdmin: true }),
       ...(isInformed && { talkedAt: this.#talkedAt }),
       activeAt: Object.fromEntries(activeAt),
       ...(waitingSince < Infinity && {

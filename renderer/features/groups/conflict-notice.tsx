@@ -11,18 +11,22 @@ export function ConflictNotice() {
   const { forkGroup } = useActions();
   const names = useChat(({ status }) => rivalNames(status));
   const mayChoose = useChat(({ status }) => status?.direct !== undefined || isAdmin(status));
+  const isSplit = useChat(({ status }) => status?.isSplit === true);
   const [dismissed, setDismissed] = useState('');
   if (names === '' || names === dismissed) return null;
   const { conflict } = t.fork;
+  const choice = mayChoose ? conflict.choose : conflict.adminChooses;
   return (
     <NoticeBanner kind="conflict" role="status">
       <p>
-        {conflict.text(names)} {mayChoose ? conflict.choose : conflict.adminChooses}
+        {conflict.text(names)} {isSplit ? conflict.olderApp : choice}
       </p>
       {mayChoose && (
         <>
           <Button onClick={() => void forkGroup({ how: 'create' })}>{conflict.keep}</Button>
-          <Button onClick={() => void forkGroup({ how: 'repair' })}>{conflict.yield}</Button>
+          {!isSplit && (
+            <Button onClick={() => void forkGroup({ how: 'repair' })}>{conflict.yield}</Button>
+          )}
         </>
       )}
       <DismissButton onClick={() => setDismissed(names)} />

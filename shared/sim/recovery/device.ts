@@ -1,7 +1,7 @@
 /** One person's device: a disk, and while it runs what a peer's host does with the reducer and the stance. */
 import type { MemberDevice, PeerId, PeerKey, RemotePeerStatus } from '../../model.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
-import { judgeForks } from '../../recovery/forks.ts';
+import { judgeForks, weightAfter } from '../../recovery/forks.ts';
 import { Overruled } from '../../recovery/overruled.ts';
 import {
   avoids,
@@ -26,9 +26,9 @@ import {
   agree,
   appended,
   type Content,
-  descends,
   endOf,
   type Fork,
+  FORK_ORDER,
   isAdminIn,
   isMemberIn,
   lastSharedSeq,
@@ -36,7 +36,6 @@ import {
   type ModelRecord,
   type Roster,
   rosterAfter,
-  supersedes,
   type Voter,
 } from './history.ts';
 
@@ -63,6 +62,7 @@ export interface Disk {
 export interface World {
   readonly now: number;
   readonly hasMailbox: boolean;
+  readonly hasTypedIds: boolean;
   readonly deviceOf: (key: PeerKey) => Device;
   /** Never the same twice. */
   readonly nextNumber: () => number;
@@ -80,11 +80,16 @@ interface Derived extends Pick<Disk, 'log' | 'pending'> {
   readonly roster: Roster;
 }
 
+/** The monotonic time of every turn: a peer has run for longer than it waits before it reacts to a fork. */
+const UPTIME_MS = 20_000;
+
 /** What a restart loses. */
 class Process {
   readonly links = new Set<Device>();
   /** The announced forks, with the devices that are known to be in each. */
   readonly claims = new Map<Fork, Set<PeerKey>>();
+  /** The devices that it has been connected to. */
+  readonly met = new Set<PeerKey>();
   /** The established leader. */
   leader: Device | null = null;
   /** The processes with another history. The core reports each once. */
@@ -228,7 +233,7 @@ export class Device {
   }
 
   start(hasRelay = this.#hasRelay, isAuthor = false): void {
-    const { hasMailbox, now } = this.#world;
+    const { hasMailbox, hasTypedIds, now } = this.#world;
     const { lastContactAt: since, log, stale } = this.disk;
     this.stop();
     this.#hasRelay = hasRelay;
@@ -236,7 +241,7 @@ export class Device {
     this.process = new Process();
     if (hasMailbox) this.process.mail = hasRelay ? 'awaited' : 'unread';
     this.dispatch({ kind: 'started', isNewCopy: stale === 'backup', commit: log.length });
-    const awayMs = hasMailbox && !isAuthor ? now - since : 0;
+    const awayMs = hasMailbox && !hasTypedIds && !isAuthor ? now - since : 0;
     const facts = { isStale: stale !== null, awayMs, hasMailExpired: awayMs > RETENTION_MS };
     for (const why of doubtsAtStart(facts)) this.dispatch({ kind: 'doubted', why, since });
     if (stale !== null) this.save({ stale: 'restored' });
@@ -283,11 +288,13 @@ export class Device {
       leader: leader?.disk.id ?? null,
       diverged: this.differs,
       voterSets: voters.length === 0 ? [] : [voters.map((voter) => voter.id)],
-      succession: {
-        isInformed: true,
-        activeAt: {},
-        waitingSince: Math.max(waitingSince, endOf(log).at),
-      },
+      ...(!this.#world.hasTypedIds && {
+        succession: {
+          isInformed: true,
+          activeAt: {},
+          waitingSince: Math.max(waitingSince, endOf(log).at),
+        },
+      }),
       ...(stale !== null && { stale: true }),
     };
     return status as PeerStatus;
@@ -308,7 +315,7 @@ export class Device {
     const { roster } = this;
     const challenge = recovery.doubt?.challenge;
     return {
-      now: { wall: this.#world.now, monotonic: 0 },
+      now: { wall: this.#world.now, monotonic: UPTIME_MS },
       status: this.status(),
       recovery,
       mail: this.running.mail,
@@ -322,11 +329,11 @@ export class Device {
       lastMessageSeq: endOf(log).lastMessageSeq,
       isCaughtUp: this.#isCaughtUp,
       isExcludedBySelf: () => false,
-      hasTypedIds: false,
+      hasTypedIds: this.#world.hasTypedIds,
       hasForkFailed: false,
       hasHandedOver: false,
       handover: null,
-      withoutQuorumSince: null,
+      withoutQuorumSince: this.running.leader === null ? 0 : null,
       takesOver: 'if-named',
     };
   }
@@ -335,7 +342,8 @@ export class Device {
     const { fork: own, log } = this.disk;
     const claims = [...this.running.claims].map(([fork, followers]) => {
       const { by, from } = fork;
-      const seen = { id: String(fork.id), since: 0, heardAt: 0, partedAt: null };
+      const partedAt = this.running.met.has(by) ? 0 : null;
+      const seen = { id: String(fork.id), since: 0, heardAt: 0, partedAt, heardIn: [] };
       return {
         by,
         from,
@@ -350,12 +358,12 @@ export class Device {
       self: this.key,
       own: own.base === null ? null : { fork: own, by: own.by },
       successor: null,
-      descends,
-      supersedes,
+      ...FORK_ORDER,
       lastSharedSeq,
       isMember: (key) => isMemberIn(roster, key),
       isAdmin: (key) => isAdminIn(roster, key),
-      wasAdminAt: (key, seq) => isAdminIn((log[seq - 1] ?? endOf(log)).roster, key),
+      wasAdminAt: (key, seq) =>
+        !this.#world.hasTypedIds && isAdminIn((log[seq - 1] ?? endOf(log)).roster, key),
       isDismissed: (key) => roster.values.get(key) === 'member',
       isRemoved: (key) => roster.removed.has(key),
     });
@@ -396,8 +404,9 @@ export class Device {
   }
 
   #repeatOverruled(): void {
-    const { log } = this.disk;
-    if (this.differs || this.#decisions.log === log || !this.#isCaughtUp) return;
+    const { log, recovery } = this.disk;
+    if (this.differs || recovery.doubt !== null) return;
+    if (this.#decisions.log === log || !this.#isCaughtUp) return;
     const continues = this.#decisions.log.length <= log.length && agree(this.#decisions.log, log);
     const { log: searched, overruled } = continues
       ? this.#decisions
@@ -421,7 +430,7 @@ export class Device {
   refusedBy(by: Device): void {
     const { promised, recovery } = this.disk;
     const status = this.status();
-    const reaction = reactionToRefusal({ hasTypedIds: false, recovery, status }, by.key);
+    const reaction = reactionToRefusal({ recovery, status }, by.key);
     this.#world.log(`  ${this.key} is refused by ${by.key}: ${reaction}`);
     this.save({ promised: Math.max(promised + 1, by.disk.promised) });
     if (reaction === 'promise-again') this.running.leader = null;
@@ -443,12 +452,16 @@ export class Device {
 
   /** *Go on*, and *Keep this order*. */
   fork(): void {
-    const { forkId, log: trace, now } = this.#world;
+    const { forkId, hasTypedIds, log: trace, now } = this.#world;
     const { fork: parent, id, log, promised } = this.disk;
     const former = [...parent.former, parent];
     const from = log.length + 1;
-    const fork = { id: forkId(parent), by: this.key, from, base: endOf(log), former };
-    trace(`  ${this.key} forks at ${from}: ${fork.id}`);
+    const standing = isAdminIn(this.roster, this.key) ? 'admin' : 'member';
+    const weight = hasTypedIds
+      ? null
+      : weightAfter({ weight: parent.weight, forks: parent.former.length }, standing);
+    const fork = { id: forkId(parent), weight, by: this.key, from, base: endOf(log), former };
+    trace(`  ${this.key} forks at ${from}: ${fork.id}, weight ${weight}`);
     const first = appended(log, [{ id, key: this.key }], { by: this.key, at: now });
     this.save({ fork, log: first, promised: promised + 1, stale: null });
     this.dispatch({ kind: 'forked' });

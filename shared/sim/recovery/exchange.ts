@@ -2,6 +2,7 @@
 import { RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
 import { isQuorumOfEach } from '../../quorum-view.ts';
+import { supersedes } from '../../recovery/forks.ts';
 import { hasYielded } from '../../recovery/recovery.ts';
 import type { Device, Disk, World } from './device.ts';
 import {
@@ -10,10 +11,10 @@ import {
   descends,
   endOf,
   type Fork,
+  FORK_ORDER,
   isMemberIn,
   type Log,
   type ModelRecord,
-  supersedes,
   type Voter,
 } from './history.ts';
 
@@ -44,13 +45,16 @@ export function letterOf(sender: Device, { nextNumber, now: sentAt }: World): Le
 }
 
 export function read(reader: Device, letter: Letter, world: World): void {
-  const { now, onChange } = world;
+  const { hasTypedIds, now, onChange } = world;
   const { disk, isSigned, recipients, sender, sentAt } = letter;
   const { departed, removed } = reader.roster;
   const by = sender.key;
   if (now - sentAt > RETENTION_MS || removed.has(by) || departed.has(by)) return;
   // The evidence of a fork is stored.
-  const isAnnounced = disk.fork !== reader.disk.fork && !descends(reader.disk.fork, disk.fork);
+  const isOtherFork = disk.fork !== reader.disk.fork;
+  const isAnnounced = hasTypedIds
+    ? supersedes(disk.fork, reader.disk.fork, FORK_ORDER)
+    : isOtherFork && !descends(reader.disk.fork, disk.fork);
   if (isAnnounced && recipients.includes(reader.key)) announce(reader, disk.fork, by, onChange);
   if (letter.number <= reader.disk.cursor || letter.number === reader.disk.posted) return;
   if (!recipients.includes(reader.key)) {
@@ -59,9 +63,11 @@ export function read(reader: Device, letter: Letter, world: World): void {
       content.kind === 'removal' && content.who === reader.key;
     return reader.receive(letter.records.filter(isOwnRemoval));
   }
+  // With typed ids, forks are separate groups.
+  if (isOtherFork && hasTypedIds) return;
   if (sentAt > reader.activeAt(by))
     reader.save({ activeAt: new Map(reader.disk.activeAt).set(by, sentAt) });
-  if (disk.fork !== reader.disk.fork || reader.avoids(by)) return reader.receive(letter.records);
+  if (isOtherFork || reader.avoids(by)) return reader.receive(letter.records);
   if (sender === reader && disk.promised > reader.disk.promised)
     reader.save({ promised: disk.promised });
   if (!agree(reader.disk.log, disk.log)) return readOtherHistory(reader, letter, world);
@@ -96,7 +102,7 @@ function announce(to: Device, fork: Fork, follower: PeerKey, onChange: () => voi
   const { claims } = to.running;
   for (const earlier of claims.keys()) {
     if (earlier.by !== fork.by || earlier === fork) continue;
-    if (!supersedes(fork, earlier)) return;
+    if (!supersedes(fork, earlier, FORK_ORDER)) return;
     claims.delete(earlier);
   }
   const followers = claims.get(fork) ?? new Set([fork.by]);
@@ -105,7 +111,8 @@ function announce(to: Device, fork: Fork, follower: PeerKey, onChange: () => voi
 }
 
 /** One attempt of two running devices to connect. */
-export function connect(a: Device, b: Device, { log, now, onChange }: World): void {
+export function connect(a: Device, b: Device, world: World): void {
+  const { hasTypedIds, log, now, onChange } = world;
   if (a.running.links.has(b) || (a.isPhone && b.isPhone)) return;
   if (!a.roster.admitted.has(b.key) && !b.roster.admitted.has(a.key)) return;
   const pairs = [
@@ -131,8 +138,8 @@ export function connect(a: Device, b: Device, { log, now, onChange }: World): vo
     for (const [one, other] of pairs) {
       const [ours, theirs] = [one.disk.fork, other.disk.fork];
       // The rival with the lower id speaks first.
-      const answers = one.running.claims.has(theirs) && !descends(theirs, ours);
-      if (supersedes(ours, theirs) || answers) announce(other, ours, one.key, onChange);
+      const answers = !hasTypedIds && one.running.claims.has(theirs) && !descends(theirs, ours);
+      if (ours.id < theirs.id || answers) announce(other, ours, one.key, onChange);
     }
     return;
   }
@@ -142,7 +149,10 @@ export function connect(a: Device, b: Device, { log, now, onChange }: World): vo
     if (met?.id === other.disk.id && met.promised > other.disk.promised)
       return other.refusedBy(one);
   }
-  for (const [one, other] of pairs) one.dispatch({ kind: 'met', by: other.key });
+  for (const [one, other] of pairs) {
+    one.dispatch({ kind: 'met', by: other.key });
+    one.running.met.add(other.key);
+  }
   const isSame = agree(a.disk.log, b.disk.log);
   if (isSame) onChange();
   // Only a voter's hash is compared. It is then told so.

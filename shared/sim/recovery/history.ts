@@ -1,5 +1,6 @@
 /** The model's logs: lists of shared entries, so that two logs have the same hash at a seq if they hold the same object there. */
 import type { PeerId, PeerKey, Seq } from '../../model.ts';
+import type { ForkOrder } from '../../recovery/forks.ts';
 import type { Decision } from '../../recovery/overruled.ts';
 import { must } from '../../util/assert.ts';
 
@@ -55,8 +56,8 @@ export interface ModelEntry {
 export type Log = readonly ModelEntry[];
 
 export interface Fork {
-  /** Of two rivals, the lower id wins. */
   readonly id: number;
+  readonly weight: number | null;
   readonly by: PeerKey;
   readonly from: Seq;
   /** The entry before the fork; null for the founder's group. */
@@ -134,9 +135,11 @@ export function descends(fork: Fork, from: Fork): boolean {
   return fork.former.includes(from);
 }
 
-export function supersedes(fork: Fork, other: Fork): boolean {
-  return !descends(other, fork) && (descends(fork, other) || fork.id < other.id);
-}
+export const FORK_ORDER: ForkOrder<Fork> = {
+  descends,
+  weightOf: ({ weight }) => weight,
+  hasLowerId: (fork, other) => fork.id < other.id,
+};
 
 /** The last seq that two forks claim to have in common. */
 export function lastSharedSeq(a: Fork, b: Fork): Seq {

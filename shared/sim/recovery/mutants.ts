@@ -1,16 +1,25 @@
 /** One mutant for each rule of recovery: edits that remove the rule, and the property that the model must then find broken. */
 import type { SourceEdit } from '../mutants/mutant.ts';
+import type { Traits } from './schedule.ts';
 
 export interface RecoveryMutant {
   readonly edits: readonly SourceEdit[];
-  /** How the checker's message begins. */
+  /** The rule's tag in the specification, if it has one. */
+  readonly rule?: string;
+  /** How the checker's message begins or, for a case that the model leaves out, the unit test that must fail. */
   readonly breaks: string;
   /** The first seed that kills it, if that is slow to find; tests start there. */
   readonly seed?: number;
+  /** In place of those that the seed draws. */
+  readonly traits?: Traits;
 }
 
 const STANCE = '../recovery/stance.ts';
 const REDUCER = '../recovery/recovery.ts';
+const FORKS = '../recovery/forks.ts';
+const ROSTER = '../record/roster/roster.ts';
+const STANCE_TEST = '../recovery/stance.test.ts';
+const PROOF_TEST = '../record/roster/exclusion-proof.test.ts';
 
 function mutant(breaks: string, file: string, find: string, replace: string): RecoveryMutant {
   return { breaks, edits: [{ file, find, replace }] };
@@ -29,6 +38,7 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
   'one-recovery-explains-every-refusal': {
     breaks: 'waiting',
     seed: 9_761,
+    traits: { hasTypedIds: false, membersFork: false, adminsTapAtOnce: false },
     edits: [
       {
         file: REDUCER,
@@ -83,7 +93,107 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
   'lost-fork-never-stalls': mutant(
     'numbers',
     '../succession.ts',
-    '(succession === undefined || status.commit === 0)',
-    'true',
+    'voterSets.length === 0 && status.commit === 0',
+    'voterSets.length === 0',
   ),
+  'typed-copy-gives-up-its-id': {
+    rule: 'R1',
+    ...mutant(
+      'numbers',
+      STANCE,
+      'if (status.commit === 0) return',
+      'if (!status.succession) return',
+    ),
+  },
+  'typed-copy-votes-in-doubt': {
+    rule: 'R1',
+    ...mutant(
+      'waiting',
+      STANCE,
+      "doubt?.kind === 'restored',",
+      "doubt?.kind === 'restored' && !situation.hasTypedIds,",
+    ),
+  },
+  'rivals-are-ranked-by-the-log': {
+    seed: 1_985,
+    rule: 'R2',
+    ...mutant('history', FORKS, 'weightOf(a) !== null && weightOf(b) !== null', 'false'),
+  },
+  'fork-forgets-its-ancestors-weight': {
+    rule: 'R2',
+    ...mutant('../recovery/forks.test.ts', FORKS, '(parent.weight ?? parent.forks)', '0'),
+  },
+  'split-is-silent': {
+    rule: 'R3',
+    ...mutant(STANCE_TEST, STANCE, 'splitBy(fork, status))', '[])'),
+  },
+  'any-device-answers-a-repeat': {
+    rule: 'R4',
+    ...mutant(
+      '../recovery/overruled.test.ts',
+      '../recovery/overruled.ts',
+      '(undoneAt.get(author) ?? Infinity)',
+      'Math.min(...undoneAt.values())',
+    ),
+  },
+  'newcomer-is-asked': {
+    rule: 'R5',
+    ...mutant(STANCE_TEST, '../fork-policy.ts', "isNewcomer ? 'follow' : 'ask'", "'ask'"),
+  },
+  'proof-lacks-the-admission': {
+    rule: 'R6',
+    ...mutant(PROOF_TEST, ROSTER, 'addRightsOf(device);', ''),
+  },
+  'proof-revives-an-appointment': {
+    rule: 'R6',
+    ...mutant(PROOF_TEST, ROSTER, 'sentAt > (known?.sentAt ?? 0)', 'true'),
+  },
+  'own-fork-ends-the-consent': {
+    seed: 441,
+    rule: 'R7',
+    ...mutant(
+      'taps',
+      REDUCER,
+      'state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 }',
+      'null',
+    ),
+  },
+  'consent-needs-a-known-admin': {
+    rule: 'R7',
+    seed: 5_001_098,
+    ...mutant('taps', STANCE, ": fork.rivalry?.kind === 'weighed';", ': false;'),
+  },
+  'typed-ids-know-no-consent': {
+    rule: 'R7',
+    ...mutant(
+      'taps',
+      STANCE,
+      'isChosen && repair !== null',
+      'isChosen && repair !== null && !hasTypedIds',
+    ),
+  },
+  'typed-fork-ends-with-its-author': {
+    seed: 2_941,
+    rule: 'R8',
+    ...mutant(
+      'history',
+      STANCE,
+      "'removed' && !hasFollowers",
+      "'removed' && (hasTypedIds || !hasFollowers)",
+    ),
+  },
+  'one-recovery-holds-for-every-fork': {
+    rule: 'R9',
+    seed: 48_198,
+    ...mutant('waiting', REDUCER, '(R9).\n    unmet: [],', '(R9).'),
+  },
+  'typed-sole-voter-awaits-the-removed': {
+    rule: 'R8',
+    seed: 31_943,
+    ...mutant('numbers', '../succession.ts', 'return isUnanswered ?', 'return false ?'),
+  },
+  'lost-typed-fork-never-stalls': {
+    rule: 'R8',
+    ...mutant('numbers', '../succession.ts', 'isForkLost(status, observed) ?', 'false ?'),
+  },
 };

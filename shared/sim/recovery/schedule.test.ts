@@ -2,10 +2,12 @@
 import { runRecoverySchedule } from './schedule.ts';
 import { expect, test } from 'vitest';
 
+const PLAIN = { hasTypedIds: false, membersFork: false, adminsTapAtOnce: false };
+
 test.for([5_226, 14_037, 18_165, 207_806])(
   'no device goes round between forks, with seed %i',
   (seed) => {
-    expect(runRecoverySchedule(seed).failure).toBeNull();
+    expect(runRecoverySchedule(seed, undefined, PLAIN).failure).toBeNull();
   },
 );
 
@@ -14,6 +16,18 @@ test.for([
   ['a snapshot that is refused late awaits all witnesses', 200_259],
   ['a repair does not wait for a member whom the admin has removed', 313_151],
   ['the first tap leads to the rival that prevails', 313_939],
+  ['two admins’ forks are ranked alike on both sides', 1_026_221],
+  ['an older group name does not answer a repeat', 77_012_047],
+])('%s', ([, seed]) => {
+  expect(runRecoverySchedule(seed, undefined, PLAIN).failure).toBeNull();
+});
+
+test.for([
+  ['with typed ids, a tap covers a fork that a second member follows later', 31_066],
+  ['with typed ids, a sole voter in doubt goes on after it has removed its witness', 31_943],
+  ['a tap covers the rival of one who is an admin only in the other order', 5_001_098],
+  ['a copy in doubt repeats no decision', 43_984],
+  ['a refusal in another fork raises a new doubt', 48_198],
 ])('%s', ([, seed]) => {
   expect(runRecoverySchedule(seed).failure).toBeNull();
 });

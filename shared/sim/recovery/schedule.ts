@@ -1,7 +1,7 @@
 /**
  * One seeded run of the model of recovery. People write, join, leave, are removed and dismissed, votes move, and backups and snapshots
  * come back, while devices meet in any company or visit the mailbox alone. Then everybody returns, and takes what is offered. The model
- * drives the peer's own reducer and stance (shared/recovery/), for a group without typed ids.
+ * drives the peer's own reducer and stance (shared/recovery/).
  */
 import { APP_FOUNDER_ID, type PeerKey } from '../../model.ts';
 import { rivalsOf } from '../../recovery/recovery.ts';
@@ -29,6 +29,27 @@ const ROUNDS_MAX = 60;
 /** Everybody is online once a day for this long, which outlasts every wait. */
 const ENDING_DAYS = 20;
 const FORK_IDS = 2 ** 40;
+/** The lowest id, as in the README's first commands, or one above every joining peer's. */
+const TYPED_FOUNDER_IDS = [1, 9_999];
+
+/** What sets a group and its people apart. */
+export interface Traits {
+  readonly hasTypedIds: boolean;
+  /** Members who are no admins fork at any time, as `go-on` lets them. */
+  readonly membersFork: boolean;
+  /** Admins who are offered a fork take it before they hear of each other's. */
+  readonly adminsTapAtOnce: boolean;
+}
+
+/** From a stream of their own, so that a seed has the same schedule whether its traits are drawn or given. */
+function traitsOf(seed: number): Traits {
+  const random = new Random(seed + 2 ** 30);
+  return {
+    hasTypedIds: random.chance(0.35),
+    membersFork: random.chance(0.4),
+    adminsTapAtOnce: random.chance(0.5),
+  };
+}
 
 /** The kinds of step, each repeated according to its weight. */
 const STEP_KINDS = Object.entries({ meet: 8, visit: 6, copy: 4, restore: 3, pass: 3 }).flatMap(
@@ -44,6 +65,10 @@ const OFFERS: readonly Offer[] = [
   'use the group’s order',
   'take over',
 ];
+
+function isFork(offer: Offer | null): boolean {
+  return offer === 'keep this order' || offer === 'take over';
+}
 
 export interface RecoveryOutcome {
   /** The broken property; null if all have held. */
@@ -62,10 +87,12 @@ interface Copy {
 class Schedule implements World {
   now = 1_000 * DAY_MS;
   readonly hasMailbox: boolean;
+  readonly hasTypedIds: boolean;
   readonly log: (line: string) => void;
   readonly restores: Restore[] = [];
   readonly taps = Object.fromEntries(OFFERS.map((offer) => [offer, 0])) as Record<Offer, number>;
   readonly #random: Random;
+  readonly #traits: Traits;
   /** How often a device gives up its vote when it goes offline. */
   readonly #quitsCleanly: number;
   /** The devices whose disks are copied. */
@@ -81,7 +108,10 @@ class Schedule implements World {
   /** The last restore, or the start of the ending. */
   #waitingSince = 0;
 
-  constructor(seed: number, log: (line: string) => void) {
+  constructor(seed: number, traits: Traits, log: (line: string) => void) {
+    log(JSON.stringify(traits));
+    this.#traits = traits;
+    this.hasTypedIds = traits.hasTypedIds;
     this.#random = new Random(seed);
     this.log = log;
     this.hasMailbox = this.#random.chance(0.6);
@@ -90,9 +120,9 @@ class Schedule implements World {
     this.#unlucky = this.#random.chance(0.5)
       ? everybody
       : [this.#random.pick(everybody.slice(0, 3))];
-    const fork = { id: FORK_IDS, by: FOUNDER, from: 1, base: null, former: [] };
-    const founded = foundedLog({ id: APP_FOUNDER_ID, key: FOUNDER }, this.now);
-    this.#add(FOUNDER, false, { id: APP_FOUNDER_ID, fork, log: founded });
+    const fork = { id: FORK_IDS, weight: 0, by: FOUNDER, from: 1, base: null, former: [] };
+    const id = traits.hasTypedIds ? this.#random.pick(TYPED_FOUNDER_IDS) : APP_FOUNDER_ID;
+    this.#add(FOUNDER, false, { id, fork, log: foundedLog({ id, key: FOUNDER }, this.now) });
   }
 
   readonly deviceOf = (key: PeerKey): Device =>
@@ -228,8 +258,10 @@ class Schedule implements World {
     const random = this.#random;
     const offer = this.#offerTo(device);
     if (offer === 'keep this order' && random.chance(0.2)) return device.repair();
-    if (offer !== null && random.chance(0.5)) return this.#tap(device, offer);
+    if (offer !== null && random.chance(0.5)) return this.#tap(device, offer, this.#running);
     const { key, roster, running } = device;
+    if (this.#traits.membersFork && !isAdminIn(roster, key) && random.chance(0.1))
+      return device.fork();
     const who = random.pick([...roster.admitted.keys()]);
     const rules = key === FOUNDER && who !== FOUNDER;
     const draw = random.unit();
@@ -289,13 +321,21 @@ class Schedule implements World {
     return stallOf(status, { activeAt, now: this.now }) === null ? null : 'take over';
   }
 
-  #tap(device: Device, offer: Offer): void {
+  #tap(device: Device, offer: Offer, company: readonly Device[]): void {
     this.log(`  ${device.key} taps “${offer}”`);
     this.taps[offer]++;
     const action = device.running.stance?.action;
     if (offer === 'come along' && action?.kind === 'ask') device.follow(action.by, this.now);
     else if (offer === 'use the group’s order') device.repair();
-    else device.fork();
+    else for (const admin of [device, ...this.#tappingWith(device, company)]) admin.fork();
+  }
+
+  /** The other admins who fork at the same moment. */
+  #tappingWith(first: Device, company: readonly Device[]): readonly Device[] {
+    if (!this.#traits.adminsTapAtOnce) return [];
+    return company.filter(
+      (device) => device !== first && device.process !== null && isFork(this.#offerTo(device)),
+    );
   }
 
   #post(device: Device, hasRelay: boolean): void {
@@ -382,11 +422,20 @@ class Schedule implements World {
     const offers = this.#shuffled(members.filter(({ process }) => process !== null)).map(
       (device) => ({ device, offer: this.#offerTo(device) }),
     );
-    const next = OFFERS.flatMap((kind) => offers.filter(({ offer }) => offer === kind))[0];
+    const ordered = OFFERS.flatMap((kind) => offers.filter(({ offer }) => offer === kind));
+    // A tap doesn't cover a plain member's fork that turns up after it, until others have followed that. So those who have not tapped go first.
+    const isPutOff = ({ key, roster, running }: Device): boolean => {
+      const action = running.stance?.action;
+      return (
+        action?.kind === 'ask' && !roster.values.has(action.by) && tapped.has(`${key}, for itself`)
+      );
+    };
+    const asked = ordered.filter(({ offer }) => offer === 'come along');
+    const next = asked.find(({ device }) => !isPutOff(device)) ?? ordered[0];
     if (next?.offer === null || next === undefined) return false;
     const { device, offer } = next;
     // An admin who decides for the group does so with a tap of its own.
-    const tap = `${device.key}, ${offer === 'keep this order' || offer === 'take over' ? 'for all' : 'for itself'}`;
+    const tap = `${device.key}, ${isFork(offer) ? 'for all' : 'for itself'}`;
     demand(!tapped.has(tap), () => `taps: ${tap}, needs a second one, to ${offer}`);
     const { voters } = device;
     const hasLostVoter =
@@ -403,7 +452,9 @@ class Schedule implements World {
       () => 'numbers: a vote is lost, with all back',
     );
     tapped.add(tap);
-    this.#tap(device, offer);
+    for (const { key } of isFork(offer) ? this.#tappingWith(device, members) : [])
+      tapped.add(`${key}, for all`);
+    this.#tap(device, offer, members);
     return true;
   }
 }
@@ -411,8 +462,9 @@ class Schedule implements World {
 export function runRecoverySchedule(
   seed: number,
   log: (line: string) => void = (): void => undefined,
+  traits: Traits = traitsOf(seed),
 ): RecoveryOutcome {
-  const schedule = new Schedule(seed, log);
+  const schedule = new Schedule(seed, traits, log);
   let failure: string | null = null;
   try {
     schedule.run();
