@@ -207,7 +207,7 @@ function stallWithTypedIds(
   return isLost ? 'no-quorum' : null;
 }
 
-/** Whether no member can supply the first entry of the fork that this peer has followed: each is connected and lacks it, or is long gone. */
+/** Whether no member can supply the first entry of the fork that this peer has followed: each is connected and lacks it, or is long gone, or a repair may avoid it. */
 function isForkLost(status: PeerStatus, observed: Observations): boolean {
   const others = status.members.filter((each) => each.key !== status.key && isCurrentMember(each));
   // A peer that has just restarted has met nobody yet.
@@ -215,7 +215,7 @@ function isForkLost(status: PeerStatus, observed: Observations): boolean {
   return others.every((member) => {
     const peer = status.peers.find((each) => each.key === member.key && isLive(each));
     return peer === undefined
-      ? silenceOf(status, observed, member) >= STALLED_AFTER_MS
+      ? status.isRepaired === true || silenceOf(status, observed, member) >= STALLED_AFTER_MS
       : peer.commit > 0 && peer.commit <= status.commit;
   });
 }

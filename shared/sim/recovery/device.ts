@@ -96,6 +96,8 @@ class Process {
   readonly contradicted = new Set<Process>();
   hasTurned = false;
   hasDoubted = false;
+  /** It has started from a cut. */
+  isRepaired = false;
   /** Null while the peer is healthy. */
   stance: Stance | null = null;
   mail: Situation['mail'] = 'off';
@@ -296,6 +298,7 @@ export class Device {
         },
       }),
       ...(stale !== null && { stale: true }),
+      ...(this.running.isRepaired && { isRepaired: true }),
     };
     return status as PeerStatus;
   }
@@ -492,5 +495,6 @@ export class Device {
     this.#cut(after);
     this.dispatch({ kind: 'cut', after, now });
     this.start();
+    if (this.process !== null) this.process.isRepaired = true;
   }
 }

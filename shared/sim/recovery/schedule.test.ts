@@ -26,6 +26,7 @@ test.for([
   ['with typed ids, a tap covers a fork that a second member follows later', 31_066],
   ['with typed ids, a sole voter in doubt goes on after it has removed its witness', 31_943],
   ['a tap covers the rival of one who is an admin only in the other order', 5_001_098],
+  ['with typed ids, both sides give up their order', 7_036_908],
   ['a copy in doubt repeats no decision', 43_984],
   ['a refusal in another fork raises a new doubt', 48_198],
 ])('%s', ([, seed]) => {

@@ -5,7 +5,7 @@
  */
 import { APP_FOUNDER_ID, type PeerKey } from '../../model.ts';
 import { rivalsOf } from '../../recovery/recovery.ts';
-import { stallOf } from '../../succession.ts';
+import { soleVoterOf, stallOf } from '../../succession.ts';
 import { must } from '../../util/assert.ts';
 import { DAY_MS, HOUR_MS } from '../../util/durations.ts';
 import { Random } from '../../util/random.ts';
@@ -313,8 +313,11 @@ class Schedule implements World {
     if (running.stance?.action.kind === 'ask') return 'come along';
     if (device.differs) return 'use the group’s order';
     const status = device.status();
-    if (!isAdminIn(roster, key)) return null;
-    if (rivalsOf(disk.recovery, status).length > 0) return 'keep this order';
+    // With typed ids a restored sole voter waits without a limit, so its user has to end that, admin or not.
+    const waitsAlone = this.hasTypedIds && disk.stale !== null && soleVoterOf(status) === key;
+    if (!isAdminIn(roster, key) && !waitsAlone) return null;
+    if (isAdminIn(roster, key) && rivalsOf(disk.recovery, status).length > 0)
+      return 'keep this order';
     // *Nobody else left?*, which people take once they have waited for long.
     if (disk.stale !== null && running.leader === null)
       return this.now - this.#waitingSince > 9 * DAY_MS ? 'take over' : null;
@@ -423,11 +426,11 @@ class Schedule implements World {
       (device) => ({ device, offer: this.#offerTo(device) }),
     );
     const ordered = OFFERS.flatMap((kind) => offers.filter(({ offer }) => offer === kind));
-    // A tap doesn't cover a plain member's fork that turns up after it, until others have followed that. So those who have not tapped go first.
+    // A tap doesn't cover a later fork by one who is no admin, until others have followed that. So those who have not tapped go first.
     const isPutOff = ({ key, roster, running }: Device): boolean => {
       const action = running.stance?.action;
       return (
-        action?.kind === 'ask' && !roster.values.has(action.by) && tapped.has(`${key}, for itself`)
+        action?.kind === 'ask' && !isAdminIn(roster, action.by) && tapped.has(`${key}, for itself`)
       );
     };
     const asked = ordered.filter(({ offer }) => offer === 'come along');
