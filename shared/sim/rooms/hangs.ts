@@ -1,8 +1,9 @@
 /**
- * Leaders that hang or are cut off, one after another and at any moment: in a burst, after a slow spell, just after they have taken
- * over. Besides the safety checkers, one rule holds: the next text is final within a bound that depends only on what the network
- * between the other peers needs at that moment.
+ * Leaders that hang, are cut off or lose some of their links, one after another and at any moment: in a burst, after a slow spell, just
+ * after they have taken over. Besides the safety checkers, two rules hold: the next text is final within a bound that depends only on
+ * what the network between the other peers needs at that moment, and lost links cause no more elections than they must.
  */
+import { isQuorum } from '../../protocol/quorum.ts';
 import type { Ready } from '../../protocol/ready.ts';
 import { type MessageId, compareEpochs } from '../../protocol/types.ts';
 import { must } from '../../util/assert.ts';
@@ -11,6 +12,7 @@ import { OVERHEAD_BYTES, SEGMENT_BYTES, byteMsAt } from '../capacity.ts';
 import { type CoreUnderTest, realCore } from '../core-under-test.ts';
 import type { Host } from '../host.ts';
 import type { SimulationHooks } from '../machines.ts';
+import { type LinkCut, directionsOf } from './link-cuts.ts';
 import { ENTRY_BYTES, RECORD_BYTES, simOptionsOf } from './room.ts';
 import { Simulation } from '../simulation.ts';
 import { Violation } from '../violation.ts';
@@ -23,6 +25,8 @@ const GIVE_UP_MS = 150_000;
 const POLL_MS = 5;
 const TEXT_BYTES = 100;
 const CHAT_GAP_MS = 250;
+/** How long lost links stay cut after the next text is final: a deposed leader's flap damping must have time to end. */
+const LINKS_STAY_CUT_MS = 6_000;
 
 /** What happens just before the leader fails. */
 export type Prelude =
@@ -38,7 +42,8 @@ export interface Hang {
   readonly prelude: Prelude;
   /** From the end of the prelude to the fault. */
   readonly afterMs: number;
-  readonly fault: 'pause' | 'cut';
+  /** A list says what happens to the leader's link to each other peer, by ascending id. */
+  readonly fault: 'pause' | 'cut' | readonly LinkCut[];
   /** From the next final text to the leader's return. That may fall into the next hang, if a quorum is left. */
   readonly returnsAfterMs: number;
 }
@@ -89,13 +94,26 @@ export function drawHangs(seed: number, peers?: number): HangOptions {
     const most = Math.min(bytes > 2_000 ? 12 : 200, Math.ceil(10_000 / textMs));
     return { kind, texts: random.between(1, most), bytes };
   };
-  const hangs = Array.from({ length: 6 }, (): Hang => ({
+  const drawHang = (drawFault: () => Hang['fault']): Hang => ({
     prelude: drawPrelude(),
     afterMs: random.between(0, random.pick([5, 60, 300, 1_500])),
-    fault: random.pick(['pause', 'cut'] as const),
+    fault: drawFault(),
     returnsAfterMs: random.between(0, random.pick([100, 1_000, 3_000])),
-  }));
-  return { seed, peers: size, mbits, delayMs: random.pick([0, 0, 5, 20]), hangs };
+  });
+  const drawLinks = (): LinkCut[] => {
+    const cuts = ['inbound', 'outbound', 'both'] as const;
+    const kinds = random.chance(0.7) ? [random.pick(cuts)] : cuts;
+    const share = random.pick([0.3, 0.6, 0.8, 1]);
+    return Array.from({ length: size - 1 }, () =>
+      random.chance(share) ? random.pick(kinds) : 'none',
+    );
+  };
+  const hangs = Array.from({ length: 6 }, () =>
+    drawHang(() => random.pick(['pause', 'cut'] as const)),
+  );
+  const delayMs = random.pick([0, 0, 5, 20]);
+  hangs.push(...Array.from({ length: 3 }, () => drawHang(drawLinks)));
+  return { seed, peers: size, mbits, delayMs, hangs };
 }
 
 class Hangs extends Simulation {
@@ -146,22 +164,46 @@ class Hangs extends Simulation {
     this.#runUntil(() => false, hang.afterMs);
     this.#runUntil(() => 2 * (this.#present.length - 1) > this.hosts.length && !!this.#leader);
     const leader = must(this.#leader, 'the group has had a leader since the last hang');
+    const { fault } = hang;
+    const isSettled = this.#away.size === 0;
+    const entries = this.checkers.canonical.length;
     this.#away.set(leader, Infinity);
-    if (hang.fault === 'pause') this.pause(leader);
-    else this.#cut(leader);
+    if (fault === 'pause') this.pause(leader);
+    else this.#cut(leader, (at) => (fault === 'cut' ? 'both' : (fault[at] ?? 'none')));
     const from = this.now;
+    const what = `${String(fault)} of ${leader.id} at ${from.toFixed(0)}, after ${hang.prelude.kind}`;
     this.#deadline = from + this.#boundMs();
+    const isPrompt = this.#deadline - from < FULL_BOUND_MS;
     this.#say(TEXT_BYTES);
     const id = [...this.#open.keys()].at(-1) as MessageId;
     this.#runUntil(() => !this.#open.has(id));
     const [ms, boundMs] = [this.now - from, this.#deadline - from];
     this.waits.push({ ms, boundMs });
-    if (ms > boundMs) {
-      const what = `${hang.fault} of ${leader.id} at ${from.toFixed(0)}, after ${hang.prelude.kind}`;
+    if (ms > boundMs)
       this.problems.push(`${what}: ${ms.toFixed(0)} ms, of ${boundMs.toFixed(0)} allowed`);
+    if (typeof fault !== 'string' && isSettled && isPrompt) {
+      this.#runUntil(() => false, LINKS_STAY_CUT_MS);
+      const elected = this.#needlesslyElected(leader, entries);
+      if (elected.length > 0) this.problems.push(`${what}: elected ${elected.join(', ')}`);
     }
     this.#away.set(leader, this.now + hang.returnsAfterMs);
     return !this.#open.has(id);
+  }
+
+  /**
+   * The leaders since that entry which the lost links don't explain. A leader that reaches a quorum gives way only to a higher peer. One
+   * that doesn't is replaced once, and its successor only by a higher peer.
+   */
+  #needlesslyElected(leader: Host, entries: number): number[] {
+    const reaches = (host: Host): boolean => {
+      const pair = this.network.pairOf(leader, host);
+      return pair === undefined || !(pair.ab.blocked || pair.ba.blocked);
+    };
+    const elected = this.checkers.canonical
+      .slice(entries)
+      .flatMap(({ kind, epoch }) => (kind === 'leader' ? [epoch.leader] : []));
+    const first = isQuorum(this.hosts, reaches) ? leader.id : 0;
+    return elected.filter((id, at) => id === leader.id || id <= (elected[at - 1] ?? first));
   }
 
   #play(prelude: Prelude): void {
@@ -215,9 +257,11 @@ class Hangs extends Simulation {
     this.scheduleTurn(author);
   }
 
-  #cut(host: Host): void {
-    for (const { ab, ba } of this.network.pairsOf(host))
-      for (const direction of [ab, ba]) this.network.block(direction, { now: true, breaks: false });
+  #cut(host: Host, cutAt: (at: number) => LinkCut): void {
+    for (const [at, pair] of this.network.pairsOf(host).entries()) {
+      for (const direction of directionsOf(pair, host, cutAt(at)))
+        this.network.block(direction, { now: true, breaks: false });
+    }
   }
 
   #heal(host: Host): void {
