@@ -292,6 +292,8 @@ export interface ReplicaStatus {
   readonly stale?: true;
   /** Set if a connected voter with a higher id than the leader's will take over once its leadership delay ends. */
   readonly takeover?: Takeover;
+  /** Set if the highest connected voter does not lead, and has said why. */
+  readonly leadWait?: LeadWait;
   /** Set while round trips to most connected peers take long enough for users to notice. */
   readonly isNetworkSlow?: true;
 }
@@ -302,6 +304,18 @@ export interface Takeover {
   /** When the delay ends, milliseconds since 1970; null if this process did not see the peer become a voter. */
   readonly at: number | null;
 }
+
+/** Why a voter leaves the lead to a lower id. */
+export type LeadWait =
+  /** Its connection has broken that often. It takes over at `until`, in milliseconds since 1970, unless that happens again. */
+  | {
+      readonly id: PeerId;
+      readonly cause: 'unstable';
+      readonly breaks: number;
+      readonly until: number;
+    }
+  /** `cut-off`: it reaches no quorum. `new`: the leadership delay. `catching-up`: its data may be old. */
+  | { readonly id: PeerId; readonly cause: 'cut-off' | 'new' | 'catching-up' };
 
 /** Highest use limit of an invite. */
 export const INVITE_USES_MAX = 65_535;

@@ -1,6 +1,8 @@
-/** A hung leader is replaced in seconds, whatever came before. */
+/** A leader that hangs or loses its links is replaced in seconds, whatever came before, and a flaky one stays away. */
 import { expect, test } from 'vitest';
 import { type Hang, PROMPT_BOUND_MS, drawHangs, runHangs } from '../../shared/sim/rooms/hangs.ts';
+import type { LinkCut } from '../../shared/sim/rooms/link-cuts.ts';
+import { drawStalls, runStalls } from '../../shared/sim/rooms/stalls.ts';
 import { sampleOf } from '../setup/sample.ts';
 
 const AT_ONCE = { afterMs: 60, fault: 'pause', returnsAfterMs: 1_000 } as const;
@@ -22,6 +24,27 @@ test.for<[string, readonly Hang[]]>([
     expect(waits).toHaveLength(hangs.length);
     expect(Math.max(...waits.map(({ ms }) => ms))).toBeLessThan(PROMPT_BOUND_MS);
   }
+});
+
+test.for<LinkCut>(['inbound', 'outbound', 'both'])(
+  'in a burst, a leader loses a few, most or all of its links: %s',
+  (cut) => {
+    for (const peers of [5, 12]) {
+      for (const kept of [peers - 2, 1, 0]) {
+        const fault = Array.from({ length: peers - 1 }, (_, i) =>
+          i < peers - 1 - kept ? cut : 'none',
+        );
+        const hangs: Hang[] = [
+          { ...AT_ONCE, fault, prelude: { kind: 'burst', texts: 4, bytes: 50_000 } },
+        ];
+        expect(runHangs({ seed: 1, peers, mbits: 1_000, delayMs: 0, hangs }).problems).toEqual([]);
+      }
+    }
+  },
+);
+
+test.for(sampleOf([7, 8, 9, 11], 1))('the hour of stalls of seed %i passes', (seed) => {
+  expect(runStalls(drawStalls(seed)).problems).toEqual([]);
 });
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);

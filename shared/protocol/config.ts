@@ -20,7 +20,7 @@ export interface ProtocolConfig {
   readonly inflowMessages: number;
   /** A peer may be silent for this many of its heartbeat intervals. */
   readonly floorIntervals: number;
-  /** A leader that no witness hears is given up once it is overdue by this many times `heartbeatMs` (T11). A busy process is late by less. */
+  /** A leader that its quorum misses is given up once it is overdue by this many times `heartbeatMs` (T11). A busy process is late by less. */
   readonly verdictIntervals: number;
   /** Election delay per connected voter with a higher id, milliseconds; longer than a LAN round trip. */
   readonly rankWaitMs: number;
@@ -41,6 +41,8 @@ export interface ProtocolConfig {
   readonly yieldMaxMs: number;
   /** Time without a loss of leadership after which the delay resets to `yieldMs`. */
   readonly yieldResetMs: number;
+  /** The longest delay of a peer whose connection keeps breaking, and how long after it a calm line forgets them, milliseconds (E26). */
+  readonly dampingMaxMs: number;
   /**
    * A peer counts as a new voter for this long after it first becomes a voter, milliseconds: time for the members to
    * notice and remove it.
@@ -112,6 +114,7 @@ export const defaultConfig: ProtocolConfig = {
   yieldMs: 2_000,
   yieldMaxMs: 60_000,
   yieldResetMs: 300_000,
+  dampingMaxMs: 600_000,
   newVoterMs: 3_600_000,
   appFounderId: APP_FOUNDER_ID,
   leadAfterMs: null,
@@ -186,6 +189,7 @@ export function validateConfig(config: ProtocolConfig): Result<ProtocolConfig, s
     ],
     [config.rankWaitMaxMs >= config.rankWaitMs, 'rankWaitMaxMs must be at least rankWaitMs'],
     [config.yieldMaxMs >= config.yieldMs, 'yieldMaxMs must be at least yieldMs'],
+    [config.dampingMaxMs >= config.yieldMs, 'dampingMaxMs must be at least yieldMs'],
     [config.evictMaxMs >= config.evictAfterMs, 'evictMaxMs must be at least evictAfterMs'],
     [
       config.evictAfterMs > config.heartbeatMs * config.floorIntervals * config.quietFactor,

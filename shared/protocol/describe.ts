@@ -219,14 +219,17 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
 }
 
 export function describeStatus(status: ReplicaStatus): string {
-  const { role, leader, established, epoch, voters, commit, pendingCount, peers } = status;
+  const { role, leader, established, epoch, voters, commit, pendingCount, peers, leadWait } =
+    status;
   const lead = leader === null ? 'none' : `${leader}${established ? '' : ' (provisional)'}`;
   const suspects = peers.filter(({ suspected }) => suspected).map(({ id }) => id);
   const flags =
     (status.synchronising ? ', synchronising' : '') +
     (status.diverged ? ', diverged' : '') +
     (status.stale ? ', stale' : '') +
-    (suspects.length > 0 ? `, suspects ${suspects.join(' ')}` : '');
+    (suspects.length > 0 ? `, suspects ${suspects.join(' ')}` : '') +
+    (leadWait ? `, ${leadWait.id} waits: ${leadWait.cause}` : '') +
+    (leadWait?.cause === 'unstable' ? `, breaks ${leadWait.breaks}` : '');
   return (
     `${role}, leader ${lead}, epoch ${epoch.join('.')}, final ${commit}, ` +
     `pending ${pendingCount}, voters ${voters.join(' ')}${flags}`

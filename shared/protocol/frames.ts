@@ -65,7 +65,7 @@ export interface Heartbeat {
 
 /** The part of a heartbeat by which followers judge a silent leader (election/witnesses.ts). */
 export interface Testimony {
-  /** A verdict says that no witness hears the leader. It and a question ask for a heartbeat at once. */
+  /** A verdict says that the leader has lost its quorum. It and a question ask for a heartbeat at once. */
   readonly purpose: 'report' | 'question' | 'verdict';
   /** That leader; 0 if the sender has never had one. */
   readonly about: PeerId;
@@ -73,7 +73,27 @@ export interface Testimony {
   readonly silenceMs: number | null;
   /** How often the sender writes to its deputies while it leads, whatever interval it announces, milliseconds. */
   readonly deputyIntervalMs: number;
+  /** Null from an older app. */
+  readonly line: LineReport | null;
 }
+
+/** The state of the sender's links (election/links.ts). Times are in milliseconds. */
+export interface LineReport {
+  /** The sender writes its next heartbeat to the recipient within this time, whatever interval it announces. */
+  readonly writesWithinMs: number;
+  /** How long the recipient's next byte is overdue by that measure. */
+  readonly lateMs: number;
+  /** How long the sender's link to the leader of the testimony has been dead in either direction. */
+  readonly missedMs: number;
+  /** How long frames take on that link, there and back. */
+  readonly lagMs: number;
+  readonly wait: AnnouncedWait | null;
+}
+
+/** Why the sender leaves the lead to a lower id (election/lead-wait.ts). `ms` is the time that is left. */
+export type AnnouncedWait =
+  | { readonly cause: 'unstable'; readonly breaks: number; readonly ms: number }
+  | { readonly cause: 'cut-off' | 'new' | 'catching-up' };
 
 /** Pre-vote request (Raft §9.6). Neither side persists anything. */
 export interface Election {

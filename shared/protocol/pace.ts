@@ -4,13 +4,13 @@
  */
 import { markStatusDirty } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { type ReplicaState, newestVoterSet } from './state.ts';
+import { type ReplicaState, isOutvoted, newestVoterSet } from './state.ts';
 import { isKnownVoter } from './trust.ts';
 import type { PeerId } from './types.ts';
 import { writable } from './writable.ts';
 
 /** A live peer may be silent for this many round trips: TCP doubles its timeout with each of three losses in a row. */
-const PATIENCE_ROUND_TRIPS = 8;
+export const PATIENCE_ROUND_TRIPS = 8;
 /** Two slow connections are an early sign of a crowded medium, but may be just two bad links. They count up to this delay. */
 const EARLY_SIGN_MS_MAX = 500;
 /** The median delay at which the status begins to report a slow network, and the one at which it ends, milliseconds. */
@@ -71,10 +71,11 @@ export function updatePace(s: ReplicaState): void {
  * The leader that this peer has lost on a slow network, while nothing shows that it is gone: their connection is open, no verdict
  * has been passed, and no other leader is established. The status goes on naming it (T9).
  */
-export function overdueLeaderOf({ epoch, peers, role }: ReplicaState): PeerId | null {
+export function overdueLeaderOf(s: ReplicaState): PeerId | null {
+  const { epoch, peers, role } = s;
   const peer = peers.get(epoch.leader);
   if (role.kind === 'leading' || role.kind === 'following' || !peer?.isTransportOpen) return null;
-  if (peer.detector.isGivenUp) return null;
+  if (peer.detector.isGivenUp || isOutvoted(s, peer.id)) return null;
   const wasSlow = peer.slowAt >= peer.heartbeatAt - SLOW_LATELY_MS;
   return wasSlow && peer.heartbeat?.leader === peer.id ? peer.id : null;
 }

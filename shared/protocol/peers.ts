@@ -36,6 +36,12 @@ export class PeerState {
   nextTestimony: Pick<Testimony, 'purpose' | 'about'> | null = null;
   /** When the peer was last asked about the leader on the current connection; null if it never was. */
   askedAt: number | null = null;
+  /** When a heartbeat of the peer last arrived behind a backlog. */
+  backlogAt = -Infinity;
+  /** The last heartbeat to the peer has said that its bytes are long overdue (T14). */
+  isWarned = false;
+  /** The last verdict on the peer: until when it stands, and the promise of this peer at that time (T13). */
+  verdict: { readonly until: number; readonly promised: Epoch } | null = null;
   /** The local provisional run whose messages have been offered to the peer on the current connection. */
   offeredRun: ProvisionalRun | null = null;
   /** The interval that the last heartbeat to the peer has announced, milliseconds. */
@@ -78,6 +84,7 @@ export class PeerState {
       this.heartbeat = null;
       this.commitIndex = 0;
       this.diverged = false;
+      this.verdict = null;
       this.detector = new FailureDetector(this.#config, now);
     }
     this.nonce = peer.nonce;

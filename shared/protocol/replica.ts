@@ -10,10 +10,12 @@ import {
   nextElectionTimer,
   trackEpochRaise,
   epochRaiseDelayMs,
+  recentBreaks,
   shortenWaits,
   waitForPropagation,
   yieldWhileSlow,
 } from './election/candidacy.ts';
+import { checkDeadLinks, nextLinkCheckAt } from './election/dead-links.ts';
 import {
   checkAttempt,
   deadlineOf,
@@ -27,10 +29,11 @@ import {
   onSynchronisingEntries,
   prepare,
 } from './election/election.ts';
-import { hearsOfEstablished, yields } from './election/flap-damping.ts';
+import { hearsOfEstablished, trackPause, watchOwnLine, yields } from './election/flap-damping.ts';
 import { isGroupIdle } from './election/heartbeat-rate.ts';
 import { announceBurst, leaderOf, onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import { isGroupActivity, trackGroupActivity } from './election/idle.ts';
+import { warningDueAt } from './election/links.ts';
 import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
 import { onDialFailed } from './election/start-up.ts';
 import { awaitedLeader, inquire, nextInquiryAt } from './election/witnesses.ts';
@@ -101,6 +104,7 @@ import {
   activeVoterIds,
   hearsQuorum,
   isConnected,
+  isOutvoted,
   isQuorumOfEach,
   needsAnotherVoter,
 } from './state.ts';
@@ -154,7 +158,10 @@ export class Replica {
     if (last === null) (s as Clock).startedAt = now;
     const pause = s.config.heartbeatMs * s.config.floorIntervals;
     const isLate = now > this.#wakeAt + s.config.heartbeatMs;
-    if (isLate && last !== null && now - last > pause) resetAfterPause(s);
+    if (isLate && last !== null && now - last > pause) {
+      resetAfterPause(s);
+      trackPause(s);
+    }
     if (isGroupActivity(input)) trackGroupActivity(s);
     dispatch(s, input);
     runAfterWrites(s);
@@ -191,9 +198,10 @@ export class Replica {
     return leaderOf(this.#state);
   }
 
-  /** The peer whose silence may lead to a verdict (T11), so that the host reports each of its bytes; 0 if there is none. */
-  get awaitedLeader(): PeerId {
-    return awaitedLeader(this.#state);
+  /** The peers whose silence may lead to a verdict (T11, T14), so that the host reports each of their bytes. */
+  get watchedPeers(): Iterable<PeerId> {
+    const s = this.#state;
+    return s.role.kind === 'leading' ? s.peers.keys() : [awaitedLeader(s)];
   }
 
   /** Why a connection to this authenticated peer is refused; null if it is allowed. */
@@ -423,6 +431,7 @@ function onTick(s: ReplicaState): void {
   yieldWhileSlow(s);
   updateSuspicions(s);
   inquire(s);
+  checkDeadLinks(s);
   checkAttempt(s);
   checkCatchUp(s);
   if (s.role.kind === 'leading') maybeReconfigure(s, s.role);
@@ -453,11 +462,12 @@ function affectsRole(input: Input): boolean {
 /** Re-evaluates whether this peer still leads or follows, and whether it should campaign. */
 function reevaluateRole(s: ReplicaState): void {
   if (s.hasDiverged) return;
+  watchOwnLine(s);
   const { role } = s;
   switch (role.kind) {
     case 'following': {
       const at = s.peers.get(role.via ?? role.leader);
-      if (at?.isConnected === true) break;
+      if (at?.isConnected === true && !isOutvoted(s, role.leader, role.epoch)) break;
       becomeLeaderless(s);
       // Waits, because the others have not noticed the failure yet, and their heartbeats still name the dead leader.
       if (role.via === null && yields(s)) waitForPropagation(s);
@@ -469,6 +479,7 @@ function reevaluateRole(s: ReplicaState): void {
     case 'leading':
       if (!hearsQuorum(s)) becomeLeadingProvisionally(s, role);
       else if (isDeposed(s, role)) becomeLeaderless(s);
+      else if (hasSuccessor(s, role)) becomeLeaderless(s);
       else maybePrepareAbove(s);
       break;
     case 'leading-provisionally': {
@@ -513,6 +524,14 @@ function isSuperseded(s: ReplicaState, epoch: Epoch): boolean {
 function isDeposed(s: ReplicaState, { rejectedBy }: Leading): boolean {
   const accepts = (id: PeerId): boolean => isConnected(s, id) && !rejectedBy.has(id);
   return rejectedBy.size > 0 && !isQuorumOfEach(s, activeVoterIds(s), accepts);
+}
+
+/** A peer that rejects this leader follows a later one. This leader may not have noticed yet that its other links are dead (E27). */
+function hasSuccessor(s: ReplicaState, { epoch, rejectedBy }: Leading): boolean {
+  return [...rejectedBy].some((id) => {
+    const successor = s.peers.get(id)?.followedLeader;
+    return !!successor && successor.id !== s.self.id && compareEpochs(successor.epoch, epoch) > 0;
+  });
 }
 
 /**
@@ -585,14 +604,19 @@ function wakeAt(s: ReplicaState): number {
   const canTickSlowly = isGroupIdle(s) && attempt === null && role.kind !== 'leaderless';
   const soon = now + config.heartbeatMs / 4;
   // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
-  const idleTickAt = s.tickedAt + config.heartbeatMs * config.quietFactor;
+  // A peer that watches its own line must not sleep through a stall (E26).
+  const idleTickAt =
+    s.tickedAt + (recentBreaks(s) > 0 ? config.heartbeatMs : quietIntervalMs(config));
   const activeTickAt = isLargeGroup(s) ? s.tickedAt + config.heartbeatMs : soon;
   let at = Math.max(soon, canTickSlowly ? idleTickAt : activeTickAt);
   for (const peer of peers.values()) {
-    if (peer.isTransportOpen) at = Math.min(at, peer.nextHeartbeatAt);
+    if (peer.isTransportOpen) at = Math.min(at, peer.nextHeartbeatAt, warningDueAt(s, peer));
     if (!peer.suspected) at = Math.min(at, Math.max(soon, peer.detector.timeoutAt));
   }
-  at = nextElectionTimer(s, Math.min(at, Math.max(soon, nextInquiryAt(s))));
+  at = nextElectionTimer(
+    s,
+    Math.min(at, Math.max(soon, Math.min(nextInquiryAt(s), nextLinkCheckAt(s)))),
+  );
   if (attempt !== null && attempt.kind !== 'synchronising') {
     const deadline = deadlineOf(s, attempt);
     at = Math.min(at, deadline > now ? deadline : soon);

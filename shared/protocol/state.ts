@@ -141,6 +141,10 @@ export class ReplicaState {
     yieldedAt: 0,
     yieldMs: 0,
     yieldUntil: 0,
+    breaks: 0,
+    brokenAt: 0,
+    isCutOff: false,
+    announcedWait: null,
   };
   readonly ordering: ReadonlyPart<Ordering> = {
     positions: new Map(),
@@ -342,7 +346,15 @@ export function leaderThrough(
   { followedLeader }: PeerState,
 ): PeerState['followedLeader'] {
   if (followedLeader === null || followedLeader.id === s.self.id) return null;
+  if (isOutvoted(s, followedLeader.id, followedLeader.epoch)) return null;
   return s.peers.get(followedLeader.id)?.diverged === true ? null : followedLeader;
+}
+
+/** A verdict stands against this leader, whoever still hears it (T13). It does not hold for a later `epoch` of that leader. */
+export function isOutvoted(s: ReplicaState, leader: PeerId, epoch = s.promised): boolean {
+  const verdict = s.peers.get(leader)?.verdict;
+  if (!verdict || s.now >= verdict.until) return false;
+  return epoch.leader !== leader || compareEpochs(epoch, verdict.promised) <= 0;
 }
 
 /**

@@ -9,6 +9,7 @@ import type {
 } from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
+import { highestWait } from './election/lead-wait.ts';
 import { overdueLeaderOf } from './pace.ts';
 import type { PeerState } from './peers.ts';
 import {
@@ -28,6 +29,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
   const { winner } = s.candidacy;
   const waitsForWinner = winner !== null && s.now < winner.until;
   const takeover = nextTakeover(s);
+  const leadWait = highestWait(s);
   const overdue = overdueLeaderOf(s);
   return {
     id: s.self.id,
@@ -53,6 +55,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
     ...((s.isStale || isRolledBackAlone(s)) && { stale: true }),
     ...(takeover !== null && { takeover }),
+    ...(leadWait !== null && { leadWait }),
     ...((s.pace.isSlow || overdue !== null) && { isNetworkSlow: true }),
   };
 }

@@ -57,15 +57,15 @@ export function endAttempt(s: ReplicaState): void {
   (s as Leadership).attempt = null;
 }
 
-export function becomeLeaderless(s: ReplicaState): void {
+export function becomeLeaderless(s: ReplicaState, successor: PeerId | null = null): void {
   if (s.role.kind === 'leaderless') return;
-  trackLostLead(s);
+  trackLostLead(s, successor);
   changeRole(s, { kind: 'leaderless' });
 }
 
 /** After promising an epoch to another candidate, waits a bounded time for its COORDINATOR. */
 export function becomePromised(s: ReplicaState, winner: PeerId): void {
-  becomeLeaderless(s);
+  becomeLeaderless(s, winner);
   endAttempt(s);
   waitForWinner(s, winner);
 }
@@ -76,7 +76,7 @@ export function becomeFollowing(
   leader: { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId | null },
 ): void {
   assert(leader.id !== s.self.id, 'nobody follows itself');
-  trackLostLead(s);
+  trackLostLead(s, leader.id);
   endAttempt(s);
   resetElectionBackoff(s);
   clearElectionDelay(s);
@@ -98,7 +98,7 @@ export function becomeFollowing(
 /** Follows a leader without a quorum, whose order is not final. */
 export function becomeFollowingProvisionally(s: ReplicaState, run: ProvisionalRun): void {
   const { role } = s;
-  trackLostLead(s);
+  trackLostLead(s, run.leader);
   if (role.kind !== 'following-provisionally' || !sameRun(role.run, run))
     clearProvisionalPositions(s);
   changeRole(s, { kind: 'following-provisionally', leader: run.leader, run });

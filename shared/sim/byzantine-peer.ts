@@ -210,6 +210,13 @@ const GENERATORS: {
       about: f.random.pick(f.knowledge.ids),
       silenceMs: f.random.pick([null, 0, 1e9]),
       deputyIntervalMs: f.random.pick([0, 250, 1e9]),
+      line: {
+        writesWithinMs: f.random.pick([0, 250, 65_535]),
+        lateMs: f.random.pick([0, 65_535]),
+        missedMs: f.random.pick([0, 65_535]),
+        lagMs: 0,
+        wait: null,
+      },
     },
   }),
   election: (f) => ({ kind: 'election', round: f.seq(), last: f.position(), voterSet: f.voters() }),

@@ -343,6 +343,7 @@ function drawConfig(random: Random): ProtocolConfig {
     reprepareMs: random.pick([200, 500]),
     yieldMs: random.pick([200, 800]),
     yieldMaxMs: 1_600,
+    dampingMaxMs: 3_200,
     yieldResetMs: random.pick([2_000, 10_000]),
     verdictIntervals: random.pick([1, 4]),
     resubmitMs: random.pick([200, 600]),

@@ -113,9 +113,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     beforeTurn: () => {
       stance.beforeTurn();
       outbox.flush();
-      const leader = runner.replica?.awaitedLeader ?? 0;
-      if (network.connections?.hasNewBytesFrom(leader) === true)
-        runner.queue({ kind: 'activity', from: leader });
+      for (const from of runner.replica?.watchedPeers ?? []) {
+        if (network.connections?.hasNewBytesFrom(from) === true)
+          runner.queue({ kind: 'activity', from });
+      }
     },
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),

@@ -2,7 +2,8 @@
  * Election timers: when this peer campaigns, and how long it first waits or backs off. Only this file changes them;
  * election.ts decides whether there is a reason to campaign.
  */
-import type { Heartbeat } from '../frames.ts';
+import { quietIntervalMs } from '../config.ts';
+import type { AnnouncedWait, Heartbeat } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
 import { electionStepMs, hasSlowRoundTrips, patienceMs } from '../pace.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
@@ -12,6 +13,8 @@ import type { PeerId, Seq } from '../types.ts';
 const FAILURES_MAX = 5;
 /** Pre-vote, prepare and announce. */
 const ELECTION_STEPS = 3;
+/** Flap damping doubles up to this many breaks. Then it quadruples, so that it soon outlasts the gaps between rare ones. */
+const GENTLE_BREAKS = 3;
 
 export interface Candidacy {
   /** When this peer is due to campaign; null while it has no reason to. */
@@ -38,6 +41,13 @@ export interface Candidacy {
   /** The current flap-damping delay, during which lower peers may lead, and its end. */
   yieldMs: number;
   yieldUntil: number;
+  /** How often this peer's connection has broken since it lost the lead to a lower peer, that time included, and when it last was broken. */
+  breaks: number;
+  brokenAt: number;
+  /** It is broken now. Watched only while there are recent breaks. */
+  isCutOff: boolean;
+  /** The wait that this peer's status last had a reason to show. */
+  announcedWait: AnnouncedWait | null;
 }
 
 // ---- scheduling a campaign ---------------------------------------------------------------------
@@ -226,11 +236,43 @@ function recentRaiseCount({ candidacy, now, config }: ReplicaState): number {
 
 // ---- flap damping ------------------------------------------------------------------------------
 
-/** Starts flap damping if this peer was the leader. */
-export function trackLostLead(s: ReplicaState): void {
+/** Starts flap damping if this peer was the leader. `successor` is null if it is unknown. */
+export function trackLostLead(s: ReplicaState, successor: PeerId | null = null): void {
   const { role } = s;
   const led = role.kind === 'leading' || (role.kind === 'leading-provisionally' && role.resumable);
-  if (led && !s.membership.leaving) yieldForLonger(s);
+  if (!led || s.membership.leaving) return;
+  if (successor === null || successor < s.self.id) trackBreak(s);
+  yieldForLonger(s);
+}
+
+/** The breaks of this peer's connection; 0 once it has been calm for long after the wait that they caused. */
+export function recentBreaks({ candidacy, config, now }: ReplicaState): number {
+  return now - candidacy.yieldUntil > config.dampingMaxMs ? 0 : candidacy.breaks;
+}
+
+/** This peer's connection is broken: its wait starts again, and is longer if this is another break (E26). */
+export function trackBreak(s: ReplicaState): void {
+  const { config } = s;
+  const candidacy = s.candidacy as Candidacy;
+  const before = recentBreaks(s);
+  const isSame = before > 0 && s.now - candidacy.brokenAt <= 2 * quietIntervalMs(config);
+  const breaks = isSame ? before : before + 1;
+  const doublings = breaks - 1 + Math.max(0, breaks - GENTLE_BREAKS);
+  const waitMs = Math.min(config.yieldMs * 2 ** doublings, config.dampingMaxMs);
+  candidacy.breaks = breaks;
+  candidacy.brokenAt = s.now;
+  candidacy.yieldUntil = Math.max(candidacy.yieldUntil, s.now + waitMs);
+}
+
+export function trackCutOff(s: ReplicaState, isCutOff: boolean): void {
+  (s.candidacy as Candidacy).isCutOff = isCutOff;
+  if (isCutOff) trackBreak(s);
+}
+
+/** Shows a change of this peer's wait in its status. */
+export function trackWait(s: ReplicaState, wait: AnnouncedWait | null): void {
+  (s.candidacy as Candidacy).announcedWait = wait;
+  markStatusDirty(s);
 }
 
 /**
@@ -244,7 +286,8 @@ export function yieldForLonger(s: ReplicaState): void {
   candidacy.yieldMs =
     candidacy.yieldMs === 0 ? config.yieldMs : Math.min(candidacy.yieldMs * 2, config.yieldMaxMs);
   candidacy.yieldedAt = s.now;
-  candidacy.yieldUntil = s.now + candidacy.yieldMs;
+  candidacy.breaks = recentBreaks(s);
+  candidacy.yieldUntil = Math.max(candidacy.yieldUntil, s.now + candidacy.yieldMs);
 }
 
 /** That delay does not run out on a slow network, whose load may have cost this peer the lead, until the longest one is over (E11). */

@@ -35,6 +35,7 @@ import {
   hearsQuorum,
   isConnected,
   isInVoterSet,
+  isOutvoted,
   isSelfVoter,
   isStandingDown,
   isQuorumOfEach,
@@ -300,6 +301,7 @@ export function onPreVoteReply(
       attempt.supports.set(from, reply);
       break;
     case 'refuse':
+      if (isOutvoted(s, reply.leader)) break;
       attempt.refusedFor = { leader: reply.leader, by: from };
       // This leader can be followed right away, whatever the other replies say.
       if (s.peers.get(from)?.followedLeader?.id === reply.leader) attempt.awaited.clear();
@@ -472,7 +474,7 @@ export function onPrepareRejected(s: ReplicaState, from: PeerId, reject: Reject)
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, reject.epoch) !== 0) return;
   if (!attempt.awaited.delete(from)) return;
-  if (reject.leader !== null && reject.leader !== s.self.id) {
+  if (reject.leader !== null && reject.leader !== s.self.id && !isOutvoted(s, reject.leader)) {
     failAttempt(s);
     onRefused(s, { leader: reject.leader, by: from });
     return;

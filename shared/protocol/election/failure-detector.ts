@@ -16,9 +16,9 @@ export class FailureDetector {
   /** From when the silence counts: the last byte, or the end of a pause or of the idle state. */
   #expectedSince: number;
   #intervalMs: number;
+  #flowingMs = 0;
   #isGivenUp = false;
   #resumedAt = -Infinity;
-  /** When the peer was last heard after a suspicion. */
   #returnedAt = -Infinity;
 
   constructor(config: ProtocolConfig, now: number) {
@@ -43,6 +43,16 @@ export class FailureDetector {
     return this.#resumedAt;
   }
 
+  /** For how long bytes have kept arriving since the last heartbeat, milliseconds. */
+  get flowingMs(): number {
+    return this.#flowingMs;
+  }
+
+  /** When the peer was last heard after a suspicion. */
+  get returnedAt(): number {
+    return this.#returnedAt;
+  }
+
   get isGivenUp(): boolean {
     return this.#isGivenUp;
   }
@@ -56,12 +66,14 @@ export class FailureDetector {
   onBytesReceived(now: number): void {
     if (this.isSuspect(now)) this.#returnedAt = now;
     if (now - this.#resumedAt >= this.#config.heartbeatMs) this.#lastByteAt = now;
+    this.#flowingMs += Math.min(now - this.#expectedSince, this.#config.heartbeatMs);
     this.#expectedSince = now;
     this.#isGivenUp = false;
   }
 
   onHeartbeat(now: number, intervalMs: number): void {
     this.onBytesReceived(now);
+    this.#flowingMs = 0;
     const { heartbeatMs } = this.#config;
     this.#intervalMs = Math.min(
       Math.max(intervalMs, heartbeatMs),

@@ -1,16 +1,63 @@
 /**
  * Flap damping: a peer that lost leadership yields to a lower leader for an exponentially growing time, because a
- * flapping highest peer would otherwise cause two elections per flap (E11). A new voter also yields until the members
- * have had time to notice it (E17). candidacy.ts and membership.ts hold the timers; this file decides what the peer
+ * flapping highest peer would otherwise cause two elections per flap (E11). Each further break of its connection
+ * starts that time again (E26). A new voter also yields until the members have had time to notice it (E17).
+ * candidacy.ts and membership.ts hold the timers; this file decides what the peer
  * does meanwhile.
  */
 import { learnerWithId } from '../membership/learners.ts';
 import { isNewerThan, waitsToLead } from '../membership/membership.ts';
 import { isLargeGroup } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
-import { type ReplicaState, isSelfVoter, leaderThrough } from '../state.ts';
+import { isQuorum } from '../quorum.ts';
+import {
+  type ReplicaState,
+  activeVoterIds,
+  isOutvoted,
+  isSelfVoter,
+  leaderThrough,
+} from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type PeerId, compareEpochs } from '../types.ts';
+import { recentBreaks, trackBreak, trackCutOff, trackWait } from './candidacy.ts';
+import { isOtherWait, ownWait } from './lead-wait.ts';
+import { deadAfterMs, missedMs } from './links.ts';
+
+/** Links that have been dead for longer than this multiple of the limit say nothing about a new break. */
+const RECENT_LIMITS = 5;
+
+/** A peer that has lost the lead watches its connection, also as a follower (E26). */
+export function watchOwnLine(s: ReplicaState): void {
+  trackCutOff(s, recentBreaks(s) > 0 && isCutOff(s));
+  const wait = ownWait(s);
+  if (isOtherWait(s.candidacy.announcedWait, wait)) trackWait(s, wait);
+}
+
+/** A pause of the process costs a leader the lead like a break of its connection. */
+export function trackPause(s: ReplicaState): void {
+  if (recentBreaks(s) > 0) trackBreak(s);
+}
+
+/**
+ * This peer's working links are no quorum, or those to the leader and to another voter have just failed together: a large group's sparse
+ * heartbeats show no more of a short stall. Half the limit counts, so that no stall that could cost the lead goes unnoticed.
+ */
+function isCutOff(s: ReplicaState): boolean {
+  const voterSets = activeVoterIds(s);
+  const limitMs = deadAfterMs(s);
+  const deadMsOf = (id: PeerId): number => {
+    const peer = s.peers.get(id);
+    // A peer that has exited says nothing about this one's line.
+    if (peer === undefined || peer.leaving || peer.refusedAt >= peer.detector.lastByteAt) return 0;
+    return peer.isConnected ? missedMs(s, peer) : Infinity;
+  };
+  const works = ({ id }: { readonly id: PeerId }): boolean => deadMsOf(id) < limitMs / 2;
+  if (!voterSets.every((voters) => isQuorum(voters, works))) return true;
+  const hasJustFailed = (voter: { readonly id: PeerId }): boolean =>
+    !works(voter) && deadMsOf(voter.id) < RECENT_LIMITS * limitMs;
+  const failed = voterSets.at(-1)?.filter(hasJustFailed) ?? [];
+  return failed.length > 1 && failed.some(({ id }) => id === s.epoch.leader);
+}
 
 /** True if a connected peer follows, or is, another established leader with an id below `limit`. */
 export function hearsOfEstablished(s: ReplicaState, limit = Infinity): boolean {
@@ -23,7 +70,8 @@ function peersWithOtherLeader(
 ): readonly { readonly id: PeerId; readonly leader: PeerId }[] {
   return [...s.peers.values()].flatMap(({ isConnected, heartbeat, id }) => {
     const leader = heartbeat?.established === true ? heartbeat.leader : null;
-    return isConnected && leader !== null && leader !== s.self.id ? [{ id, leader }] : [];
+    if (!isConnected || leader === null || leader === s.self.id) return [];
+    return isOutvoted(s, leader, heartbeat?.epoch) ? [] : [{ id, leader }];
   });
 }
 

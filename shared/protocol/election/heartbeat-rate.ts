@@ -7,6 +7,7 @@ import type { Heartbeat } from '../frames.ts';
 import { isLargeGroup } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { type ReplicaState, leaderRoute } from '../state.ts';
+import { warningDueAt } from './links.ts';
 
 /** Only heartbeats have been exchanged for `quietAfterMs`. */
 export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
@@ -33,6 +34,7 @@ export function returnsToFullRate(
 }
 
 export function isHeartbeatDue(s: ReplicaState, peer: PeerState): boolean {
+  if (s.now >= warningDueAt(s, peer)) return true;
   return s.now >= peer.nextHeartbeatAt || (peer.lacksOurRole && actsOnOurRole(s, peer));
 }
 
@@ -65,11 +67,20 @@ function stretchOf({ config, pace }: ReplicaState, peer: PeerState): number {
   return Math.max(1, Math.floor((2 * delayMs) / config.heartbeatMs));
 }
 
+/** A link to the leader is judged by its heartbeats, so delay slows them only to the quiet rate, or in a crowd to a constant number (T10). */
+function longestGapMs(s: ReplicaState, peer: PeerState): number {
+  const { config, pace, role } = s;
+  const isJudged =
+    role.kind === 'leading' || (role.kind === 'following' && role.leader === peer.id);
+  return isJudged ? quietIntervalMs(config) * Math.max(1, pace.crowding / 2) : Infinity;
+}
+
 /** When the heartbeat after one that announces `intervalMs` is due. */
 export function nextHeartbeatAt(s: ReplicaState, peer: PeerState, intervalMs: number): number {
   const quietMs = quietIntervalMs(s.config);
   // An older app expects the quiet rate at least. A peer shows that it accepts a longer interval by announcing one.
-  const waitMs = Math.min(intervalMs, Math.max(quietMs, peer.heartbeat?.intervalMs ?? 0));
+  const acceptedMs = Math.max(quietMs, peer.heartbeat?.intervalMs ?? 0);
+  const waitMs = Math.min(intervalMs, acceptedMs, longestGapMs(s, peer));
   const next = s.now + waitMs;
   // Idle heartbeats are aligned, so that an app in many groups wakes once for all of them.
   if (isGroupIdle(s)) return next - (next % Math.min(waitMs, quietMs));

@@ -16,6 +16,7 @@ import { isSource, isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.t
 import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
+import { checkDeadLinks } from './dead-links.ts';
 import {
   hasFullRate,
   returnsToFullRate,
@@ -24,6 +25,8 @@ import {
   nextHeartbeatAt,
 } from './heartbeat-rate.ts';
 import { trackGroupActivity } from './idle.ts';
+import { isOtherWait } from './lead-wait.ts';
+import { backlogMs, deadAfterMs } from './links.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import { keepDeputiesInformed, onTestimony, takeTestimony } from './witnesses.ts';
@@ -36,19 +39,24 @@ const SLOW_BYTES_PER_MS = 125;
 
 /** Sends the heartbeats that are due. */
 export function sendHeartbeats(s: ReplicaState): void {
-  let common: CommonFields | null = null;
+  const due: PeerState[] = [];
   for (const peer of s.peers.values()) {
     if (!peer.isTransportOpen || !isHeartbeatDue(s, peer)) continue;
-    common ??= describeSelf(s);
+    due.push(peer);
     peer.announcedMs = intervalTo(s, peer);
     peer.nextHeartbeatAt = nextHeartbeatAt(s, peer, peer.announcedMs);
     peer.lacksOurRole = false;
+  }
+  // First, because each heartbeat says when the next one is due.
+  if (due.length > 0 || s.attempt !== null) keepDeputiesInformed(s);
+  let common: CommonFields | null = null;
+  for (const peer of due) {
+    common ??= describeSelf(s);
     // A verdict precedes the ELECTION that it has caused.
     const queue = peer.nextTestimony?.purpose === 'verdict' ? sendFirst : send;
     queue(s, peer.id, heartbeatTo(s, peer, common));
     if (s.role.kind === 'leading') probeIfSilent(s, peer);
   }
-  if (common !== null || s.attempt !== null) keepDeputiesInformed(s);
 }
 
 /**
@@ -156,19 +164,26 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   const overdue = overdueLeaderOf(s);
+  const line = heartbeat.testimony?.line ?? null;
+  if (isOtherWait(peer.heartbeat?.testimony?.line?.wait ?? null, line?.wait ?? null))
+    markStatusDirty(s);
+  if (backlogMs(s, peer) > 0) peer.backlogAt = s.now;
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;
   if (overdue !== overdueLeaderOf(s)) markStatusDirty(s);
   if (!hasOtherNumbers(s, heartbeat))
     peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
   observeEpochNumber(s, heartbeat.epoch.number);
-  peer.hearsUs = heartbeat.hears.includes(s.self.id);
+  // A peer that has stopped hearing this one may take long to suspect it (T14).
+  const isStillDeaf = !wasHearing && (line?.lateMs ?? 0) > s.config.heartbeatMs;
+  peer.hearsUs = heartbeat.hears.includes(s.self.id) && !isStillDeaf;
   if (wasHearing !== peer.hearsUs) markStatusDirty(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
   if (heartbeat.echo !== null) peer.delay.onEcho(s.now, heartbeat.echo);
   if (s.hasDiverged || peer.diverged) return;
   if (heartbeat.testimony !== null) onTestimony(s, peer, heartbeat.testimony);
   learnLeader(s, peer, heartbeat);
+  if (line !== null && line.missedMs >= deadAfterMs(s)) checkDeadLinks(s);
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);
   if (isPlausible) followCommitIndex(s, peer, heartbeat);

@@ -36,9 +36,24 @@ function stall(stage, ids, ms) {
   stage.run(ms);
 }
 
-test('no verdict is passed while an older app follows, which may be the one that hears the leader', () => {
-  const stage = group({ retell: (from, to, told) => (from === 1 || to === 1 ? null : told) });
-  stall(stage, [2, 3, 4], 3_000);
+const withOlderApp = { retell: (from, to, told) => (from === 1 || to === 1 ? null : told) };
+
+test('an older app may be the one that hears the leader, so it counts as hearing it', () => {
+  const stage = group(withOlderApp);
+  stall(stage, [3, 4], 3_000);
+  expect(changesOfRole(stage).filter((line) => !line.includes('follows 5'))).toEqual([]);
+});
+
+test('an older app that hears the leader is outvoted like any other', () => {
+  const stage = group(withOlderApp);
+  stall(stage, [2, 3, 4], 2_000);
+  expect(stage.replica(1).status()).toMatchObject({ established: true, leader: 4 });
+});
+
+test("one voter's false report of a dead link deposes nobody", () => {
+  const lie = (told) => ({ ...told, line: { ...told.line, missedMs: 60_000 } });
+  const stage = group({ retell: (from, _to, told) => (from === 4 ? lie(told) : told) });
+  stage.run(30_000);
   expect(changesOfRole(stage)).toEqual([]);
 });
 

@@ -4,24 +4,34 @@
  * A live leader is never silent towards everybody: however slow the network is, it keeps writing to its *deputies*, the highest
  * other voters (T10). Every heartbeat says how long its sender has had no byte from the leader, which makes each voter a *witness*. A
  * deputy that knows of no byte for too long asks them all. If half of them answer promptly, and none has had a byte, the network is not
- * the cause, and its *verdict* ends every peer's patience (T11). Slow answers defer the verdict, and one witness that hears the leader
- * prevents it. An election's winner counts as a leader from its PREPARE on.
+ * the cause, and its *verdict* ends every peer's patience (T11). Slow answers defer the verdict. If a witness hears the leader,
+ * dead-links.ts decides. An election's winner counts as a leader from its PREPARE on.
  *
  * Only deputies ask, so an inquiry costs O(n) frames. While an older app leads or follows, the timeouts decide.
  */
 import { must } from '../../util/assert.ts';
 import { defaultConfig, maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
-import type { Testimony } from '../frames.ts';
+import type { LineReport, Testimony } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import { type ReplicaState, isSelfVoter, leaderRoute, newestVoterSet } from '../state.ts';
+import {
+  type ReplicaState,
+  isOutvoted,
+  isSelfVoter,
+  leaderRoute,
+  newestVoterSet,
+} from '../state.ts';
 import type { PeerId } from '../types.ts';
 import { isGroupIdle } from './heartbeat-rate.ts';
+import { ownWait } from './lead-wait.ts';
+import { deadAfterMs, lagMs, lateMs, missedMs, unheardMs } from './links.ts';
 
 /** Enough that two bad links, or two deputies that fail with the leader, leave one. */
-const DEPUTIES = 3;
+export const DEPUTIES = 3;
 /** A verdict waits for this many of a witness's round trips more: queues that delay its answer delay the leader's bytes too. */
-const VERDICT_ROUND_TRIPS = 2;
+export const VERDICT_ROUND_TRIPS = 2;
+/** A verdict stands for this multiple of the silence that it takes: long enough for an election. */
+const VERDICT_STANDS = 2;
 
 /** The peer that this one relies on for progress: the winner that it has promised, or else its last established leader. */
 export function awaitedLeader({ candidacy, epoch }: ReplicaState): PeerId {
@@ -29,7 +39,7 @@ export function awaitedLeader({ candidacy, epoch }: ReplicaState): PeerId {
 }
 
 /** The connected voters other than `leader`, highest first. */
-function witnessesOf(s: ReplicaState, leader: PeerId): PeerState[] {
+export function witnessesOf(s: ReplicaState, leader: PeerId): PeerState[] {
   const witnesses: PeerState[] = [];
   for (const { id, key } of newestVoterSet(s)?.voters ?? []) {
     const peer = s.peers.get(id);
@@ -57,7 +67,15 @@ export function takeTestimony(s: ReplicaState, peer: PeerState): Testimony {
   peer.nextTestimony = null;
   const leader = s.peers.get(about);
   const silenceMs = leader === undefined ? null : s.now - leader.detector.lastByteAt;
-  return { purpose, about, silenceMs, deputyIntervalMs: deputyIntervalMs(s) };
+  const line: LineReport = {
+    writesWithinMs: Math.max(0, peer.nextHeartbeatAt - s.now),
+    lateMs: lateMs(s, peer),
+    missedMs: leader === undefined ? 0 : missedMs(s, leader),
+    lagMs: leader === undefined ? 0 : lagMs(s, leader),
+    wait: ownWait(s),
+  };
+  peer.isWarned = line.lateMs >= deadAfterMs(s);
+  return { purpose, about, silenceMs, deputyIntervalMs: deputyIntervalMs(s), line };
 }
 
 /** How often a leader has promised to write to its deputies, and the unit in which its lateness counts; null for an older app. */
@@ -72,7 +90,12 @@ function promiseOf(
   return { intervalMs, unitMs: Math.max(config.heartbeatMs, leadersMs) };
 }
 
-/** Answers a deputy at once. Adopts a voter's verdict, unless that leader is on time here, or another one is established. */
+/** How long a link to this leader must be dead before anybody acts on it, milliseconds. */
+export function limitMsFor(s: ReplicaState, leader: PeerState): number {
+  return s.config.verdictIntervals * (promiseOf(s, leader)?.unitMs ?? s.config.heartbeatMs);
+}
+
+/** Answers a question at once. Adopts a voter's verdict, unless that leader is on time here, or another one is established. */
 export function onTestimony(s: ReplicaState, from: PeerState, testimony: Testimony): void {
   if (testimony.purpose === 'report') return;
   from.nextTestimony ??= { purpose: 'report', about: testimony.about };
@@ -81,7 +104,7 @@ export function onTestimony(s: ReplicaState, from: PeerState, testimony: Testimo
   if (testimony.purpose !== 'verdict' || leader === undefined) return;
   const isEstablished = s.role.kind === 'leading' || s.role.kind === 'following';
   if (isEstablished && leader.id !== awaitedLeader(s)) return;
-  if (isLate(s, leader) && witnessesOf(s, leader.id).includes(from)) giveUp(s, leader);
+  if (misses(s, leader) && witnessesOf(s, leader.id).includes(from)) giveUp(s, leader);
 }
 
 function isLate(s: ReplicaState, leader: PeerState): boolean {
@@ -90,11 +113,49 @@ function isLate(s: ReplicaState, leader: PeerState): boolean {
   return s.now - leader.detector.lastByteAt > promise.intervalMs + promise.unitMs;
 }
 
+function misses(s: ReplicaState, leader: PeerState): boolean {
+  return isLate(s, leader) || unheardMs(s, leader) > s.config.heartbeatMs;
+}
+
 /** Without waiting for a tick: the ELECTION of the verdict's sender comes next, and must not be refused. */
 function giveUp(s: ReplicaState, leader: PeerState): void {
+  const until = s.now + VERDICT_STANDS * limitMsFor(s, leader);
+  if (!isOutvoted(s, leader.id)) markStatusDirty(s);
+  leader.verdict = { until, promised: s.promised };
+  if (unheardMs(s, leader) > s.config.heartbeatMs) leader.hearsUs = false;
+  if (!isLate(s, leader) || leader.detector.isGivenUp) return;
   leader.detector.giveUp();
   leader.suspected = true;
   markStatusDirty(s);
+}
+
+/** Gives the leader up. A deputy tells everybody once, and then again each witness that still follows it. */
+export function passVerdict(
+  s: ReplicaState,
+  leader: PeerState,
+  witnesses: readonly PeerState[],
+): void {
+  const isNews = !isOutvoted(s, leader.id);
+  giveUp(s, leader);
+  if (rankAmong(s, witnesses) >= DEPUTIES) return;
+  const recipients = isNews
+    ? [...s.peers.values()].filter((peer) => peer !== leader)
+    : witnesses.filter((peer) => peer.heartbeat?.leader === leader.id && mayAsk(s, peer));
+  for (const peer of recipients) ask(s, peer, 'verdict', leader);
+}
+
+function rankAmong(s: ReplicaState, witnesses: readonly PeerState[]): number {
+  return witnesses.filter(({ id }) => id > s.self.id).length;
+}
+
+/** Some voter still waits for this leader. One such voter refuses every candidate. */
+export function isAwaited(
+  s: ReplicaState,
+  leader: PeerState,
+  witnesses: readonly PeerState[],
+): boolean {
+  if (s.candidacy.winner !== null || leaderRoute(s) === leader.id) return true;
+  return witnesses.some((witness) => follows(witness, leader));
 }
 
 /** A deputy's view of its leader's silence. */
@@ -105,16 +166,15 @@ interface Inquiry {
   readonly overdueAt: number;
 }
 
-/** Null unless this peer is a deputy, and misses a leader that some voter still waits for. One such voter refuses every candidate. */
+/** Null unless this peer is a deputy, and misses a leader that some voter still waits for. */
 function inquiryOf(s: ReplicaState): Inquiry | null {
   const leader = s.peers.get(awaitedLeader(s));
   if (leader === undefined || !isLate(s, leader) || !isSelfVoter(s)) return null;
   const witnesses = witnessesOf(s, leader.id);
-  const rank = witnesses.filter(({ id }) => id > s.self.id).length;
+  const rank = rankAmong(s, witnesses);
   if (rank >= DEPUTIES || witnesses.length === 0) return null;
-  const isAwaitedHere = s.candidacy.winner !== null || leaderRoute(s) === leader.id;
+  if (!isAwaited(s, leader, witnesses)) return null;
   const followers = witnesses.filter((witness) => follows(witness, leader));
-  if (!isAwaitedHere && followers.length === 0) return null;
   // An older app may hear the leader, and can't say so.
   if (followers.some(({ heartbeat }) => heartbeat?.testimony === null)) return null;
   let heardAt = Math.max(leader.detector.lastByteAt, leader.detector.resumedAt);
@@ -127,12 +187,12 @@ function inquiryOf(s: ReplicaState): Inquiry | null {
   return { leader, witnesses, overdueAt };
 }
 
-function follows({ followedLeader }: PeerState, leader: PeerState): boolean {
+export function follows({ followedLeader }: PeerState, leader: PeerState): boolean {
   return followedLeader?.id === leader.id;
 }
 
 /** Without an echo, the time of a testimony is unknown. */
-function silenceReportedBy({ heartbeat }: PeerState, leader: PeerState): number | null {
+export function silenceReportedBy({ heartbeat }: PeerState, leader: PeerState): number | null {
   if (heartbeat?.testimony?.about !== leader.id || heartbeat.echo === null) return null;
   return heartbeat.testimony.silenceMs;
 }
@@ -158,21 +218,20 @@ export function inquire(s: ReplicaState): void {
     if (rttMs === null || silenceReportedBy(witness, leader) === null) return false;
     return heardUpTo >= overdueAt + VERDICT_ROUND_TRIPS * rttMs;
   });
-  const isProven = 2 * confirming.length >= witnesses.length;
-  if (isProven && !leader.detector.isGivenUp) {
-    giveUp(s, leader);
-    for (const peer of s.peers.values()) if (peer !== leader) ask(s, peer, 'verdict', leader);
-  }
-  for (const witness of witnesses) {
-    const { askedAt, delay } = witness;
-    const isDue = askedAt === null || s.now - askedAt >= s.config.heartbeatMs;
-    if (!isDue || delay.isInTransit(askedAt)) continue;
-    if (!isProven) ask(s, witness, 'question', leader);
-    else if (follows(witness, leader)) ask(s, witness, 'verdict', leader);
-  }
+  if (2 * confirming.length >= witnesses.length) passVerdict(s, leader, witnesses);
+  else for (const witness of witnesses) if (mayAsk(s, witness)) ask(s, witness, 'question', leader);
 }
 
-function ask(
+/** The last question to this peer has arrived, and is at least `gapMs` old. */
+export function mayAsk(
+  s: ReplicaState,
+  { askedAt, delay }: PeerState,
+  gapMs = s.config.heartbeatMs,
+): boolean {
+  return askedAt === null || (s.now - askedAt >= gapMs && !delay.isInTransit(askedAt));
+}
+
+export function ask(
   s: ReplicaState,
   peer: PeerState,
   purpose: 'question' | 'verdict',

@@ -10,7 +10,7 @@ import type { Accept, Coordinator, Heartbeat } from '../frames.ts';
 import { send, sendAfterWrites } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { Following } from '../roles.ts';
-import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
+import { type ReplicaState, hasHistory, isConnected, isOutvoted } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
 import { appendFromPeer } from './append.ts';
@@ -38,6 +38,7 @@ export function followEstablished(s: ReplicaState, from: PeerId, epoch: Epoch): 
   }
   // A leader that cannot hear this peer would be followed and dropped again on each of its heartbeats.
   if (!isConnected(s, from)) return null;
+  if (isOutvoted(s, from, epoch)) return null;
   if (hasHistory(s)) raisePromise(s, epoch);
   becomeFollowing(s, { id: from, epoch, via: null });
   return s.role.kind === 'following' ? s.role : null;

@@ -91,6 +91,19 @@ const arbitraryBatch = arbitraryPosition.chain((prev) =>
   }),
 );
 
+const arbitraryLine = fc.record({
+  writesWithinMs: fc.nat(0xffff),
+  lateMs: fc.nat(0xffff),
+  missedMs: fc.nat(0xffff),
+  lagMs: fc.nat(0xffff),
+  wait: fc.option(
+    fc.oneof(
+      fc.record({ cause: fc.constant('unstable'), breaks: fc.nat(0xffff), ms: fc.nat() }),
+      fc.record({ cause: fc.constantFrom('cut-off', 'new', 'catching-up') }),
+    ),
+  ),
+});
+
 const arbitraryHeartbeat = fc.record({
   leader: fc.option(arbitraryPeer),
   established: fc.boolean(),
@@ -112,6 +125,7 @@ const arbitraryHeartbeat = fc.record({
       about: arbitraryPeer,
       silenceMs: fc.option(fc.nat()),
       deputyIntervalMs: fc.nat(),
+      line: fc.option(arbitraryLine),
     }),
   ),
 });

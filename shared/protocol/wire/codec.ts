@@ -11,7 +11,15 @@
 import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
-import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun, Testimony } from '../frames.ts';
+import type {
+  AnnouncedWait,
+  LineReport,
+  VoterIds,
+  LogSummary,
+  ProtocolFrame,
+  ProvisionalRun,
+  Testimony,
+} from '../frames.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import {
@@ -291,6 +299,11 @@ const KNOWS_YOU = 0x20;
 const TESTIMONY_BYTES = 13;
 const PURPOSES = ['report', 'question', 'verdict'] as const;
 const NO_SILENCE = 0xffff_ffff;
+/** A line report trails the testimony in the same way. */
+const LINE_BYTES = 9;
+const U16_MAX = 0xffff;
+/** A later version may add causes, which then read as none. */
+const WAIT_CAUSES = [null, 'unstable', 'cut-off', 'new', 'catching-up'] as const;
 
 function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
   const { run, synchronising, echo, testimony } = message;
@@ -328,6 +341,16 @@ function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
   w.peerOrZero(testimony.about);
   w.u32(testimony.silenceMs === null ? NO_SILENCE : wholeMs(testimony.silenceMs));
   w.u32(wholeMs(testimony.deputyIntervalMs));
+  if (testimony.line !== null) writeLine(w, testimony.line);
+}
+
+function writeLine(w: ByteWriter, line: LineReport): void {
+  const { writesWithinMs, lateMs, missedMs, lagMs, wait } = line;
+  for (const ms of [writesWithinMs, lateMs, missedMs, lagMs]) w.u16(Math.min(wholeMs(ms), U16_MAX));
+  w.u8(WAIT_CAUSES.indexOf(wait?.cause ?? null));
+  if (wait?.cause !== 'unstable') return;
+  w.u16(Math.min(wait.breaks, U16_MAX));
+  w.u32(wholeMs(wait.ms));
 }
 
 function wholeMs(ms: number): number {
@@ -413,7 +436,24 @@ function readTestimony(r: ByteReader): Testimony {
     about,
     silenceMs: silenceMs === NO_SILENCE ? null : silenceMs,
     deputyIntervalMs: Math.min(r.u32(), NO_SILENCE - 1),
+    line: r.remaining < LINE_BYTES ? null : readLine(r),
   };
+}
+
+function readLine(r: ByteReader): LineReport {
+  return {
+    writesWithinMs: r.u16(),
+    lateMs: r.u16(),
+    missedMs: r.u16(),
+    lagMs: r.u16(),
+    wait: readWait(r),
+  };
+}
+
+function readWait(r: ByteReader): AnnouncedWait | null {
+  const cause = WAIT_CAUSES[r.u8()] ?? null;
+  if (cause !== 'unstable') return cause && { cause };
+  return { cause, breaks: r.u16(), ms: Math.min(r.u32(), NO_SILENCE - 1) };
 }
 
 function readHears(r: ByteReader): number[] {

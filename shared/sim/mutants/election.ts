@@ -164,8 +164,8 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/candidacy.ts',
-        find: '  candidacy.yieldUntil = s.now + candidacy.yieldMs;\n',
-        replace: '',
+        find: 'if (!led || s.membership.leaving) return;',
+        replace: 'return;',
       },
     ],
     scheduleBudget: null,
@@ -318,8 +318,8 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (isLate && last !== null && now - last > pause) resetAfterPause(s);',
-        replace: 'if (isLate && last !== null && now - last < -pause) resetAfterPause(s);',
+        find: 'if (isLate && last !== null && now - last > pause)',
+        replace: 'if (isLate && last !== null && now - last < -pause)',
       },
     ],
     scheduleBudget: null,
@@ -383,6 +383,34 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'follower-breaks-ignored',
+    breaks: 'A break of the connection starts the wait again, also while the peer follows (E26).',
+    script: 'election/flaky-follower-keeps-waiting.txt',
+    edits: [{ file: 'election/candidacy.ts', find: 'if (isCutOff) trackBreak(s);', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'pause-is-no-break',
+    breaks: 'A pause of the process counts as a break (E26).',
+    script: 'election/flaky-follower-keeps-waiting.txt',
+    edits: [{ file: 'replica.ts', find: 'trackPause(s);', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'wait-unannounced',
+    breaks: 'Heartbeats tell the others why a higher voter waits (E28).',
+    script: 'election/flaky-follower-keeps-waiting.txt',
+    edits: [{ file: 'election/witnesses.ts', find: 'wait: ownWait(s)', replace: 'wait: null' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'successor-ignored',
+    breaks: 'A leader steps down once a peer that rejects it follows a later one (E27).',
+    script: 'pace/witness-is-outvoted.txt',
+    edits: [{ file: 'replica.ts', find: 'if (hasSuccessor(s, role))', replace: 'if (false)' }],
     scheduleBudget: null,
   },
   {

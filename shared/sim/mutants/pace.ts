@@ -193,7 +193,7 @@ export const paceMutants: readonly Mutant[] = [
   {
     name: 'verdict-not-adopted',
     breaks: 'Every peer adopts a verdict (T11).',
-    script: 'pace/verdict-ends-the-patience.txt',
+    script: 'pace/verdict-reaches-a-crowd.txt',
     edits: [
       {
         file: 'election/witnesses.ts',
@@ -205,8 +205,8 @@ export const paceMutants: readonly Mutant[] = [
   },
   {
     name: 'witness-overruled',
-    breaks: 'One witness that hears the leader prevents a verdict (T11).',
-    script: 'pace/one-witness-prevents-a-verdict.txt',
+    breaks: 'Half of the witnesses pass no verdict while another hears the leader (T11).',
+    script: 'pace/minority-deposes-nobody.txt',
     edits: [
       {
         file: 'election/witnesses.ts',
@@ -240,6 +240,62 @@ export const paceMutants: readonly Mutant[] = [
         find: 'if (now - this.#resumedAt >= this.#config.heartbeatMs) ',
         replace: '',
       },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'one-witness-vetoes',
+    breaks: 'A leader whose working links are no quorum is deposed (T13).',
+    script: 'pace/witness-is-outvoted.txt',
+    edits: [
+      { file: 'election/dead-links.ts', find: 'return !hasQuorum &&', replace: 'return false &&' },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'minority-deposes',
+    breaks: 'A leader whose working links are a quorum stays (T13).',
+    script: 'pace/minority-deposes-nobody.txt',
+    edits: [
+      { file: 'election/dead-links.ts', find: 'return !hasQuorum &&', replace: 'return true &&' },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'outvoted-refusal-counts',
+    breaks: 'A candidate ignores refusals in favour of an outvoted leader (T13).',
+    script: 'pace/refusal-is-outvoted.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'if (isOutvoted(s, reply.leader)) break;',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'deafness-unnoticed',
+    breaks: 'A link on which the leader hears nothing is dead (T14).',
+    script: 'pace/deaf-leader.txt',
+    edits: [
+      { file: 'election/witnesses.ts', find: 'lateMs: lateMs(s, peer)', replace: 'lateMs: 0' },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'no-detour',
+    breaks: 'A follower with a dead link follows through a witness (T15).',
+    script: 'pace/minority-deposes-nobody.txt',
+    edits: [{ file: 'election/dead-links.ts', find: '  takeDetour(s, survey);\n', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'leader-links-slow-down',
+    breaks: "Delay slows the heartbeats on a leader's links only to the quiet rate (T10).",
+    script: 'pace/slow-spell-leaves-links-watched.txt',
+    edits: [
+      { file: 'election/heartbeat-rate.ts', find: 'return isJudged ?', replace: 'return false ?' },
     ],
     scheduleBudget: null,
   },

@@ -21,6 +21,8 @@ import { Violation } from '../violation.ts';
 export const PROMPT_BOUND_MS = 2_500;
 const PROMPT_QUEUES_MS = 250;
 const FULL_BOUND_MS = 5_000;
+/** On a full network, a lost link looks like one that waits to retransmit. It may cost this much more than a hang. */
+const RETRANSMISSION_MS = 5_000;
 const GIVE_UP_MS = 150_000;
 const POLL_MS = 5;
 const TEXT_BYTES = 100;
@@ -174,6 +176,7 @@ class Hangs extends Simulation {
     const what = `${String(fault)} of ${leader.id} at ${from.toFixed(0)}, after ${hang.prelude.kind}`;
     this.#deadline = from + this.#boundMs();
     const isPrompt = this.#deadline - from < FULL_BOUND_MS;
+    if (typeof fault !== 'string' && !isPrompt) this.#deadline += RETRANSMISSION_MS;
     this.#say(TEXT_BYTES);
     const id = [...this.#open.keys()].at(-1) as MessageId;
     this.#runUntil(() => !this.#open.has(id));

@@ -76,7 +76,8 @@ class Stalls extends Simulation {
 
   constructor(core: CoreUnderTest, plan: StallOptions, hooks: SimulationHooks) {
     // Without a capacity, an hour is quicker to simulate.
-    const { capacity: _, ...options } = simOptionsOf({ ...plan, capacity: {} });
+    const { seed, peers } = plan;
+    const { capacity: _, ...options } = simOptionsOf({ seed, peers, capacity: {} });
     super(core, options, hooks);
     this.#plan = plan;
     this.#random = new Random(plan.seed);
