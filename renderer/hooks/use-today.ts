@@ -18,6 +18,16 @@ export function useMinute(): number {
   return useSyncExternalStore(subscribeClock, minute);
 }
 
+/** The time to within a poll, for a countdown in minutes. */
+export function useRoughNow(): number {
+  return useSyncExternalStore(subscribeClock, roughNow);
+}
+
+function roughNow(): number {
+  const now = Date.now();
+  return now - (now % DAY_POLL_MS);
+}
+
 function minute(): number {
   const now = Date.now();
   return now - (now % 60_000);

@@ -19,10 +19,17 @@ import type { PeerStatus } from '../../shared/status/peer.ts';
 export type LeadReason =
   /** `highest-voter`: only browsers have a higher id. */
   | { readonly kind: 'highest' | 'highest-voter' }
-  /** `until`: the end of its leadership delay, milliseconds since 1970. */
-  | { readonly kind: 'new'; readonly id: PeerId; readonly until: number }
-  /** `unexplained`: the status carries no cause. The device may be arriving, quitting or yielding. */
-  | { readonly kind: 'no-vote' | 'catching-up' | 'unexplained'; readonly id: PeerId };
+  /** `until`: the end of its leadership delay, milliseconds since 1970; null if this peer has not seen it join. */
+  | { readonly kind: 'new'; readonly id: PeerId; readonly until: number | null }
+  /** Its connection has broken that often, and it lets others lead until then. */
+  | {
+      readonly kind: 'unstable';
+      readonly id: PeerId;
+      readonly breaks: number;
+      readonly until: number;
+    }
+  /** `unexplained`: the status carries no cause. The device is arriving or quitting, or its app is older. */
+  | { readonly kind: 'no-vote' | 'catching-up' | 'cut-off' | 'unexplained'; readonly id: PeerId };
 
 /** Why nothing becomes final, and whose return would change that. */
 export interface Wait {
@@ -96,7 +103,10 @@ export function panelStateOf(status: PeerStatus): PanelState {
   if (wait === null) return { ...withQuorum, kind: 'electing', leader: null };
   const explains = !isQuorumOfEach(quorum.connected, quorum.voterSets);
   const numberedAt = status.mailbox?.numberedAt ?? null;
-  if (wait.why === 'absent' && canPostMail(status) && (isAlone || numberedAt !== null))
+  // Among phones a computer may have no vote, and then never gives a number.
+  const isLedByVoter = leader === null || quorum.voters.includes(leader);
+  const isByMail = isAlone || numberedAt !== null || !isLedByVoter;
+  if (wait.why === 'absent' && canPostMail(status) && isByMail)
     return { ...around, ...wait, kind: 'mailed', leader: null, numberedAt };
   return { ...around, ...wait, kind: 'waiting', leader, votes: explains ? votes : null };
 }
@@ -137,13 +147,18 @@ function leaderKeyOf(status: PeerStatus): PeerKey | undefined {
 }
 
 function reasonOf(status: PeerStatus, leader: PeerId, online: readonly MemberDevice[]): LeadReason {
-  const { commit, peers, takeover } = status;
+  const { commit, leadWait, peers, takeover } = status;
   const higher = online.filter(({ id }) => id > leader);
   const rival = higher.findLast(({ learner, voter }) => voter || learner !== true);
   if (rival === undefined) return { kind: higher.length === 0 ? 'highest' : 'highest-voter' };
+  const wait = leadWait?.id === rival.id ? leadWait : undefined;
+  if (wait?.cause === 'unstable')
+    return { kind: wait.cause, id: wait.id, breaks: wait.breaks, until: wait.until };
+  if (wait !== undefined && wait.cause !== 'new') return { kind: wait.cause, id: wait.id };
   // Without a time, this peer has not seen the voter join: it may have been a member for years.
   if (typeof takeover?.at === 'number') return { kind: 'new', id: takeover.id, until: takeover.at };
   const { id, voter } = rival;
+  if (wait !== undefined) return { kind: 'new', id, until: null };
   const reached = peers.find((peer) => peer.id === id)?.commit ?? commit;
   if (reached > 0 && reached < commit - BEHIND_ENTRIES) return { kind: 'catching-up', id };
   return { kind: voter ? 'unexplained' : 'no-vote', id };

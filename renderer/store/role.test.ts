@@ -67,6 +67,26 @@ test.each([
     'Chiara has a higher id (3), but doesn’t lead yet.',
   ],
   [
+    { leader: 1, leadWait: { id: 3, cause: 'unstable', breaks: 4, until: at + 128_000 } },
+    'You lead',
+    'Chiara has the highest id (3), but the connection broke 4 times. Chiara leads again in 2 minutes.',
+  ],
+  [
+    { leader: 1, leadWait: { id: 3, cause: 'unstable', breaks: 1, until: at + 2_000 } },
+    'You lead',
+    'Chiara has the highest id (3), but the connection broke once. Chiara leads again in a moment.',
+  ],
+  [
+    { leader: 1, leadWait: { id: 3, cause: 'cut-off' } },
+    'You lead',
+    'Chiara has a higher id (3), but reaches too few of the others.',
+  ],
+  [
+    { leader: 1, takeover: { id: 3, at: null }, leadWait: { id: 3, cause: 'new' } },
+    'You lead',
+    'Chiara has a higher id (3), but is new, and takes the lead within an hour.',
+  ],
+  [
     // Its connections have closed, and it is about to step down.
     { leader: 1, peers: [peer(2, gone), peer(3, gone)] },
     'You lead for now',
@@ -84,7 +104,15 @@ test.each([
   ],
 ])('headline and reason %#', (part, ...words) => {
   const health = describeGroupHealth(status(part));
-  expect([describeLead(health), describeWhy(health)]).toEqual(words);
+  expect([describeLead(health), describeWhy(health, at)]).toEqual(words);
+});
+
+test('a computer without a vote does not claim to lead while the phone that has it is away', () => {
+  const mailbox = { state: 'on', relays: [{ state: 'ok' }], unreachable: [] };
+  const away = { established: false, leader: 1, voters: [3], voterSets: [[3]], peers: [peer(2)] };
+  expect(describeLead(describeGroupHealth(status({ ...away, mailbox })))).toBe(
+    'Messages arrive by mail',
+  );
 });
 
 const mailbox = { state: 'on', relays: [{ url: 'wss://a.example', state: 'ok' }], unreachable: [] };

@@ -49,19 +49,30 @@ export function describeLead({ label, state, status }: GroupHealth): string {
 }
 
 /** The line below {@link describeLead}: why that device leads, or for whom the numbers wait. */
-export function describeWhy({ state, status }: Shown): string {
-  if (state.kind === 'led') return describeReason(status, state.reason, state.leader);
+export function describeWhy({ state, status }: Shown, now: number): string {
+  if (state.kind === 'led') return describeReason(status, state.reason, state.leader, now);
   if (state.kind === 'waiting') return describeWait(status, state);
   if (state.kind === 'mailed') return describeMail(status, state, state.numberedAt);
   return state.kind === 'electing' ? t.status.why.electing : '';
 }
 
-function describeReason(status: PeerStatus, reason: LeadReason, leader: PeerId): string {
+function describeReason(
+  status: PeerStatus,
+  reason: LeadReason,
+  leader: PeerId,
+  now: number,
+): string {
   const { why } = t.status;
   if (!('id' in reason)) return why[reason.kind](leader);
   const who = subjectOf(status, reason.id);
+  if (reason.kind === 'unstable') {
+    const minutes = Math.round((reason.until - now) / 60_000);
+    return why.unstable(who, reason.id, reason.breaks, Math.max(0, minutes));
+  }
   const cause =
-    reason.kind === 'new' ? why.new(who, formatTime(reason.until)) : why[reason.kind](who);
+    reason.kind === 'new'
+      ? why.new(who, reason.until === null ? null : formatTime(reason.until))
+      : why[reason.kind](who);
   return why.higher(who, reason.id, cause);
 }
 

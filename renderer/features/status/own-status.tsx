@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { useMinute } from '../../hooks/use-today.ts';
+import { useMinute, useRoughNow } from '../../hooks/use-today.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
   describeLead,
@@ -26,6 +26,7 @@ export function OwnStatus({ health }: { readonly health: GroupHealth }) {
   const { state, status } = health;
   const { listens } = useCapabilities();
   const title = useId();
+  const now = useRoughNow();
   const [address, ...otherAddresses] = listens ? ownAddresses(status) : [];
   return (
     <section className="own-status" aria-labelledby={title}>
@@ -34,7 +35,7 @@ export function OwnStatus({ health }: { readonly health: GroupHealth }) {
         <bdi className="details-note">{nameWithId(status, status.id)}</bdi>
       </div>
       <p className="own-lead" data-state={state.kind}>
-        <strong>{describeLead(health)}</strong> {describeWhy(health)}
+        <strong>{describeLead(health)}</strong> {describeWhy(health, now)}
       </p>
       <dl className="facts">
         <StatusRow name={t.protocolPanel.role}>{roleTextOf(health)}</StatusRow>

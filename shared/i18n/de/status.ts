@@ -59,11 +59,17 @@ export const status = {
       electing: 'die höchste ID online gewinnt',
       higher: (who: string | null, id: number, cause: string) =>
         `${who === null ? 'Du hast' : `${who} hat`} eine höhere ID (${id}), ${cause}.`,
-      new: (who: string | null, time: string) =>
-        `${who === null ? 'bist aber neu und übernimmst' : 'ist aber neu und übernimmt'} um ${time}`,
+      new: (who: string | null, time: string | null) =>
+        `${who === null ? 'bist aber neu und übernimmst' : 'ist aber neu und übernimmt'} ${time === null ? 'innerhalb einer Stunde' : `um ${time}`}`,
+      'cut-off': (who: string | null) =>
+        `${who === null ? 'erreichst' : 'erreicht'} aber zu wenige der anderen`,
       'catching-up': (who: string | null) => `${who === null ? 'holst' : 'holt'} aber noch auf`,
       'no-vote': (who: string | null) => `${who === null ? 'hast' : 'hat'} aber keine Stimme`,
       unexplained: (who: string | null) => `${who === null ? 'leitest' : 'leitet'} aber noch nicht`,
+      unstable: (who: string | null, id: number, breaks: number, minutes: number) =>
+        `${who === null ? 'Du hast' : `${who} hat`} die höchste ID (${id}), aber die Verbindung ist ` +
+        `${plural(breaks, { one: 'einmal', other: `${count(breaks)}-mal` })} abgerissen. ${who === null ? 'Du leitest' : `${who} leitet`} ` +
+        `${minutes === 0 ? 'gleich' : plural(minutes, { one: 'in einer Minute', other: `in ${count(minutes)} Minuten` })} wieder.`,
       waits: (names: string, isChoice: boolean) =>
         `Die Nachrichtennummern warten${names && ` auf ${isChoice ? 'einige von ' : ''}${names}`}.`,
     },

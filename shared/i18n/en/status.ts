@@ -59,14 +59,20 @@ export const status = {
       highest: (id: number) => `highest id online: ${id}`,
       'highest-voter': (id: number) => `highest id of the computers online: ${id}`,
       electing: 'the highest id online wins',
-      /** `cause` is one of the next four. */
+      /** `cause` is one of the next five. */
       higher: (who: string | null, id: number, cause: string) =>
         `${who === null ? 'You have' : `${who} has`} a higher id (${id}), but ${cause}.`,
-      new: (who: string | null, time: string) =>
-        `${who === null ? 'are new, and take' : 'is new, and takes'} the lead at ${time}`,
+      new: (who: string | null, time: string | null) =>
+        `${who === null ? 'are new, and take' : 'is new, and takes'} the lead ${time === null ? 'within an hour' : `at ${time}`}`,
+      'cut-off': (who: string | null) =>
+        `${who === null ? 'reach' : 'reaches'} too few of the others`,
       'catching-up': (who: string | null) => `${who === null ? 'are' : 'is'} still catching up`,
       'no-vote': (who: string | null) => `${who === null ? 'have' : 'has'} no vote`,
       unexplained: (who: string | null) => `${who === null ? 'don’t' : 'doesn’t'} lead yet`,
+      unstable: (who: string | null, id: number, breaks: number, minutes: number) =>
+        `${who === null ? 'You have' : `${who} has`} the highest id (${id}), but the connection broke ` +
+        `${plural(breaks, { one: 'once', other: `${count(breaks)} times` })}. ${who === null ? 'You lead' : `${who} leads`} again ` +
+        `${minutes === 0 ? 'in a moment' : plural(minutes, { one: 'in a minute', other: `in ${count(minutes)} minutes` })}.`,
       /** `names` is empty if they are unknown. */
       waits: (names: string, isChoice: boolean) =>
         `Message numbers wait${names && ` for ${isChoice ? 'some of ' : ''}${names}`}.`,
