@@ -56,6 +56,7 @@ export interface StatusEvent {
   readonly pending: number;
   readonly diverged: boolean;
   readonly takeover?: { readonly id: number; readonly at: number | null };
+  readonly leadWait?: { readonly id: number; readonly cause: string; readonly until?: number };
   readonly topics?: readonly {
     readonly id: string;
     readonly name: string;

@@ -52,8 +52,8 @@ export interface NemesisResult {
 /** Deadline for convergence after a phase: a dead connection is detected in 6 s, and redialled within 2. */
 const restMsMax = 45_000;
 
-/** A peer that has lost the leadership repeatedly backs off for up to a minute before it takes over. */
-const highestLeadsMsMax = 100_000;
+/** A peer whose connection has broken repeatedly backs off for up to ten minutes. A run waits only for a takeover that is this near. */
+const takeoverMsMax = 60_000;
 
 /** Interval between history checks, milliseconds. */
 const checkMs = 250;
@@ -121,7 +121,10 @@ class Run {
       );
     }
     if (this.#isOver()) return;
-    await this.#rest('highest', highestLeadsMsMax);
+    const statuses = await Promise.all(this.#trial.cluster.running().map((peer) => peer.status()));
+    const takeoverAt = Math.max(...statuses.map(({ leadWait }) => leadWait?.until ?? 0));
+    const isNear = takeoverAt - Date.now() <= takeoverMsMax;
+    await this.#rest(isNear ? 'highest' : 'any', takeoverMsMax + restMsMax);
     if (this.#isOver()) return;
     this.violations.push(...(await this.#trial.histories.atRest(this.#trial.cluster.running())));
   }
