@@ -200,7 +200,7 @@ test('an older app stays in the group, with long names shortened and an announce
 
 test('the features record of a later version is invisible to users of an older app', async () => {
   const older = await group.startPeer(1, [], firstRelease);
-  const features = OWN_FEATURES | (1 << 20);
+  const features = OWN_FEATURES | (1 << 26);
   const { peer: later } = await startPeer(2, { inviteLink: await older.invite(), features });
   const { key } = later.status();
   const isRecord = (event: object): boolean =>

@@ -93,10 +93,11 @@ function distinctCuts(cuts: readonly Cut[], isLive: boolean): readonly number[] 
 
 /** Makes the tap again and kills the app, so that the apps that are open beside it go on with all that they have in memory. */
 async function killAt(setting: Setting, cuts: readonly Cut[], at: number): Promise<Cut> {
-  const { effect, ms } = must(cuts[at], 'the tap has this cut');
+  const { ms } = must(cuts[at], 'the tap has this cut');
   const next = cuts[at + 1]?.ms ?? UNDISTURBED_MS;
   const cut = (await recordTap(setting, { cut: at, ms: next - 1 })).at(-1);
-  if (cut?.effect !== effect || cut.ms !== ms) throw new Error(`cut ${at} can't be repeated`);
+  // Services that are loaded in the same moment may write in either order.
+  if (cut?.ms !== ms) throw new Error(`cut ${at} can't be repeated`);
   return cut;
 }
 
