@@ -1,10 +1,10 @@
-/** Adds web/peer/page/old-browser.ts to the page, in a syntax that old browsers parse. */
+/** Adds web/peer/page/classic/old-browser.ts to the page, in a syntax that old browsers parse. */
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { classicScript } from './classic-script.ts';
 
-const SOURCE = fileURLToPath(new URL('../web/peer/page/old-browser.ts', import.meta.url));
+const SOURCE = fileURLToPath(new URL('../web/peer/page/classic/old-browser.ts', import.meta.url));
 
 export function oldBrowserNotice(): Plugin {
   let fileName = '';

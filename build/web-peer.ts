@@ -29,12 +29,12 @@ const POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-/** Adds the policy, and the one inline script that it allows: web/peer/page/load-guard.ts. */
+/** Adds the policy, and the one inline script that it allows: web/peer/page/classic/load-guard.ts. */
 function contentSecurityPolicy(): Plugin {
   return {
     name: 'content-security-policy',
     async transformIndexHtml() {
-      const children = await classicScript(`${root}web/peer/page/load-guard.ts`, 'es2015');
+      const children = await classicScript(`${root}web/peer/page/classic/load-guard.ts`, 'es2015');
       const hash = createHash('sha256').update(children).digest('base64');
       const content = POLICY.replace("script-src 'self'", `$& 'sha256-${hash}'`);
       const attrs = { 'http-equiv': 'Content-Security-Policy', content };

@@ -63,7 +63,10 @@ test('no test is focused or skipped', () => {
 
 test('no test retries, or asserts on elapsed time', () => {
   const tests = code.filter((file) => file.includes('.test.') || file === 'vite.config.ts');
-  expect(placesOf(/\bretry: |expect\((?:performance|Date)\.now\(\) - /, tests)).toEqual([]);
+  expect(placesOf(/\bretry: /, tests)).toEqual([]);
+  // A story's time is virtual.
+  const onRealTime = tests.filter((file) => !file.includes('.story.'));
+  expect(placesOf(/expect\((?:performance|Date)\.now\(\) - /, onRealTime)).toEqual([]);
 });
 
 test('a file of `npm test` that uses what macOS or Windows lacks checks the platform', () => {

@@ -122,9 +122,12 @@ export class ProfileKeeper {
     const names = new Set([...(data.formerNames ?? []), this.shownName(context)]);
     data.formerNames = [...names].slice(-FORMER_NAMES_MAX);
     // A chat has begun under the name in its group.
-    const nicknames = context.book.groups.filter((one) => this.#keepsName(one)).map(ownNameIn);
-    for (const chat of context.memberships.filter(({ status }) => status.direct !== undefined))
-      if (nicknames.includes(ownNameIn(chat))) this.#setKeepsName(chat, true);
+    const nicknames = context.memberships
+      .filter((one) => this.#keepsName(one))
+      .map(ownNameIn)
+      .filter((name) => name !== data.profile.name?.value);
+    for (const one of context.memberships)
+      if (nicknames.includes(ownNameIn(one))) this.#setKeepsName(one, true);
   }
 
   async setName(context: PeopleContext, value: string): Promise<Outcome> {

@@ -1,6 +1,6 @@
 /** Says that the browser is too old. A script of its own without React, because such a browser may not even parse the page's. */
-import { OLD_BROWSER } from '../i18n/old-browser.ts';
-import { isSupported } from './is-supported.ts';
+import { OLD_BROWSER } from '../../i18n/old-browser.ts';
+import { isSupported } from '../is-supported.ts';
 
 if (!isSupported()) {
   const lang = /^de\b/.test(navigator.language) ? 'de' : 'en';

@@ -2,7 +2,7 @@
  * Says so if the page's script or styles fail to load, or take long. The build inlines it into the HTML, since a file of its own could
  * be lost too. For the same reason it sets its own styles.
  */
-import { NOT_LOADED } from '../i18n/not-loaded.ts';
+import { NOT_LOADED } from '../../i18n/not-loaded.ts';
 
 const LATE_MS = 20_000;
 const STYLE =
