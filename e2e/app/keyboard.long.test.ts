@@ -143,7 +143,7 @@ test('closing a menu or a dialog restores the focus', async () => {
   await untilIn(person);
 });
 
-test('undo reverts an insertion in the composer and preserves the text typed before it', async () => {
+test('undo takes back at least a word, or an insertion, and then preserves the text typed before it', async () => {
   const { keyboard } = app.page;
   const composer = app.composer;
   const undone = async (): Promise<string> => {
@@ -151,6 +151,9 @@ test('undo reverts an insertion in the composer and preserves the text typed bef
     return composer.inputValue();
   };
   await composer.click();
+  await keyboard.type('see you tomorrow');
+  expect('see you ').toContain(await undone());
+  await composer.fill('');
   await keyboard.type('at eight :tada');
   await app.page.getByRole('option', { name: 'party popper' }).waitFor();
   await keyboard.press('Enter');

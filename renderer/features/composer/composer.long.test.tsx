@@ -227,3 +227,13 @@ describe('keys typed outside the composer', () => {
     expect([composer.value, screen.queryByRole('dialog')]).toEqual(['Hello all', null]);
   });
 });
+
+test('typing removes no node from the page, because in Chromium each removal ends a step of undo', async () => {
+  renderApp(createFakeBridge());
+  const composer = await screen.findByRole('textbox', { name: 'Message' });
+  const changes = new MutationObserver(() => {});
+  changes.observe(document.body, { subtree: true, childList: true });
+  for (const value of ['s', 'se', 'see']) fireEvent.change(composer, { target: { value } });
+  expect(changes.takeRecords().flatMap(({ removedNodes }) => [...removedNodes]).length).toBe(0);
+  changes.disconnect();
+});

@@ -29,6 +29,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor } from '../../ui/insert-text.ts';
 import { KeyChord } from '../../ui/keys.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
+import { TextArea } from '../../ui/text-area.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
@@ -73,6 +74,7 @@ export function Composer({ hint }: { readonly hint: string }) {
 
   const isTouch = useIsTouch();
   const { records } = useCapabilities();
+  const offersVoice = records && text === '' && !hasFiles && draftTarget?.kind !== 'edit';
 
   useTypeToFocus(field);
   // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
@@ -141,11 +143,9 @@ export function Composer({ hint }: { readonly hint: string }) {
             )}
           </PopoverButton>
         )}
-        {records && text === '' && !hasFiles && draftTarget?.kind !== 'edit' ? (
-          <VoiceButton start={setRecording} />
-        ) : (
-          <SendButton isReady={text.trim() !== '' || hasFiles} />
-        )}
+        {/* Both stay mounted: Chromium ends a step of undo when an element is removed, which would split off the first letter. */}
+        <VoiceButton hidden={!offersVoice} start={setRecording} />
+        <SendButton hidden={offersVoice} isReady={text.trim() !== '' || hasFiles} />
       </div>
       <FormatBar field={field} text={text} />
       <div className="composer-line" id={`${id}-line`}>
@@ -197,7 +197,7 @@ function ComposerField(props: {
   }
 
   return (
-    <textarea
+    <TextArea
       ref={field}
       className="composer-field"
       rows={1}
@@ -223,9 +223,16 @@ function ComposerField(props: {
   );
 }
 
-export function SendButton({ isReady }: { readonly isReady: boolean }) {
+export function SendButton({
+  hidden,
+  isReady,
+}: {
+  readonly hidden?: boolean;
+  readonly isReady: boolean;
+}) {
   return (
     <IconButton
+      hidden={hidden}
       type="submit"
       className="composer-send"
       Icon={SendHorizontal}

@@ -20,9 +20,14 @@ const SHOWN_LEVELS = 60;
 /** Holding the microphone button longer than this sends the recording on release. */
 const HOLD_TO_SEND_MS = 500;
 
-export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {
+export function VoiceButton(props: {
+  readonly hidden: boolean;
+  readonly start: (how: 'held' | 'pressed') => void;
+}) {
+  const { hidden, start } = props;
   return (
     <IconButton
+      hidden={hidden}
       className="composer-send"
       Icon={Mic}
       label={t.voice.record}

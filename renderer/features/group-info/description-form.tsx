@@ -7,6 +7,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
+import { TextArea } from '../../ui/text-area.tsx';
 import './dialogs.css';
 
 /** The count of characters appears when this many are left. */
@@ -54,7 +55,7 @@ export function DescriptionForm(props: {
       <label className="field-label" htmlFor={id}>
         {t.groupInfo.description}
       </label>
-      <textarea
+      <TextArea
         ref={field}
         id={id}
         className="field-input"

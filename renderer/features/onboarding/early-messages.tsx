@@ -14,6 +14,7 @@ import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay } from '../../text/dates.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
+import { TextArea } from '../../ui/text-area.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
@@ -182,7 +183,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
           aria-expanded={wantsFiles}
           onClick={() => setWantsFiles(!wantsFiles)}
         />
-        <textarea
+        <TextArea
           ref={field}
           className="composer-field"
           rows={1}
