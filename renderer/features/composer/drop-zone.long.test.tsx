@@ -1,6 +1,7 @@
 /** Tests that every drop or paste is either accepted or refused with a reason. */
 import { cleanup, createEvent, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, conversationOf, groupCard, snapshot, textRow } from '../../testing/samples.ts';
@@ -90,4 +91,18 @@ test('a link dropped anywhere goes to the composer, and a file pasted outside it
   expect(field.value).toBe('https://a.example');
   fireEvent.paste(document.body, { clipboardData: transferOf([list]) });
   expect(await screen.findByRole('button', { name: 'Do not send list.txt' })).toBeTruthy();
+});
+
+test('an open dialog gets a dropped file if it asks for one, and the draft behind it never does', async () => {
+  await open();
+  const picture = new File([''], 'me.png', { type: 'image/png' });
+  fireEvent.click(screen.getByRole('button', { name: 'Settings' }));
+  const settings = await screen.findByRole('dialog', { name: 'Settings' });
+  expect(drag(settings, transferOf([list]))).toBeUndefined();
+  drop(settings, transferOf([list]));
+  fireEvent.paste(settings, { clipboardData: transferOf([list]) });
+  fireEvent.click(await screen.findByRole('button', { name: /Your name/ }));
+  drop(await screen.findByRole('button', { name: t.pictures.add }), transferOf([picture]));
+  await screen.findByRole('dialog', { name: t.pictures.crop });
+  expect(screen.queryByRole('button', { name: /^Do not send/, hidden: true })).toBeNull();
 });

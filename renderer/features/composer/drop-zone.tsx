@@ -1,6 +1,6 @@
 /**
  * Handles drops and pasted files anywhere in the window. The target is the selected group, or the group list
- * entry under the pointer.
+ * entry under the pointer. While a dialog is open, it is that dialog's file input; a dialog without one takes no files.
  */
 import { Ban, Upload } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
@@ -14,6 +14,7 @@ import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import { insertAtCursor } from '../../ui/insert-text.ts';
+import { useTopDialog } from '../../ui/top-dialog.ts';
 import './drop-zone.css';
 
 interface DragPosition {
@@ -29,14 +30,16 @@ export function DropZone() {
   const acceptsFiles = rejection === null;
   const { attachFiles, endSelection, showWarning, selectGroup } = useActions();
   const isOwnDrag = useOwnDrag();
+  const dialog = useTopDialog();
   useListener(window, 'dragover', (event) => {
     const transfer = event.dataTransfer;
     if (transfer === null || isOwnDrag.current) return;
     const hasFiles = transfer.types.includes('Files');
     if (!hasFiles && isFormField(event.target)) return;
     event.preventDefault();
-    transfer.dropEffect = acceptsFiles ? 'copy' : 'none';
-    if (hasFiles) setDrag({ listedGroup: groupAt(event.target) });
+    const isAccepted = dialog === null ? acceptsFiles : hasFiles && fileInputIn(dialog) !== null;
+    transfer.dropEffect = isAccepted ? 'copy' : 'none';
+    if (hasFiles && dialog === null) setDrag({ listedGroup: groupAt(event.target) });
   });
   // `relatedTarget` is null once the pointer has left the window.
   useListener(window, 'dragleave', (event) => {
@@ -46,6 +49,11 @@ export function DropZone() {
     const transfer = event.dataTransfer;
     setDrag(null);
     if (transfer === null || isOwnDrag.current) return;
+    if (dialog !== null) {
+      if (transfer.types.includes('Files') || !isFormField(event.target)) event.preventDefault();
+      chooseIn(dialog, droppedFilesIn(transfer).files);
+      return;
+    }
     if (isImageUrlOnly(transfer)) showWarning(t.files.onlyAddress);
     if (!transfer.types.includes('Files')) {
       if (!isFormField(event.target)) insertDroppedText(event, transfer.getData('text/plain'));
@@ -61,12 +69,13 @@ export function DropZone() {
     attachFiles(files, group);
     if (groupAt(event.target) !== null) void selectGroup({ group });
   });
-  // Files are attached to the draft even if they are pasted into the search or a dialog.
+  // Files are attached to the draft even if they are pasted into the search.
   useListener(window, 'paste', (event) => {
     const clipboard = event.clipboardData;
-    if (clipboard === null || event.defaultPrevented || !acceptsFiles) return;
+    if (clipboard === null || event.defaultPrevented) return;
     const { files, hasFolder } = pastedFilesIn(clipboard);
-    if (files.length === 0 && !hasFolder) return;
+    if (dialog !== null) return chooseIn(dialog, files);
+    if (!acceptsFiles || (files.length === 0 && !hasFolder)) return;
     event.preventDefault();
     if (hasFolder) showWarning(t.files.noFolders);
     attachFiles(files);
@@ -106,6 +115,20 @@ function useOwnDrag(): RefObject<boolean> {
   useListener(window, 'pointermove', (event) => event.buttons === 0 && trackDrag(event));
   useListener(window, 'blur', trackDrag);
   return isOwnDrag;
+}
+
+function fileInputIn(dialog: HTMLElement): HTMLInputElement | null {
+  return dialog.querySelector('input[type="file"]');
+}
+
+/** Hands the first file to the dialog, as if it was chosen in the system's file picker. */
+function chooseIn(dialog: HTMLElement, [file]: readonly File[]): void {
+  const input = fileInputIn(dialog);
+  if (input === null || file === undefined) return;
+  const chosen = new DataTransfer();
+  chosen.items.add(file);
+  input.files = chosen.files;
+  input.dispatchEvent(new Event('change', { bubbles: true }));
 }
 
 /** Inserts dropped text into the composer, wherever it was dropped. */
