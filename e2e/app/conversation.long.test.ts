@@ -98,7 +98,7 @@ test('larger text widens a narrow window, and keeps the newest message visible, 
   await expect.poll(seen).toBe('800 px at 100');
 });
 
-test('copying several messages includes names and times; copying code gives only the code', async () => {
+test('copying several messages includes names and times; copying a line or code gives only that', async () => {
   await beginAnew();
   await app.say('one **two**');
   await app.say('```bash\necho  three\n\necho four\n```');
@@ -107,6 +107,9 @@ test('copying several messages includes names and times; copying code gives only
   await code.evaluate((element) => window.getSelection()?.selectAllChildren(element));
   await app.page.keyboard.press('Control+c');
   await expect.poll(async () => (await copied()).trim()).toBe('echo  three\n\necho four');
+  await app.conversation.getByText('two').click({ clickCount: 3 });
+  await app.page.keyboard.press('Control+c');
+  await expect.poll(async () => (await copied()).trim()).toBe('one two');
   await app.conversation.getByText('two').click();
   await app.page.keyboard.press('Control+a');
   await app.page.keyboard.press('Control+c');
@@ -334,6 +337,23 @@ test('the virtual list renders a long conversation at every scroll position', as
   await expect.poll(async () => (await onScreen(list)).seqs.at(-1)).toBe(last);
   await list.press('Home');
   await expect.poll(async () => (await onScreen(list)).seqs[0]).toBe(300);
+});
+
+test('narrowing the window in one step keeps the reading place', async () => {
+  await resize(1280, 820);
+  await showQuietEnd();
+  const list = app.conversation;
+  const top = async (): Promise<number | undefined> => {
+    await expect.poll(() => list.getAttribute('data-still')).toBe('true');
+    return (await onScreen(list)).seqs[0];
+  };
+  const atEnd = await top();
+  await list.press('PageUp');
+  await expect.poll(top).not.toBe(atEnd);
+  const before = await top();
+  await resize(540, 820);
+  await app.page.getByRole('navigation').waitFor({ state: 'detached' });
+  expect(await top()).toBe(before);
 });
 
 const QUIET_TEXTS = Array.from({ length: QUIET_ROWS }, (_, i) => `message ${i + 1}`);

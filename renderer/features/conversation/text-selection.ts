@@ -49,10 +49,28 @@ export function rowIndexOf(slot: Element): RowIndex {
   return Number(slot.getAttribute('data-row-index'));
 }
 
-/** Whether the selection covers any text of this row. It may end before the row's first word, or start after the last word. */
+/**
+ * Whether the selection covers any selectable text or picture of this row. It may start after the last word, or end before the first, as
+ * after a triple click on the row above: it then spans the row's number and name, which can't be selected.
+ */
 function selectsTextIn(range: Range, slot: HTMLElement): boolean {
-  const part = range.cloneRange();
-  if (!slot.contains(range.startContainer)) part.setStart(slot, 0);
-  if (!slot.contains(range.endContainer)) part.setEnd(slot, slot.childNodes.length);
-  return part.toString().trim() !== '';
+  const nodes = document.createTreeWalker(slot);
+  for (let node = nodes.nextNode(); node !== null; node = nodes.nextNode()) {
+    if (!range.intersectsNode(node)) continue;
+    const from = node === range.startContainer ? range.startOffset : 0;
+    const to = node === range.endContainer ? range.endOffset : undefined;
+    const isCovered =
+      node instanceof Text
+        ? node.data.slice(from, to).trim() !== ''
+        : node instanceof HTMLImageElement && to === undefined;
+    if (isCovered && isSelectable(node.parentElement)) return true;
+  }
+  return false;
+}
+
+function isSelectable(element: Element | null): boolean {
+  if (element === null) return true;
+  // Safari has only the prefixed name.
+  const value = getComputedStyle(element).getPropertyValue('-webkit-user-select');
+  return value === 'auto' ? isSelectable(element.parentElement) : value !== 'none';
 }
