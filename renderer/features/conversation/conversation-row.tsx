@@ -18,7 +18,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
-import type { ProtocolSummary } from '../../../shared/view/row.ts';
+import type { ProtocolSummary, RowIndex } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { deliveryOf } from '../../store/conversation/delivery.ts';
@@ -34,7 +34,7 @@ import {
   type ShownRow,
   effectiveStateOf,
 } from '../../store/conversation/rows.ts';
-import { isSetupRow } from '../../store/conversation/setup-rows.ts';
+import { isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
 import { authorName, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
@@ -46,9 +46,9 @@ import { StayOutLink } from '../reach/stay-out-link.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from '../message/row-number.tsx';
 import { useSeqGap } from '../message/use-seq-gap.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface ConversationRowProps extends RowWithNeighbours {
+  readonly rowIndex: RowIndex;
   readonly selfPerson: PersonKey;
   /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
@@ -69,7 +69,10 @@ export interface ConversationRowProps extends RowWithNeighbours {
 
 export function ConversationRow(props: ConversationRowProps) {
   const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
-  const { showsProtocol, protocolEventsAfter } = props;
+  const { rowIndex, showsProtocol, protocolEventsAfter } = props;
+  const mode = { showsProtocol, isTouch: useIsTouch() };
+  const isHidden = useChat((chat) => row.kind === 'system' && isHiddenRow(chat, rowIndex, mode));
+  const seqAbove = useChat((chat) => (isHidden ? null : shownSeqAbove(chat, rowIndex, mode)));
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
@@ -80,7 +83,6 @@ export function ConversationRow(props: ConversationRowProps) {
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.writtenAt, newestAbove) : 0;
   const hasDayDivider = above?.kind !== 'placeholder' && beginsDay;
   const hasProtocolLine = showsProtocol && row.protocolEventsBefore !== null;
-  const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
   const isBelowProtocol = hasProtocolLine || (showsProtocol && props.isBelowTrailingProtocol);
   const isSetApart =
     props.isBelowHistoryGap ||
@@ -97,12 +99,11 @@ export function ConversationRow(props: ConversationRowProps) {
       {hasDayDivider && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'system' && (
+      {row.kind === 'system' && !isHidden && (
         <SystemLine
           row={row}
           above={above}
           seqAbove={seqAbove}
-          showsProtocol={showsProtocol}
           collapsedJoins={showsProtocol ? null : props.collapsedJoins}
         />
       )}
@@ -129,19 +130,6 @@ export function ConversationRow(props: ConversationRowProps) {
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
   );
-}
-
-/** Whether a row is one that every direct chat has: its founding, the automatic switching on of its mailbox, or the other person's join. */
-function isImpliedIn(
-  status: PeerStatus | null,
-  row: ShownSystemRow,
-  above: ShownRow | null,
-): boolean {
-  if (status?.direct === undefined) return false;
-  const { content } = row;
-  if (content.kind === 'founded' || content.kind === 'joined') return true;
-  const isFirst = above?.kind === 'system' && above.content.kind === 'founded';
-  return content.kind === 'mailbox' && content.isOn && isFirst;
 }
 
 /** The author's name and colour and the state of a message. Null for other rows. */
@@ -256,20 +244,15 @@ function SystemLine(props: {
   readonly row: ShownSystemRow;
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
-  readonly showsProtocol: boolean;
   readonly collapsedJoins: readonly PersonKey[] | null;
 }) {
-  const { above, collapsedJoins, showsProtocol, row, seqAbove } = props;
+  const { above, collapsedJoins, row, seqAbove } = props;
   const { content, id, writtenAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
   const words = useChat(({ status }) =>
     collapsedJoins === null ? describeRow(status, content) : describeJoin(status, collapsedJoins),
   );
-  const isImplied = useChat(({ status }) => !showsProtocol && isImpliedIn(status, row, above));
-  const hidesSetup = useIsTouch() && !showsProtocol;
-  const isHiddenSetup = useChat((chat) => hidesSetup && isSetupRow(chat.conversation, content));
-  if (isImplied || isHiddenSetup || collapsedJoins?.length === 0) return null;
   const pinned =
     content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
   const iconOfKind = 'replacedBy' in content ? Smartphone : SYSTEM_ICONS[content.kind];

@@ -107,7 +107,6 @@ function mountedRanges({ range, scroller }: List, total: number): readonly RowRa
 }
 
 interface SlotProps extends Omit<ConversationRowProps, 'tile'>, AlbumTile {
-  readonly rowIndex: RowIndex;
   readonly isNearEnd: boolean;
   /** Ends the highlight of a jump's target row; null for every other row. */
   readonly onHighlightEnd: (() => void) | null;
@@ -115,9 +114,9 @@ interface SlotProps extends Omit<ConversationRowProps, 'tile'>, AlbumTile {
 
 /** Memoised: a batch of rows re-renders the list, but leaves the props of the other slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
-  const { onHighlightEnd, isNearEnd, rowIndex, ...rest } = props;
+  const { onHighlightEnd, isNearEnd, ...rest } = props;
   const { captioned, column, columns, isOpen, part, ...shown } = rest;
-  const { row } = shown;
+  const { row, rowIndex } = shown;
   return (
     <div
       className="list-slot"

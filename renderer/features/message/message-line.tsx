@@ -55,7 +55,7 @@ type MessageLineProps = ShownMessage &
     /** Start of the current day. It also changes with the time zone, which re-renders the times. */
     readonly today: number;
     readonly selfPerson: PersonKey;
-    /** Sequence number of the row above; null if that row is pending or not loaded. */
+    /** See `shownSeqAbove`. */
     readonly seqAbove: Seq | null;
     readonly delivery: Delivery | null;
     /** True for the user's newest message, which spells out its delivery state. */

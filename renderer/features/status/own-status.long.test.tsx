@@ -7,6 +7,7 @@ import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
   conversationOf,
+  joinedRow,
   member,
   peer,
   snapshot,
@@ -125,6 +126,20 @@ test('hovering over #14 after #9 explains the gap', async () => {
     expect(number.title).toMatch(/^#10 to #13 went to 1 choice of a leader and 3 reactions\.\n/),
   );
   expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 10, to: 13 }]);
+});
+
+test('a gap reaches up to the number that is shown above, past collapsed joins', async () => {
+  const rows = [textRow(1), joinedRow(2, [2]), joinedRow(3, [3]), joinedRow(4, [4])];
+  const app = appView({ settings: { ...appView().settings, hidesElections: true } });
+  const fake = createFakeBridge({
+    app,
+    snapshot: snapshot({ conversation: conversationOf(rows) }),
+  });
+  renderApp(fake);
+  const number = await screen.findByText('#4');
+  await userEvent.hover(number);
+  expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 2, to: 3 }]);
+  await waitFor(() => expect(number.title).toMatch(/^#2 to #3 went to /));
 });
 
 test('the panel follows an election, a slow network and a lost quorum, and copies the address', async () => {
