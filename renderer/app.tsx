@@ -23,6 +23,7 @@ import {
   LoadingCard,
   UnreachableCard,
 } from './features/shell/phase-cards.tsx';
+import { useKeptFocus } from './ui/return-focus.ts';
 import { type Sidebars, useSidebars } from './ui/use-sidebars.ts';
 import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
@@ -64,6 +65,7 @@ function Layout() {
     document.title = title;
   }, [title]);
   useShortcuts();
+  useKeptFocus();
   const sides = useSidebars();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');

@@ -62,9 +62,10 @@ export function layoutFaults(page: Page): Promise<readonly LayoutFault[]> {
   return page.evaluate(`(() => { ${script} })()`);
 }
 
-/** Describes the faults of what the page shows, and keeps a picture of them in test-results/layout. */
+/** Describes the faults of what the page shows, also a focus on nothing, and keeps a picture of them in test-results/layout. */
 export async function faultsNow(page: Page, picture: string): Promise<readonly string[]> {
   const faults = [...new Set((await layoutFaults(page)).map(describeFault))];
+  if (!(await page.evaluate(getsFocus))) faults.push('the focus is on nothing');
   if (faults.length > 0) await savePicture(page, `${PICTURES}/${picture}.png`);
   return faults;
 }
@@ -92,6 +93,13 @@ export function sizesFor(sceneIndex: number, sizes: readonly NamedSize[]): reado
 
 export function describeFault({ by, kind, what }: LayoutFault): string {
   return by === '' ? `${what} is ${kind}` : `${what} is ${kind} (${by})`;
+}
+
+/** Whether an element has the focus, or gets it within some frames. */
+async function getsFocus(): Promise<boolean> {
+  for (let frame = 0; frame < 10 && document.activeElement === document.body; frame += 1)
+    await new Promise(requestAnimationFrame);
+  return document.activeElement !== document.body;
 }
 
 /** The list and the menus follow a resize some frames later, so a fault counts only if it is still there then. */

@@ -89,6 +89,7 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
   await phone.page.getByRole('navigation').getByRole('listitem').first().click();
   await depth().toBe(1);
   expect(await composer.inputValue()).toBe('a draft');
+  await phone.page.locator('.window :focus').waitFor();
 });
 
 test('the back gesture leads from a page of the settings to their list, and from there out', async () => {
