@@ -29,7 +29,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor } from '../../ui/insert-text.ts';
 import { KeyChord } from '../../ui/keys.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
-import { TextArea } from '../../ui/text-area.tsx';
+import { TextArea } from './text-area.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
