@@ -13,7 +13,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
-import { insertAtCursor } from '../../ui/insert-text.ts';
+import { insertAtCursor } from '../../ui/text-area.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
 import './drop-zone.css';
 

@@ -7,7 +7,7 @@ import { type Completion, completionQueryIn, completionsFor } from './completion
 import { useActions, useChat } from '../../store/store-context.tsx';
 import type { NamedEmoji } from '../emoji/best-match.ts';
 import { loadEmojis } from '../emoji/emoji-data.ts';
-import { replaceInputText } from '../../ui/insert-text.ts';
+import { replaceInputText } from '../../ui/text-area.tsx';
 
 /** No suggestion is selected. */
 const NONE = -1;

@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { platformChordOf, withChord } from '../../hooks/use-shortcuts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { replaceInputText } from '../../ui/insert-text.ts';
+import { replaceInputText } from '../../ui/text-area.tsx';
 import { type TextStyle, toggleStyle } from './toggle-style.ts';
 import './format-bar.css';
 

@@ -7,7 +7,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
-import { TextArea } from '../composer/text-area.tsx';
+import { TextArea } from '../../ui/text-area.tsx';
 import './dialogs.css';
 
 /** The count of characters appears when this many are left. */

@@ -14,7 +14,7 @@ import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay } from '../../text/dates.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { TextArea } from '../composer/text-area.tsx';
+import { TextArea } from '../../ui/text-area.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
