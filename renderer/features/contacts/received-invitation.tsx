@@ -27,7 +27,7 @@ export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitat
     onClick: () => void run(() => answerGroupInvitation({ id, answer })),
   });
   return (
-    <div className="received-invitation" role="group" aria-labelledby={title}>
+    <div className="received-invitation" role="group" tabIndex={-1} aria-labelledby={title}>
       <ContactAvatar person={from} />
       <strong id={title} role="status">
         {earlier === null ? texts.title(sender, group) : back.title(sender, earlier)}
