@@ -151,7 +151,19 @@ export class ClubMover {
         !status.peers.some((other) => other.key === key && isLive(other));
       if (isLost && !(await peer.membership.removeMember({ who: key })).ok) return;
     }
-    const invite = await peer.membership.makeInvite({ uses: 1, until: 0 });
+    // A kill may have come between the invite's record and the storing of its key.
+    const left = peer.membership
+      .invites()
+      .findLast(
+        ({ isRevoked, link, madeAt = 0, until, used, uses }) =>
+          link !== null &&
+          !isRevoked &&
+          uses === 1 &&
+          used === 0 &&
+          until === 0 &&
+          madeAt >= (move.begunAt ?? 0),
+      );
+    const invite = left ? ok(left) : await peer.membership.makeInvite({ uses: 1, until: 0 });
     if (invite.ok) this.#store(club, { ...move, inviteKey: invite.value.key });
   }
 

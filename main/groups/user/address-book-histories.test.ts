@@ -16,7 +16,7 @@ function world() {
   const store = Object.assign(Object.create(DirectStore.prototype), {});
   Object.defineProperty(store, 'data', { value: { inboxes: {} } });
   const sessionOf = (ref) => {
-    const others = members.get(ref).map(({ human: _, ...device }) => device);
+    const others = members.get(ref);
     const all = [{ key: 'self', name: 'Me' }, ...others].map((one, id) => ({ id, ...one }));
     return {
       ref,

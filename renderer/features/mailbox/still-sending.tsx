@@ -24,7 +24,7 @@ export function StillSending() {
   const isShown = useIsStillSending();
   const isLasting = useDelayedValue(isShown, (next) => (next ? FLOATS_MS : 0), false);
   return (
-    <p className="still-sending" role="status" data-lasting={isShown && isLasting}>
+    <p className="still-sending" aria-live="polite" data-lasting={isShown && isLasting}>
       {isShown && t.mailbox.stillSending}
     </p>
   );
