@@ -54,6 +54,8 @@ class FakePeer {
 
   readonly mailbox = { finishUploads: () => Promise.resolve() };
 
+  readonly status = () => ({});
+
   async stop(): Promise<void> {
     this.stopped += 1;
     if (!this.isOpen) return;

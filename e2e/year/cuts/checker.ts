@@ -148,7 +148,7 @@ async function judge(
 ): Promise<{ readonly state: string; readonly faults: string }> {
   const isAccepted = cut.looksDone || (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
   const isVoid = !isAccepted && ['', `but: ${tap.mayLeave}`].includes(differenceOf(untapped, end));
-  const lost = isVoid ? '' : differenceOf(back, end);
+  const lost = isVoid ? '' : (tap.isRungFor ? brokenPromises : differenceOf)(back, end);
   const untrue = cut.looksDone ? brokenPromises(await never(last), await never(cut)) : '';
   const state = cut.looksDone ? 'looks done' : isAccepted ? 'accepted' : 'not accepted';
   const remark = isVoid

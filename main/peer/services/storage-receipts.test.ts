@@ -40,6 +40,7 @@ function start({
   const sendFrame = (to, _, content) => sent.push({ to, ...decodeStorageReceipt(content) });
   const receipts = new StorageReceipts({
     runner,
+    debts: { onStored: () => undefined },
     group: { personOf: (key) => key },
     guard: (action) => action(),
     history: { recentHashAt: hashAt, snapshot: () => ({ uncommitted }) },

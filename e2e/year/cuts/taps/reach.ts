@@ -42,6 +42,8 @@ export const REACH_TAPS = {
     by: 'Ada',
     worlds: ['server'],
     prepare: (scene) => scene.replaceServer(),
+    // The new server asks to join like any guest.
+    isRungFor: true,
     request: 'moveClub',
     args: async (visit) => ({
       club: await visit.group(),
