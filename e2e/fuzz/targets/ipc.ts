@@ -19,6 +19,7 @@ import {
   NO_FILES,
   NO_NOTES,
   NOT_DIRECT,
+  UNDECIDED_REACH,
   UNUSED_MAILBOX,
 } from '../../../main/groups/testing/fake-peer.ts';
 import { checkOptions } from '../../../main/peer/peer-options.ts';
@@ -339,6 +340,7 @@ const openPeer = async (options, onEvent) => {
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,
+    reach: UNDECIDED_REACH,
     greetings: { whenStored: async () => {} },
     verdictsFrom: () => NO_VERDICTS,
     clocks: NO_CLOCKS,
@@ -347,6 +349,8 @@ const openPeer = async (options, onEvent) => {
     status: () => status,
     diagnose: async () => [],
     setTraceListener: () => {},
+    debt: null,
+    depart: async () => undefined,
     stop: async () => undefined,
     close: async () => undefined,
   };

@@ -46,7 +46,8 @@ const LATER_FEATURES =
   (1 << FEATURE.mailPush) |
   (1 << FEATURE.succession) |
   (1 << FEATURE.people) |
-  (1 << FEATURE.reach);
+  (1 << FEATURE.reach) |
+  (1 << FEATURE.forkWeights);
 
 test.each([
   [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~LATER_FEATURES],

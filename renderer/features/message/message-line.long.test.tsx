@@ -234,7 +234,7 @@ test('Arrow Up in an empty composer edits the last own message, and leaves the d
   const line = await lineOf('I do not');
   await press('edited', line);
   const dialog = within(await screen.findByRole('dialog', { name: 'About this message' }));
-  expect(dialog.getByText(/^#42, for everybody/)).toBeDefined();
+  expect(dialog.getByText(/^#42, the same for everybody/)).toBeDefined();
 });
 
 test('an unfinished reply or edit survives a restart', async () => {

@@ -12,7 +12,6 @@ import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type {
-  AnnouncedWait,
   LineReport,
   VoterIds,
   LogSummary,
@@ -302,7 +301,7 @@ const NO_SILENCE = 0xffff_ffff;
 /** A line report trails the testimony in the same way. */
 const LINE_BYTES = 9;
 const U16_MAX = 0xffff;
-/** A later version may add causes, which then read as none. */
+/** A report with a cause that a later version has added reads as absent, like an older app's. */
 const WAIT_CAUSES = [null, 'unstable', 'cut-off', 'new', 'catching-up'] as const;
 
 function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
@@ -350,7 +349,7 @@ function writeLine(w: ByteWriter, line: LineReport): void {
   w.u8(WAIT_CAUSES.indexOf(wait?.cause ?? null));
   if (wait?.cause !== 'unstable') return;
   w.u16(Math.min(wait.breaks, U16_MAX));
-  w.u32(wholeMs(wait.ms));
+  w.u32(Math.min(Math.floor(wait.ms), NO_SILENCE));
 }
 
 function wholeMs(ms: number): number {
@@ -440,20 +439,12 @@ function readTestimony(r: ByteReader): Testimony {
   };
 }
 
-function readLine(r: ByteReader): LineReport {
-  return {
-    writesWithinMs: r.u16(),
-    lateMs: r.u16(),
-    missedMs: r.u16(),
-    lagMs: r.u16(),
-    wait: readWait(r),
-  };
-}
-
-function readWait(r: ByteReader): AnnouncedWait | null {
-  const cause = WAIT_CAUSES[r.u8()] ?? null;
-  if (cause !== 'unstable') return cause && { cause };
-  return { cause, breaks: r.u16(), ms: Math.min(r.u32(), NO_SILENCE - 1) };
+function readLine(r: ByteReader): LineReport | null {
+  const times = { writesWithinMs: r.u16(), lateMs: r.u16(), missedMs: r.u16(), lagMs: r.u16() };
+  const cause = WAIT_CAUSES[r.u8()];
+  if (cause === undefined) return null;
+  if (cause !== 'unstable') return { ...times, wait: cause && { cause } };
+  return { ...times, wait: { cause, breaks: r.u16(), ms: r.u32() } };
 }
 
 function readHears(r: ByteReader): number[] {
