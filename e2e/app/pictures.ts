@@ -46,7 +46,7 @@ try {
   await desk.close();
 }
 
-/** Builds Mia's final window and Sara's phone: Mia is in three groups, and Dina is offline. */
+/** Builds Mia's final window and Sara's phone: Mia is in three groups, and three computers vote. */
 async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }> {
   const [mia, noah, dina] = [await desk.open(), await desk.open(), await desk.open()];
   await follow(mia, 'Mia', await start(noah, 'Noah', 'Choir'));
@@ -62,8 +62,7 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
   await follow(dina, 'Dina', invitation);
   await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
   const sara = await joinByPhone(mia, 'Sara');
-  await dina.kill();
-  await mia.page.getByRole('banner').getByText(t.health.members(4, 3)).waitFor();
+  await mia.page.getByRole('banner').getByText(t.health.members(4, 4)).waitFor();
   const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(noah, 'The view from the hut');
