@@ -4,7 +4,7 @@ import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type ActiveMembership, revokeDeviceInvites } from '../user/active-membership.ts';
-import type { KnownRecoveryFile } from './recovery-store.ts';
+import type { KnownRecoveryFile } from './recovery-file-store.ts';
 
 /**
  * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to

@@ -17,7 +17,7 @@ import { rankedForDelivery, type ActiveMembership } from '../user/active-members
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
-import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
+import type { KnownRecoveryFile, RecoveryFileStore } from './recovery-file-store.ts';
 
 /** The recovery note for a group that is newer than the file is written to at most this many other groups. */
 const CARRIERS_MAX = 3;
@@ -25,12 +25,12 @@ const CARRIERS_MAX = 3;
 type Devices = Pick<LazyDeviceService, 'loaded'>;
 
 export class RecoveryFileMaker {
-  readonly #recoveryStore: RecoveryStore;
+  readonly #recoveryStore: RecoveryFileStore;
   readonly #devices: Devices;
   /** The file that was made, until the user saves or discards it. */
   #draft: KnownRecoveryFile | null = null;
 
-  constructor(store: RecoveryStore, devices: Devices) {
+  constructor(store: RecoveryFileStore, devices: Devices) {
     this.#recoveryStore = store;
     this.#devices = devices;
   }

@@ -21,7 +21,7 @@ import {
   revokeRecoveryInvites,
 } from './coverage.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
-import { RecoveryStore } from './recovery-store.ts';
+import { RecoveryFileStore } from './recovery-file-store.ts';
 import type { Restorer } from './restorer.ts';
 
 export interface RecoveryDeps {
@@ -33,7 +33,7 @@ export interface RecoveryDeps {
 
 export class RecoveryService {
   readonly #deps: RecoveryDeps;
-  readonly #recoveryStore: RecoveryStore;
+  readonly #recoveryStore: RecoveryFileStore;
   readonly #reconciler: Reconciler;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
@@ -43,7 +43,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = new RecoveryStore(deps.settingsStore, deps.logger);
+    const store = new RecoveryFileStore(deps.settingsStore, deps.logger);
     this.#deps = deps;
     this.#recoveryStore = store;
     this.#reconciler = new Reconciler({

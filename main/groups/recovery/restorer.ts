@@ -16,7 +16,7 @@ import type { ActiveMembership } from '../user/active-membership.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
-import type { RecoveryStore, RestoreInProgress } from './recovery-store.ts';
+import type { RecoveryFileStore, RestoreInProgress } from './recovery-file-store.ts';
 
 /** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
 const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
@@ -24,7 +24,7 @@ const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 export interface RestorerDeps {
   readonly devices: Pick<LazyDeviceService, 'joinGroups'>;
   readonly manager: Pick<GroupManager, 'leavePermanently'>;
-  readonly recoveryStore: RecoveryStore;
+  readonly recoveryStore: RecoveryFileStore;
 }
 
 export class Restorer {

@@ -54,7 +54,7 @@ export type RestoreInProgress = v.InferOutput<typeof restoring>;
 type RecoveryState = v.InferOutput<typeof schema>;
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
-export class RecoveryStore extends JsonDocument<RecoveryState> {
+export class RecoveryFileStore extends JsonDocument<RecoveryState> {
   constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>, logger: Logger) {
     const { damage, folder } = settingsStore;
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
