@@ -95,8 +95,8 @@ test('a joining peer reports a seed as its own address only if no other seed exi
     return newcomer.notes;
   };
   const [own, other] = ['127.0.0.1:6001', '192.0.2.1:6001'];
-  expect(await toldOf(own)).toEqual([{ kind: 'unreachable', address: own }]);
-  expect(await toldOf(own, other)).toEqual([{ kind: 'unreachable', address: other }]);
+  expect(await toldOf(own)).toEqual([{ kind: 'unreachable', address: own, cause: 'own-address' }]);
+  expect(await toldOf(own, other)).toMatchObject([{ kind: 'unreachable', address: other }]);
 });
 
 test.each([

@@ -301,6 +301,7 @@ const NO_SILENCE = 0xffff_ffff;
 /** A line report trails the testimony in the same way. */
 const LINE_BYTES = 9;
 const U16_MAX = 0xffff;
+const U32_MAX = 0xffff_ffff;
 /** A report with a cause that a later version has added reads as absent, like an older app's. */
 const WAIT_CAUSES = [null, 'unstable', 'cut-off', 'new', 'catching-up'] as const;
 
@@ -338,22 +339,23 @@ function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
   if (testimony === null) return;
   w.u8(PURPOSES.indexOf(testimony.purpose));
   w.peerOrZero(testimony.about);
-  w.u32(testimony.silenceMs === null ? NO_SILENCE : wholeMs(testimony.silenceMs));
+  const { silenceMs } = testimony;
+  w.u32(silenceMs === null ? NO_SILENCE : wholeMs(silenceMs, NO_SILENCE - 1));
   w.u32(wholeMs(testimony.deputyIntervalMs));
   if (testimony.line !== null) writeLine(w, testimony.line);
 }
 
 function writeLine(w: ByteWriter, line: LineReport): void {
   const { writesWithinMs, lateMs, missedMs, lagMs, wait } = line;
-  for (const ms of [writesWithinMs, lateMs, missedMs, lagMs]) w.u16(Math.min(wholeMs(ms), U16_MAX));
+  for (const ms of [writesWithinMs, lateMs, missedMs, lagMs]) w.u16(wholeMs(ms, U16_MAX));
   w.u8(WAIT_CAUSES.indexOf(wait?.cause ?? null));
   if (wait?.cause !== 'unstable') return;
   w.u16(Math.min(wait.breaks, U16_MAX));
-  w.u32(Math.min(Math.floor(wait.ms), NO_SILENCE));
+  w.u32(wholeMs(wait.ms));
 }
 
-function wholeMs(ms: number): number {
-  return Math.min(Math.floor(ms), NO_SILENCE - 1);
+function wholeMs(ms: number, max: number = U32_MAX): number {
+  return Math.min(Math.floor(ms), max);
 }
 
 function writeRun(w: ByteWriter, run: ProvisionalRun): void {
@@ -434,7 +436,7 @@ function readTestimony(r: ByteReader): Testimony {
     purpose: purpose ?? 'report',
     about,
     silenceMs: silenceMs === NO_SILENCE ? null : silenceMs,
-    deputyIntervalMs: Math.min(r.u32(), NO_SILENCE - 1),
+    deputyIntervalMs: r.u32(),
     line: r.remaining < LINE_BYTES ? null : readLine(r),
   };
 }
