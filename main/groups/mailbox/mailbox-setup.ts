@@ -48,6 +48,7 @@ export class MailboxSetup {
   readonly #wishAlarm = new Alarm(() => void this.findWishedRelays());
   #wishSearch: Promise<unknown> | null = null;
   #wishFailures = 0;
+  #hasHadStatus = false;
 
   constructor(context: Context, deps: MailboxSetupDeps) {
     this.#context = context;
@@ -65,7 +66,7 @@ export class MailboxSetup {
     // Switching the mailbox on with the default relays also enables the default file servers. A later change of relays does not.
     const search =
       customUrls === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
-    if (search !== null || customUrls !== null) this.#fileServerSearch = search;
+    if (search !== null || customUrls !== null) this.#setFileServerSearch(search);
     const relays =
       customUrls === null
         ? ok(await provider.findRelays([]))
@@ -105,7 +106,7 @@ export class MailboxSetup {
   }
 
   switchMailboxOff(): Promise<ResponseTo<'switchMailboxOff'>> {
-    this.#fileServerSearch = null;
+    this.#setFileServerSearch(null);
     return this.#setRelays([]);
   }
 
@@ -146,7 +147,10 @@ export class MailboxSetup {
 
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
-    if (status.reach?.lacksMailbox === true && !this.#wishAlarm.isSet) this.#scheduleWish();
+    // A wish that is open at the start may be this device's own, cut short. One that arrives is being seen to by its author.
+    if (status.reach?.lacksMailbox === true && !this.#hasHadStatus) this.#wishAlarm.within(0);
+    else if (status.reach?.lacksMailbox === true && !this.#wishAlarm.isSet) this.#scheduleWish();
+    this.#hasHadStatus = true;
     if (status.mailbox === undefined) return;
     if (this.#context.groupSettings?.returnLink !== undefined && status.mailbox.state !== 'joining')
       this.#context.updateSettingsNow({ returnLink: undefined });
@@ -158,8 +162,24 @@ export class MailboxSetup {
       this.#context.updateSettingsNow({ linkRelays: undefined });
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#context.updateSettingsLater({ isMailboxDecided: true });
-    if (status.mailbox.state === 'on' && mayChooseServers(status))
-      void this.#replaceFailing(chosenRelaysOf(status));
+    if (status.mailbox.state !== 'on' || !mayChooseServers(status)) return;
+    this.#resumeFileServerSearch();
+    void this.#replaceFailing(chosenRelaysOf(status));
+  }
+
+  #setFileServerSearch(search: Promise<readonly string[]> | null): void {
+    this.#fileServerSearch = search;
+    const seeksFileServers = search !== null || undefined;
+    if (this.#context.groupSettings?.seeksFileServers !== seeksFileServers)
+      this.#context.updateSettingsNow({ seeksFileServers });
+  }
+
+  #resumeFileServerSearch(): void {
+    const { provider } = this.#deps;
+    const isWanted = this.#context.groupSettings?.seeksFileServers === true;
+    if (!isWanted || provider === null || this.#fileServerSearch !== null) return;
+    this.#fileServerSearch = provider.findFileServers();
+    void this.#adoptFileServers(this.#fileServerSearch);
   }
 
   /** They stay stored while the mailbox is off, because a club server's page needs the pass to switch it on again. */
@@ -239,8 +259,14 @@ export class MailboxSetup {
   async #adoptFileServers(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;
     const usesFileServers = (this.#mailboxStatus?.fileServers ?? []).length > 0;
-    if (this.#fileServerSearch === search && servers.length > 0 && !usesFileServers)
-      await this.#setFileServers(servers);
+    if (this.#fileServerSearch === search && servers.length > 0 && !usesFileServers) {
+      const stored = await this.#run(({ mailbox }) =>
+        mailbox.servers.chooseFileServers({ servers }),
+      );
+      // The peer may have stopped meanwhile. The next start searches again.
+      if (!stored.ok) return;
+    }
+    if (this.#fileServerSearch === search) this.#setFileServerSearch(null);
   }
 
   #setRelays(relays: readonly string[]): Promise<Result<null, PeerError>> {
@@ -248,7 +274,7 @@ export class MailboxSetup {
   }
 
   #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {
-    this.#fileServerSearch = null;
+    this.#setFileServerSearch(null);
     return this.#run(({ mailbox }) => mailbox.servers.chooseFileServers({ servers }));
   }
 

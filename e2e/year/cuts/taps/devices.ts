@@ -147,6 +147,8 @@ export const DEVICE_TAPS = {
     worlds: ['laptops'],
     prepare: (scene) => Promise.resolve(scene.copy('Ben', 'Ben.laptop2')),
     request: 'reopenAsNewDevice',
+    // It only makes this device a member, which is of no use to anybody if the device never returns.
+    looksDone: () => false,
     async args(visit) {
       const group = await visit.group();
       await visit.until('the end of the copy', async () =>
