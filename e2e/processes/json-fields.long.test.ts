@@ -22,7 +22,7 @@ const RARE_EVENTS = [
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
-  final: ['retired', 'reduces', 'movedUp'],
+  final: ['retired', 'reduces', 'movedUp', 'reach'],
   history: ['cut'],
   error: ['outcome'],
 };
