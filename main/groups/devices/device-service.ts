@@ -146,10 +146,11 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  shareGroups(): null {
+  async shareGroups(): Promise<null> {
     this.#deviceStore.setWithheld([]);
     void this.linking.end();
     this.#saveAndNotify();
+    await this.sync.reconcileNow();
     return null;
   }
 

@@ -68,6 +68,12 @@ export class DeviceSync {
     if (!this.#deps.manager.isShutDown) this.#reconcileDue.within(delayMs);
   }
 
+  /** Resolves once a reconciliation has written what is due now. */
+  async reconcileNow(): Promise<void> {
+    this.#reconciler.reconcile();
+    await this.#reconciler.command(() => null);
+  }
+
   /** Runs `work` in the reconciler's queue, one task at a time, so that no invite is made twice. */
   run<Value>(work: () => Promise<Value>): Promise<Value> {
     return this.#reconciler.command(work);

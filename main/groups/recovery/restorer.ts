@@ -94,6 +94,8 @@ export class Restorer {
       if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
       offers.push({ group, invite: link, name, offeredBy });
     }
+    // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
+    if (carriers.length === 0 && !recoveryStore.save()) return false;
     return offers.length === 0 || ((await devices.joinGroups(offers)) && recoveryStore.save());
   }
 
