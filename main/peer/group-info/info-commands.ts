@@ -77,11 +77,13 @@ export class InfoCommands {
   async renameSelf({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = memberNameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
-    // Persisted first: after a crash in between, the next start announces the name.
-    void this.#deps.metadata.update({ name });
+    const { metadata, outbox } = this.#deps;
     const short = shortNameOf(name);
-    if (short !== name) void this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(short));
-    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
+    if (short !== name) void outbox.send(MEMBER_NAME, encodeUtf8(short));
+    const sent = await outbox.send(MEMBER_NAME, encodeUtf8(name));
+    // Stored last: a start can tell that the log is ahead, and takes the rename back, but not that a name was never announced.
+    if (sent.ok) await metadata.update({ name });
+    return sent;
   }
 
   pinMessage({ isOn, message }: { isOn: boolean; message: MessageId }): Promise<SendOutcome> {
