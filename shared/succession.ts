@@ -142,7 +142,7 @@ export function stallOf(status: PeerStatus, observed: Observations): Stall | nul
     const kind = established ? null : stallWithTypedIds(status, observed, voters);
     return kind && { kind, missing, takeover: 'allowed' };
   }
-  // An old copy waits for its witnesses, and says so.
+  // An old copy waits for its attesters, and says so.
   if (!succession.isInformed || status.stale === true) return null;
   const kind = established ? null : stallKindOf(status, observed, succession);
   // The voters are here, and wait for the confirmation of their logs.

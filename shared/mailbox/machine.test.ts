@@ -88,7 +88,7 @@ test('a text is left only for its recipients, and a later member gets a letter o
   post();
   machine.onGroup({ ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] });
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
-  expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
+  expect(plan()).toMatchObject({ task: 'resend', selection: { messages: [text(1)] } });
 });
 
 test('the letters of a removed member count as gone', () => {
@@ -101,7 +101,7 @@ test('the letters of a removed member count as gone', () => {
   expect(report().deliveries[0].leftFor).toContain(ben.member.key);
   machine.onGroup({ ...machine.group, devices: [ada, ben], absent: [ben] });
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
-  expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
+  expect(plan()).toMatchObject({ task: 'resend', selection: { messages: [text(1)] } });
 });
 
 test('two relays with one address hold one copy, and the second goes to another address', () => {
@@ -224,7 +224,7 @@ test('a day before the relays drop a text, it counts as gone and is posted again
   expect(report().deliveries).toMatchObject([{ leftFor: [ben.member.key] }]);
   now.wall += DAY_MS;
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
-  expect(plan({ isFlushing: true }).task).toBe('repair');
+  expect(plan({ isFlushing: true }).task).toBe('resend');
 });
 
 test('an expired text for a silent device is stranded until that device is heard', () => {
@@ -248,14 +248,14 @@ test('a refill is answered once, and not beyond the day’s budget', () => {
   write();
   post();
   hear({ receipt: { wantsRefill: true } });
-  expect(plan().task).toBe('repair');
+  expect(plan().task).toBe('resend');
   post();
   expect(plan().kind).toBe('wait');
   state.refill = { ...state.refill, bytes: 256 * 1024 };
   hear({ receipt: { wantsRefill: true } });
   expect(plan().kind).toBe('wait');
   now.wall += DAY_MS;
-  expect(plan().task).toBe('repair');
+  expect(plan().task).toBe('resend');
 });
 
 test('a text goes before a receipt, which leaves the last tokens alone', () => {
@@ -401,7 +401,7 @@ test.each([
 
 test.each([
   [5_000, 0, 2_953, 'unposted'],
-  [5_000, START, 1, 'repair'],
+  [5_000, START, 1, 'resend'],
   [1_000_000, START, 997_953, 'unposted'],
 ])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
   const { machine, state } = adaWith({ commit });
@@ -410,14 +410,14 @@ test.each([
   expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
 });
 
-test('a hidden page repairs without waiting for its turn', () => {
+test('a hidden page resends without waiting for its turn', () => {
   const { machine, plan, post, write } = adaWith();
   write();
   post();
   machine.onGroup({ ...machine.group, devices: [ben, ada, cleo], absent: [ben, cleo] });
   expect(plan()).toMatchObject({ kind: 'wait' });
   machine.setHidden(true);
-  expect(plan()).toMatchObject({ task: 'repair' });
+  expect(plan()).toMatchObject({ task: 'resend' });
 });
 
 test.each([
@@ -528,7 +528,7 @@ test('a device asks for a refill in every letter until it is answered, so that n
   expect(asks()).toBe(false);
 });
 
-test('two devices that both ask for a refill do not acknowledge each other’s repairs', () => {
+test('two devices that both ask for a refill do not acknowledge each other’s resends', () => {
   const { hear, now, post, state } = adaWith({ devices: [ada, ben, cleo] });
   now.wall += 20 * DAY_MS;
   post();

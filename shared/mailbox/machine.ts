@@ -479,23 +479,23 @@ export class MailMachine {
     const missingSubscriptions = subscriptionsOf(this.#state, group).filter((subscription) =>
       absent.some((device) => lacksSubscription(this.#progressOf(device), subscription)),
     );
-    if (missingSubscriptions.length === 0) return { unposted: [], repair: [] };
+    if (missingSubscriptions.length === 0) return { unposted: [], resend: [] };
     const needs = new PostingNeeds(this.#state, { ...group, absent }, wall);
     const kinds = missingSubscriptions.map(
       (subscription) => needs.ofSubscription(subscription).kind,
     );
     return {
       unposted: missingSubscriptions.filter((_, index) => kinds[index] === 'unposted'),
-      repair: missingSubscriptions.filter((_, index) => kinds[index] === 'repair'),
+      resend: missingSubscriptions.filter((_, index) => kinds[index] === 'resend'),
     };
   }
 
   /** The push subscriptions for a job's letter. A welcome carries all; any other letter except a second copy carries the new ones. */
   subscriptionsFor(job: PostJob, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
     const all = subscriptionsOf(this.#state, this.#group);
-    const { unposted, repair } = this.#dueSubscriptions(wall);
+    const { unposted, resend } = this.#dueSubscriptions(wall);
     const due =
-      job.task === 'subscriptions' ? [...unposted, ...repair] : job.task === 'copy' ? [] : unposted;
+      job.task === 'subscriptions' ? [...unposted, ...resend] : job.task === 'copy' ? [] : unposted;
     return {
       held: all.map((subscription) => shortIdOf(subscriptionIdOf(subscription))),
       subscriptions: subscriptionsWithin(SUBSCRIPTIONS_BYTES, job.kind === 'welcome' ? all : due),
@@ -576,7 +576,7 @@ export class MailMachine {
     this.#trackStored(letter, ids, this.#contentsOf(letter, Infinity));
     if (this.#isForAll(job))
       [state.postedAt, this.#reading.reportedReadSeq] = [now.wall, letter.receipt.readTo];
-    if (job.kind === 'records' && job.task === 'repair') {
+    if (job.kind === 'records' && job.task === 'resend') {
       const day = Math.floor(now.wall / DAY_MS);
       const before = state.refill.day === day ? state.refill.bytes : 0;
       state.refill = { day, bytes: before + job.selection.dueBytes };

@@ -34,11 +34,11 @@ const REPOST_WINDOW_MS = 2 * RETENTION_MS;
  * - `acknowledged`: no absent device lacks it.
  * - `fetchable`: each device that lacks it can fetch it, or has been silent for too long.
  * - `unposted`: it was never posted.
- * - `repair`: it was posted, but a device that lacks it can't fetch it.
+ * - `resend`: it was posted, but a device that lacks it can't fetch it.
  * - `under-replicated`: a copy on one of `relays` is missing. `isResponsible`: this peer has written or posted the record.
  */
 export type PostingNeed =
-  | { readonly kind: 'acknowledged' | 'fetchable' | 'unposted' | 'repair' }
+  | { readonly kind: 'acknowledged' | 'fetchable' | 'unposted' | 'resend' }
   | {
       readonly kind: 'under-replicated';
       readonly relays: readonly string[];
@@ -254,11 +254,11 @@ export class PostingNeeds {
       const { relays, sealedDeposits, sufficientDeposits } = absent;
       const addresses = this.#addressesOf(deposits, sufficientDeposits);
       const isRenewed = absent.wasHeardLately || (absent.wasActiveLately && hasPosted);
-      // Plan only copies for replaced relays, never a repair: those relays may be gone permanently, and a repair would wait for them.
+      // Plan only copies for replaced relays, never a resend: those relays may be gone permanently, and a resend would wait for them.
       const isCurrent = relays === this.#group.relays;
       if (isCurrent && addresses.length === 0) {
         if (isRenewed || !deposits.some((deposit) => sealedDeposits.has(deposit)))
-          return { kind: 'repair' };
+          return { kind: 'resend' };
       } else if (addresses.length < (isResponsible ? COPIES : 1) && (isCurrent || isRenewed)) {
         for (const relay of relays)
           if (!addresses.includes(this.#addresses.get(relay) ?? '')) relaysLackingCopy.add(relay);
@@ -333,8 +333,8 @@ export class PostingNeeds {
       const seq = first + index;
       const lacking = this.#absent.filter((absent) => seq >= this.#firstSeqOf(absent));
       const need = this.#needOf(lacking, deposits, own.has(seq));
-      // An old entry outside the window counts as a repair, so that the daily budget for repairs limits it.
-      return need.kind === 'unposted' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
+      // An old entry outside the window counts as a resend, so that the daily budget for resends limits it.
+      return need.kind === 'unposted' && seq <= commit - WINDOW_ENTRIES ? { kind: 'resend' } : need;
     });
   }
 

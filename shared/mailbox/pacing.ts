@@ -26,7 +26,7 @@ export type MailTask =
   | 'claim'
   | 'subscriptions'
   | 'blobs'
-  | 'repair'
+  | 'resend'
   | 'copy'
   | 'receipt';
 

@@ -1,4 +1,4 @@
-/** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, repairs, second copies, a receipt. */
+/** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, resends, second copies, a receipt. */
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import type { ClaimUrgency } from '../push/push-scheduler.ts';
@@ -23,9 +23,9 @@ const WELCOME_STAGGER_MS_MAX = 5_000;
 const SYNCING_RELAY_DELAY_MS = 20_000;
 /** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
 const ADMITTER_HEAD_START_MS = 600_000;
-/** Repairs take at most this many bytes a day. */
-const REPAIR_BYTES_A_DAY = 256 * 1024;
-/** Repairs and receipts leave this many rate-limit tokens unused, as a reserve for chat messages. */
+/** Resends take at most this many bytes a day. */
+const RESEND_BYTES_A_DAY = 256 * 1024;
+/** Resends and receipts leave this many rate-limit tokens unused, as a reserve for chat messages. */
 const RESERVED_TOKENS = 2;
 /** How often to plan again while waiting for rate-limit tokens. */
 const TOKEN_POLL_INTERVAL_MS = 10_000;
@@ -86,7 +86,7 @@ export function staggerMsOf({ devices, self }: MailGroup): number {
 
 /** The push subscriptions that a device lacks, by their `PostingNeed`. */
 export type DueSubscriptions = Readonly<
-  Record<'unposted' | 'repair', readonly SignedSubscription[]>
+  Record<'unposted' | 'resend', readonly SignedSubscription[]>
 >;
 
 export interface PlannerParts {
@@ -120,7 +120,7 @@ export class Planner {
       this.#welcome() ??
       this.#push() ??
       this.#blobNews() ??
-      (yield* this.#repair()) ??
+      (yield* this.#resend()) ??
       (yield* this.#copy()) ??
       this.#receipt();
     return job ?? { kind: 'wait', until: this.#wakeAt };
@@ -185,7 +185,7 @@ export class Planner {
     if (this.#isReady('claim', claimUrgency !== 'none' && this.#isAnySynced, claimDelayMs))
       return { kind: 'receipt', task: 'claim', relays };
     const isUnposted = subscriptions.unposted.length > 0;
-    const isDue = isUnposted || (subscriptions.repair.length > 0 && this.#isAnySynced);
+    const isDue = isUnposted || (subscriptions.resend.length > 0 && this.#isAnySynced);
     const isReady = this.#isReady('subscriptions', isDue, isUnposted ? 0 : this.#sharedDelayMs);
     return isReady && (isUnposted || this.#hasSpareTokens())
       ? { kind: 'receipt', task: 'subscriptions', relays }
@@ -198,20 +198,20 @@ export class Planner {
     return isReady ? { kind: 'receipt', task: 'blobs', relays: this.#parts.group.relays } : null;
   }
 
-  *#repair(): Planning<PostJob | null> {
+  *#resend(): Planning<PostJob | null> {
     const { group, state } = this.#parts;
     const { bytes, day } = state.refill;
     const hasBudget =
-      day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
+      day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < RESEND_BYTES_A_DAY;
     const selection =
-      hasBudget && this.#isAnySynced ? yield* this.#select(({ kind }) => kind === 'repair') : null;
+      hasBudget && this.#isAnySynced ? yield* this.#select(({ kind }) => kind === 'resend') : null;
     const isReady = this.#isReady(
-      'repair',
+      'resend',
       selection !== null,
       this.#isLastChance ? 0 : this.#sharedDelayMs,
     );
     if (selection === null || !isReady || !this.#hasSpareTokens()) return null;
-    return { kind: 'records', task: 'repair', selection, relays: group.relays };
+    return { kind: 'records', task: 'resend', selection, relays: group.relays };
   }
 
   /** Plans a missing copy, but only on a relay that has a rate-limit token now: a waiting post would hold up new messages. */

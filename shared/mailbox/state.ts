@@ -164,7 +164,7 @@ const SUBSCRIPTION = v.object({
 
 export type MailState = v.InferOutput<typeof MAIL_STATE>;
 export const MAIL_STATE = v.object({
-  /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
+  /** Each device's newest push subscription. They are posted and resent like records, but never enter the log. */
   subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
   /** Which messages need no push notification from this peer. */
   claims: CLAIM_STATE,

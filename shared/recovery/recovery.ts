@@ -1,5 +1,5 @@
 /**
- * What a peer has observed against its own log: its doubt, the witnesses' answers, a conflict with another history, and its user's
+ * What a peer has observed against its own log: its doubt, the attesters' answers, a conflict with another history, and its user's
  * consent to a repair. The value is stored with the log, and only {@link reduce} changes it. stance.ts says what follows from it.
  */
 import {
@@ -64,7 +64,7 @@ export interface Repair {
 
 export interface Recovery {
   readonly doubt: Doubt | null;
-  /** The witnesses that have not been connected since a restore. They may remember promises of the lost original. */
+  /** The attesters that have not been connected since a restore. They may remember promises of the lost original. */
   readonly unmet: readonly PeerKey[];
   readonly conflict: Conflict | null;
   readonly repair: Repair | null;
@@ -94,7 +94,7 @@ export type RecoveryEvent =
       readonly by: PeerKey;
       readonly commit: Seq;
       readonly isFresh: boolean;
-      readonly isWitness: boolean;
+      readonly isAttester: boolean;
       readonly now: number;
     }
   /** The stance has found that the doubt is over. */
@@ -181,10 +181,10 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     case 'challenged':
       return doubt === null ? state : { ...state, doubt: { ...doubt, challenge: event.challenge } };
     case 'answered': {
-      const { by, commit, isFresh, isWitness, now } = event;
+      const { by, commit, isFresh, isAttester, now } = event;
       if (doubt === null || doubt.answers[by] === commit) return state;
       if (!isFresh && !(by in doubt.answers) && needsChallenge(doubt.kind)) return state;
-      const firstAnswerAt = doubt.firstAnswerAt ?? (isWitness && commit > 0 ? now : null);
+      const firstAnswerAt = doubt.firstAnswerAt ?? (isAttester && commit > 0 ? now : null);
       return { ...state, doubt: { ...withAnswer(doubt, by, commit), firstAnswerAt } };
     }
     case 'reassured':

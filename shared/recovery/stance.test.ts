@@ -31,7 +31,7 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }
     },
     ...{ hasTypedIds: false, mail: 'read', isCaughtUp: true, activeAt: () => BACKUP },
     recovery: { ...HEALTHY, doubt: raised, repair, hasLeft },
-    ...{ witnesses: raised?.witnesses ?? [], isChallengeFinal: raised?.isChallengeFinal },
+    ...{ attesters: raised?.attesters ?? [], isChallengeFinal: raised?.isChallengeFinal },
     ...{ forks: [], handover: null, isAuthorised: () => true },
     ...{ withoutQuorumSince: 0, lastMessageSeq: 10, takesOver: 'if-named-or-excluding' },
     ...{ hasForkFailed: false, hasHandedOver: false, isExcludedBySelf: () => false },
@@ -51,8 +51,8 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }
 }
 
 function doubting(kind, answers = {}, changes = {}) {
-  const witnesses = ['ben', 'cleo', 'dan'];
-  return { doubt: { kind, answers, witnesses, since: BACKUP, firstAnswerAt: NOW, ...changes } };
+  const attesters = ['ben', 'cleo', 'dan'];
+  return { doubt: { kind, answers, attesters, since: BACKUP, firstAnswerAt: NOW, ...changes } };
 }
 
 const restored = (answers = {}, changes = {}) => doubting('restored', answers, changes);
@@ -92,7 +92,7 @@ test.each([
   ['expired mail', doubting('mail-expired'), 'in-doubt'],
   ['expired mail, one answer', doubting('mail-expired', { ben: 10 }), 'confirmed'],
   ['expired mail, a longer log', doubting('mail-expired', { ben: 11 }), 'in-doubt, awaits ben'],
-  ['expired mail, alone', doubting('mail-expired', {}, { witnesses: [] }), ''],
+  ['expired mail, alone', doubting('mail-expired', {}, { attesters: [] }), ''],
   [
     'behind a checkpoint',
     { ...doubting('behind', { ben: 9 }), status: { stale: true } },
@@ -101,17 +101,17 @@ test.each([
   ['no longer behind it', doubting('behind'), ''],
 
   ['restored', restored(), `${WAITS}, awaits ben cleo dan`],
-  ['restored, alone', restored({}, { witnesses: [] }), WAITS],
-  ['one witness', restored({ cleo: 10 }), `${WAITS}, awaits ben dan`],
-  ['one witness, a day ago', restored({ cleo: 10 }, OVERDUE), 'confirmed'],
-  ['one witness without a log', restored({ cleo: 0 }, OVERDUE), WAITS],
+  ['restored, alone', restored({}, { attesters: [] }), WAITS],
+  ['one attester', restored({ cleo: 10 }), `${WAITS}, awaits ben dan`],
+  ['one attester, a day ago', restored({ cleo: 10 }, OVERDUE), 'confirmed'],
+  ['one attester without a log', restored({ cleo: 0 }, OVERDUE), WAITS],
   ['the others were long gone', { ...restored({ cleo: 10 }), activeAt: () => 1 }, 'confirmed'],
   [
     'their activity is unknown',
     { ...restored({ cleo: 10 }), activeAt: () => 0 },
     `${WAITS}, awaits ben dan`,
   ],
-  ['all witnesses', restored(ALL), 'confirmed'],
+  ['all attesters', restored(ALL), 'confirmed'],
   ['all, before the mail is read', { ...restored(ALL), mail: 'awaited' }, WAITS],
   ['all, before the fork begins', { ...restored(ALL), status: { voterSets: [] } }, WAITS],
   [
@@ -143,7 +143,7 @@ test.each([
     'confirmed',
   ],
   [
-    'no vote, one witness',
+    'no vote, one attester',
     { voters: ['ben'], ...restored({ cleo: 10 }) },
     `${WAITS}, awaits ben dan`,
   ],

@@ -51,7 +51,7 @@ export interface Situation {
   readonly isCaughtUp: boolean;
   readonly recovery: Recovery;
   /** The other members' devices that have their history from elsewhere than this copy. */
-  readonly witnesses: readonly PeerKey[];
+  readonly attesters: readonly PeerKey[];
   /** Whether a device may still connect and write. */
   readonly isAuthorised: (device: PeerKey) => boolean;
   /** A record written since the doubt arose is final, so a quorum has vouched for this log. */
@@ -82,13 +82,13 @@ export interface Stance {
     | null;
   /** It takes no part in elections either: with a voter that has missed the same entries, it would number them again. */
   readonly abstains: boolean;
-  /** `confirmed`: witnesses show that the log lacks nothing (M11). `moot`: there is no doubt, or its reason is gone. */
+  /** `confirmed`: attesters show that the log lacks nothing (M11). `moot`: there is no doubt, or its reason is gone. */
   readonly doubt: 'open' | 'confirmed' | 'moot';
-  /** The witnesses that keep the doubt open. */
+  /** The attesters that keep the doubt open. */
   readonly awaited: readonly PeerKey[];
   /** It is time to write the record whose receipts count as answers. */
   readonly challenges: boolean;
-  /** The witnesses that are not connected. */
+  /** The attesters that are not connected. */
   readonly unmet: readonly PeerKey[];
   /** The members in a fork that this peer won't follow, and that they may never leave because an older app is involved (R3). */
   readonly splitFrom: readonly PeerKey[];
@@ -100,7 +100,7 @@ export interface Stance {
 }
 
 export function stanceOf(situation: Situation): Stance {
-  const { forks, hasHandedOver, mail, now, recovery, status, witnesses } = situation;
+  const { forks, hasHandedOver, mail, now, recovery, status, attesters } = situation;
   const { doubt, hasLeft } = recovery;
   const awaited = doubt === null ? [] : awaitedIn(situation, doubt);
   const outcome = doubt === null ? 'moot' : outcomeOf(situation, doubt, awaited);
@@ -121,7 +121,7 @@ export function stanceOf(situation: Situation): Stance {
     awaited: isInDoubt ? awaited : [],
     challenges:
       isInDoubt && mail === 'read' && doubt?.challenge === null && needsChallenge(doubt.kind),
-    unmet: witnesses.filter((key) => !isConnected(status, key)),
+    unmet: attesters.filter((key) => !isConnected(status, key)),
     splitFrom: forks.flatMap((fork) => splitBy(fork, status)),
     commitLimit: followed?.sharedTo ?? Infinity,
     action: actionOf(situation, followed, isInDoubt),
@@ -147,25 +147,25 @@ function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
 }
 
 function outcomeOf(
-  { activeAt, isChallengeFinal, mail, status, witnesses }: Situation,
+  { activeAt, isChallengeFinal, mail, status, attesters }: Situation,
   { answers, kind }: Doubt,
   awaited: readonly PeerKey[],
 ): Stance['doubt'] {
   if (mail === 'awaited') return 'open';
-  const isAnswered = witnesses.some((key) => (answers[key] ?? 0) > 0);
-  // A log without a voter set knows neither its witnesses, nor whether this peer has a vote.
+  const isAnswered = attesters.some((key) => (answers[key] ?? 0) > 0);
+  // A log without a voter set knows neither its attesters, nor whether this peer has a vote.
   const knowsVoters = status.voterSets.length > 0;
   if (status.stale !== true && (kind === 'behind' || status.established)) return 'moot';
   if (kind === 'away' && (mail === 'read' || isAnswered)) return 'moot';
-  const isAlone = knowsVoters && witnesses.every((key) => activeAt(key) === 0);
+  const isAlone = knowsVoters && attesters.every((key) => activeAt(key) === 0);
   if (!needsChallenge(kind) && (mail === 'off' || isAlone)) return 'moot';
   const isConfirmed = isChallengeFinal || (isAnswered && awaited.length === 0);
   return isConfirmed && knowsVoters ? 'confirmed' : 'open';
 }
 
-/** The devices that have reported more final entries, and the witnesses whose answer is still needed. */
+/** The devices that have reported more final entries, and the attesters whose answer is still needed. */
 function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
-  const { activeAt, hasTypedIds, isAuthorised, mail, now, status, witnesses } = situation;
+  const { activeAt, hasTypedIds, isAuthorised, mail, now, status, attesters } = situation;
   const { firstAnswerAt, kind, since } = doubt;
   const answers = Object.fromEntries(
     Object.entries(doubt.answers).filter(([key]) => isAuthorised(key)),
@@ -186,13 +186,13 @@ function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
   if (!needsChallenge(kind) || isQuorumOfEach(answered, status.voterSets)) return ahead;
   const isOverdue = waitedMs >= ANSWERS_AWAITED_MS;
   const needsVoter = hasTypedIds && answered.length === 0;
-  // One witness may have missed the same entries. The votes may have moved since, even to this device, so any other may hold them.
+  // One attester may have missed the same entries. The votes may have moved since, even to this device, so any other may hold them.
   const isNeeded = (key: PeerKey): boolean => {
     const hasVote = voters.some((voter) => voter.key === key);
     const wasActive = activeAt(key) === 0 || activeAt(key) > since - STALLED_AFTER_MS;
     return hasVote && needsVoter ? true : wasActive && !isOverdue;
   };
-  return [...ahead, ...witnesses.filter((key) => !(key in answers) && isNeeded(key))];
+  return [...ahead, ...attesters.filter((key) => !(key in answers) && isNeeded(key))];
 }
 
 /** A descendant prevails, then the greater weight or, without weights, an admin's fork, and then the lower id. */

@@ -75,22 +75,22 @@ export class Testimony {
   #trackAnswer(by: PeerKey, commit: Seq, isFresh: boolean): void {
     const { group, recovery } = this.#deps;
     if (by === group.self) return;
-    const isWitness = this.#isWitness(by);
-    recovery.dispatch({ kind: 'answered', by, commit, isFresh, isWitness, now: wallNow() });
+    const isAttester = this.#isAttester(by);
+    recovery.dispatch({ kind: 'answered', by, commit, isFresh, isAttester, now: wallNow() });
   }
 
   /** Takes the answers of the connected peers, and says what the stance needs to judge a doubt. */
-  observe({ peers }: PeerStatus): Pick<Situation, 'isChallengeFinal' | 'witnesses'> {
+  observe({ peers }: PeerStatus): Pick<Situation, 'isChallengeFinal' | 'attesters'> {
     const { group, history, recovery } = this.#deps;
     const { doubt } = recovery.current;
-    if (doubt === null) return { witnesses: [], isChallengeFinal: false };
+    if (doubt === null) return { attesters: [], isChallengeFinal: false };
     for (const peer of peers)
       if (isLive(peer) && peer.commit > 0) this.#trackAnswer(peer.key, peer.commit, true);
     const { roster } = group;
     const { challenge } = doubt;
     return {
-      witnesses: [...roster.admittedDevices.keys()].filter(
-        (key) => roster.isCurrentMember(key) && this.#isWitness(key),
+      attesters: [...roster.admittedDevices.keys()].filter(
+        (key) => roster.isCurrentMember(key) && this.#isAttester(key),
       ),
       isChallengeFinal:
         challenge !== null &&
@@ -100,12 +100,12 @@ export class Testimony {
   }
 
   /** A device that was only just admitted has its history from its admitter, so it counts if that one does. */
-  #isWitness(key: PeerKey): boolean {
+  #isAttester(key: PeerKey): boolean {
     const { roster, self } = this.#deps.group;
     if (key === self) return false;
     if (roster.isAuthorisedByFinalLog(key)) return true;
     const admitter = roster.admittedDevices.get(key)?.record?.author;
-    return admitter !== undefined && this.#isWitness(admitter);
+    return admitter !== undefined && this.#isAttester(admitter);
   }
 
   /** A connection has shown another hash (S8). */

@@ -32,7 +32,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: 'sender.member.key === reader.member.key ||',
     replace: 'true ||',
   },
-  'expired-is-never-repaired': {
+  'expired-is-never-resent': {
     file: '../mailbox/needs.ts',
     find: 'if (isRenewed || ',
     replace: 'if (',

@@ -23,7 +23,7 @@ export function demand(holds: boolean, failure: () => string): asserts holds {
 }
 
 /**
- * A copy that knows what it is gives no number again that a connected member holds or, on the first day, a lately active witness that has
+ * A copy that knows what it is gives no number again that a connected member holds or, on the first day, a lately active attester that has
  * not answered. After that day its doubt may end, and from the next start on it is a peer like any other.
  * That is checked while it is the only old data that has come back, apart from its own earlier copies.
  */
@@ -41,7 +41,7 @@ export function checkWaiting(
     // A member that has stopped has given up its numbers, and serves no entries.
     if (!isMemberIn(device.roster, other.key) || other.differs) continue;
     const wasActive = (activeAt.get(other.key) ?? Infinity) > madeAt - STALLED_AFTER_MS;
-    const isUnheard = wasActive && device.isWitness(other.key) && !device.answered.has(other.key);
+    const isUnheard = wasActive && device.isAttester(other.key) && !device.answered.has(other.key);
     const isConnected = device.running.links.has(other);
     const isOwed =
       entry.at < at + DAY_MS ? isConnected || isUnheard : isConnected && device.running.hasDoubted;

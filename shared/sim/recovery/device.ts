@@ -306,10 +306,11 @@ export class Device {
   readonly activeAt = (key: PeerKey): number => this.disk.activeAt.get(key) ?? 0;
 
   /** A device that was only just admitted has its history from its admitter, so it counts if that one does. */
-  isWitness(key: PeerKey | null | undefined): boolean {
+  isAttester(key: PeerKey | null | undefined): boolean {
     if (key === this.key || key === null || key === undefined) return false;
     return (
-      endOf(this.disk.log).roster.admitted.has(key) || this.isWitness(this.roster.admitted.get(key))
+      endOf(this.disk.log).roster.admitted.has(key) ||
+      this.isAttester(this.roster.admitted.get(key))
     );
   }
 
@@ -323,8 +324,8 @@ export class Device {
       recovery,
       mail: this.running.mail,
       activeAt: this.activeAt,
-      witnesses: [...roster.admitted.keys()].filter(
-        (key) => isMemberIn(roster, key) && this.isWitness(key),
+      attesters: [...roster.admitted.keys()].filter(
+        (key) => isMemberIn(roster, key) && this.isAttester(key),
       ),
       isAuthorised: (key) => roster.admitted.has(key) && !roster.removed.has(key),
       isChallengeFinal: log.some(({ record }) => record !== null && record.id === challenge),
@@ -378,7 +379,7 @@ export class Device {
     if (this.roster.removed.has(this.key)) return this.stop();
     for (const { disk, key: by } of this.running.links) {
       const answer = { by, commit: disk.log.length, isFresh: true, now };
-      this.dispatch({ kind: 'answered', ...answer, isWitness: this.isWitness(by) });
+      this.dispatch({ kind: 'answered', ...answer, isAttester: this.isAttester(by) });
     }
     const { conflict, doubt, hasLeft, repair } = this.disk.recovery;
     const isHealthy = (conflict ?? doubt ?? repair) === null && !hasLeft;

@@ -78,7 +78,14 @@ export function read(reader: Device, letter: Letter, world: World): void {
   reader.dispatch({ kind: 'agreed', by, seq: commit, isSigned: isSigned && reader.isSigner(by) });
   const challenge = reader.disk.recovery.doubt?.challenge;
   const isFresh = letter.records.some(({ id }) => id === challenge);
-  reader.dispatch({ kind: 'answered', by, commit, isFresh, isWitness: reader.isWitness(by), now });
+  reader.dispatch({
+    kind: 'answered',
+    by,
+    commit,
+    isFresh,
+    isAttester: reader.isAttester(by),
+    now,
+  });
 }
 
 function readOtherHistory(reader: Device, letter: Letter, world: World): void {

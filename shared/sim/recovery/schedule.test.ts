@@ -13,7 +13,7 @@ test.for([5_226, 14_037, 18_165, 207_806])(
 
 test.for([
   ['a tap covers a dismissed admin’s fork that an admin has followed', 18_666],
-  ['a snapshot that is refused late awaits all witnesses', 200_259],
+  ['a snapshot that is refused late awaits all attesters', 200_259],
   ['a repair does not wait for a member whom the admin has removed', 313_151],
   ['the first tap leads to the rival that prevails', 313_939],
   ['two admins’ forks are ranked alike on both sides', 1_026_221],
@@ -24,7 +24,7 @@ test.for([
 
 test.for([
   ['with typed ids, a tap covers a fork that a second member follows later', 31_066],
-  ['with typed ids, a sole voter in doubt goes on after it has removed its witness', 31_943],
+  ['with typed ids, a sole voter in doubt goes on after it has removed its attester', 31_943],
   ['a tap covers the rival of one who is an admin only in the other order', 5_001_098],
   ['with typed ids, both sides give up their order', 7_036_908],
   ['a copy in doubt repeats no decision', 43_984],

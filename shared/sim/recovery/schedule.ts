@@ -193,7 +193,7 @@ class Schedule implements World {
       isKnown: disk.stale === 'backup',
     };
     device.answered.clear();
-    // A snapshot from an earlier doubt, or from before it met that doubt's witness, can't tell the two restores apart.
+    // A snapshot from an earlier doubt, or from before it met that doubt's attester, can't tell the two restores apart.
     device.onRefused = (by): void => {
       const isExpected = disk.stale !== null || disk.recovery.unmet.includes(by);
       restore.isKnown ||= !isExpected && device.disk.log === disk.log;
@@ -443,15 +443,15 @@ class Schedule implements World {
     const { voters } = device;
     const hasLostVoter =
       voters.length === 0 || voters.some(({ key }) => !members.includes(this.deviceOf(key)));
-    const hasWitness = voters.every((voter) =>
-      members.some(({ key }) => this.deviceOf(voter.key).isWitness(key)),
+    const hasAttester = voters.every((voter) =>
+      members.some(({ key }) => this.deviceOf(voter.key).isAttester(key)),
     );
     // Both sides may have given up their order.
     const isCut = voters.some(
       ({ key }) => this.deviceOf(key).process?.stance?.hold === 'repairing',
     );
     demand(
-      offer !== 'take over' || hasLostVoter || isCut || !hasWitness,
+      offer !== 'take over' || hasLostVoter || isCut || !hasAttester,
       () => 'numbers: a vote is lost, with all back',
     );
     tapped.add(tap);
