@@ -243,7 +243,10 @@ async function chooseClubInApp(dan) {
   await openMailboxSettings(dan);
   await dan.page.getByText(t.mailbox.files.on).waitFor();
   await dan.saveScreenshots('club-app-mailbox');
-  expect(await dan.page.getByRole('dialog').innerText()).not.toMatch(/public|[0-9a-f]{32}/);
+  // Only the switch for the DHT may speak of anything public.
+  expect(await dan.page.getByRole('dialog').innerText()).not.toMatch(
+    /public(?! network)|[0-9a-f]{32}/,
+  );
 }
 
 /** The server is lost. Ada restores her backup at a fresh one and moves the club, and Cleo follows with an older backup. */

@@ -66,6 +66,7 @@ withWebKit(
     await ben.tap(english.notifications.accept);
     await expect.poll(() => ben.textsOf('.composer-hint')).toEqual([]);
     await ben.say('Anybody here?');
+    await ben.reads('Anybody here?');
     await ben.hasTick('sent');
     await ben.phone.close();
 

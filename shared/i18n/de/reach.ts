@@ -36,7 +36,7 @@ export const reach = {
       'Noch antwortet kein Server für die Post, darum müsst ihr gleichzeitig online sein. Lockstep versucht es weiter.',
     stayOut: 'Nicht mitmachen',
     stayOutHint:
-      'Deine Geräte nutzen dann keine öffentlichen Server für diese Gruppe und für deine Chats mit ihren Mitgliedern.',
+      'Deine Geräte nutzen dann keine Server für diese Gruppe und für deine Chats mit ihren Mitgliedern.',
     advanced: 'Erweitert',
     row: {
       anywhere: (who) => `${who} lässt diese Gruppe von überall funktionieren.`,

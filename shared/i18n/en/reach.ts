@@ -36,7 +36,7 @@ export const reach = {
       'No server for mail answers yet, so people must be online together. Lockstep keeps trying.',
     stayOut: 'Stay out',
     stayOutHint:
-      'Your devices then use no public server for this group, or for your chats with its members.',
+      'Your devices then use no server for this group, or for your chats with its members.',
     advanced: 'Advanced',
     row: {
       anywhere: (who: string) => `${who} made this group work from anywhere.`,
