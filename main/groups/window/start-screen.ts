@@ -175,6 +175,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return;
     // Reuses the name from an unfinished join to the same group.
     const [older] = joinsTo(this.#deps.settingsStore, target);
+    // One tap sends this form, so it must come with the user's name.
+    if (this.#deps.settingsStore.groups().length > 0) await this.refreshDefaults();
     this.showForm({ inviteLink, ...(older && { name: older.name }) });
   }
 
