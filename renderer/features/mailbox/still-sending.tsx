@@ -30,7 +30,8 @@ export function StillSending() {
   );
 }
 
-/** For a dialog that covers {@link StillSending}. */
+/** For a dialog that covers {@link StillSending}. Its line is always there, so that no button moves under a finger. */
 export function StillSendingHint() {
-  return useIsStillSending() && <p className="field-hint">{t.mailbox.stillSending}</p>;
+  const isShown = useIsStillSending();
+  return <p className="field-hint still-sending-hint">{isShown && t.mailbox.stillSending}</p>;
 }
