@@ -12,6 +12,8 @@ export function WindowPicture({ siteRoot, texts }: PageProps) {
           alt={texts.front.picture}
           width="1440"
           height="900"
+          // A phone's invitation page hides it, and then need not load it.
+          loading="lazy"
         />
       </picture>
     </figure>
