@@ -10,6 +10,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { CLOSED_BEFORE_STORED, badCommand } from '../command-errors.ts';
 import { createAlias } from '../keys/alias.ts';
+import { isDirectChatRoots } from '../keys/group-id.ts';
 import { formatInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
@@ -52,10 +53,11 @@ export class DirectCommands {
         'only its founder can make a group a direct chat, while alone in it',
       );
     }
-    // A kill may have come between these two records.
+    // A kill may have come between these two records. An ordinary group's invite may be in other hands.
+    const isChat = isDirectChatRoots(must(group.knownGroup, 'the founder knows its group').roots);
     const left = membership
       .invites()
-      .find(({ device, uses }) => device === undefined && uses === 1);
+      .find(({ device, uses }) => isChat && device === undefined && uses === 1);
     const invite =
       left === undefined ? await membership.makeInvite({ until: 0, uses: 1 }) : ok(left);
     if (!invite.ok) return invite;
