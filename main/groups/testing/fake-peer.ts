@@ -278,6 +278,7 @@ export function fakeListsAndTopics(
     info: {
       renameGroup: answer,
       renameSelf: answer,
+      renameSelfRecordFirst: answer,
       pinMessage: answer,
       setGroupDescription: answer,
       setPicture: answer,

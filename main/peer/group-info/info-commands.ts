@@ -73,17 +73,31 @@ export class InfoCommands {
     return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name));
   }
 
-  /** Renames the user, in the group and for later starts. */
+  /** Renames the user, in the group and for later starts. Resolves with the record's `durable` event, as the JSON interface needs. */
   async renameSelf({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = memberNameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
-    const { metadata, outbox } = this.#deps;
-    const short = shortNameOf(name);
-    if (short !== name) void outbox.send(MEMBER_NAME, encodeUtf8(short));
-    const sent = await outbox.send(MEMBER_NAME, encodeUtf8(name));
-    // Stored last: a start can tell that the log is ahead, and takes the rename back, but not that a name was never announced.
-    if (sent.ok) await metadata.update({ name });
+    // Persisted first: after a crash in between, a voter's next start announces the name.
+    void this.#deps.metadata.update({ name });
+    return this.#sendName(name);
+  }
+
+  /**
+   * Like {@link renameSelf}, but stores the name last, and resolves after that. A learner's start can tell that the log is ahead, and
+   * takes the rename back, but not that a stored name was never announced.
+   */
+  async renameSelfRecordFirst({ name }: { readonly name: string }): Promise<SendOutcome> {
+    const problem = memberNameError(name);
+    if (problem !== null) return badCommand(problem.reason, problem.message);
+    const sent = await this.#sendName(name);
+    if (sent.ok) await this.#deps.metadata.update({ name });
     return sent;
+  }
+
+  #sendName(name: string): Promise<SendOutcome> {
+    const short = shortNameOf(name);
+    if (short !== name) void this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(short));
+    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 
   pinMessage({ isOn, message }: { isOn: boolean; message: MessageId }): Promise<SendOutcome> {
