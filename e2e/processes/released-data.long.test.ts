@@ -93,6 +93,9 @@ test.each(releasesSince('36bebdaa5'))(
   },
 );
 
+/** A frozen peer's port came from the system. If any socket has it now, the peer takes another, and its links name that one. */
+const withoutSeedPort = (link: string): string => link.replace(/(&seed=[^&]+):\d+/, '$1');
+
 test.each(releasesSince('28ed89e6'))(
   'a club server of %s keeps its pass, admin link, history, mail and blob',
   async (release) => {
@@ -105,7 +108,9 @@ test.each(releasesSince('28ed89e6'))(
     const args = ['--json', '--data', join(home, 'club'), '--serve', told.origin, '--pages', port];
     const peer = new PeerProcess({ home, args, env: clockAhead(Date.now() - today) });
     onTestFinished(async () => void (await peer.kill()));
-    expect((await peer.event('admin-invite')).link).toBe(told.link);
+    expect(withoutSeedPort((await peer.event('admin-invite')).link)).toBe(
+      withoutSeedPort(told.link),
+    );
     peer.send({ cmd: 'history', limit: 100 });
     const { hash, seq, text } = told.entry;
     expect((await peer.event('history')).entries).toContainEqual(
