@@ -241,3 +241,42 @@ test.each([
   await sleep(5_000);
   expect(ada.status.conflict).toBeUndefined();
 });
+
+test('a copy that has gone on in one fork does not lead with its original’s vote in another', async () => {
+  const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+  await group.backUp(BEN);
+  await group.kill();
+  (await group.start(ADA)).send({ cmd: 'go-on' });
+  await group.peer(ADA).reaches({ voters: [ADA], established: true });
+  await group.start(BEN);
+  await group.peer(BEN).reaches({ voters: [BEN, ADA] });
+  await group.peer(ADA).quit();
+  await group.join(DAN, BEN);
+  await group.commit(BEN, 'by the original');
+  await group.settled();
+  await group.kill();
+
+  await group.restore(BEN);
+  await group.restart(BEN, CLEO);
+  await sleep(5_000);
+  letPass(DAY_MS);
+  // Its promise rises above the one that Ada remembers, so that she does not refuse it.
+  for (const text of numbered('by the copy', 4)) {
+    await group.commit(BEN, text);
+    await group.kill();
+    await group.restart(BEN, CLEO);
+  }
+  await group.kill(CLEO);
+
+  await group.start(ADA);
+  const copy = group.peer(BEN);
+  await copy.event('gone-on');
+  copy.send({ cmd: 'come-along' });
+  await copy.event('error', { code: 'ROLLED_BACK' });
+  await copy.reaches({ stale: true });
+  await group.start(DAN);
+  // Cleo does not answer in this fork.
+  await sleep(5_000);
+  letPass(DAY_MS);
+  expect(await agreedTexts(group)).toEqual(['by the original', ...numbered('by the copy', 4)]);
+});

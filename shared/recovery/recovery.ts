@@ -70,6 +70,11 @@ export interface Recovery {
   readonly repair: Repair | null;
   /** The original of this copy has left the group. */
   readonly hasLeft: boolean;
+  /**
+   * Set for good once a restored folder has gone on. `in-new-fork`: it has since followed a fork, of which its attesters have said
+   * nothing, and has not caught up with a leader there (R10).
+   */
+  readonly oldCopy?: 'vouched' | 'in-new-fork';
 }
 
 export const HEALTHY: Recovery = {
@@ -85,7 +90,7 @@ export type RecoveryEvent =
   /** `isNewCopy`: the first start of a restored folder. */
   | { readonly kind: 'started'; readonly isNewCopy: boolean; readonly commit: Seq }
   | { readonly kind: 'doubted'; readonly why: Doubt['kind']; readonly since: number }
-  /** A member remembers a higher promise of this peer than its folder holds (S7). */
+  /** A member remembers a higher promise of this peer than its folder holds (S7), or a fork has a vote of its lost original (R10). */
   | { readonly kind: 'refused' }
   | { readonly kind: 'challenged'; readonly challenge: Doubt['challenge'] }
   /** `isFresh`: over a connection, or with a receipt for the challenge. */
@@ -100,6 +105,8 @@ export type RecoveryEvent =
   /** The stance has found that the doubt is over. */
   | { readonly kind: 'reassured'; readonly unmet: readonly PeerKey[] }
   | { readonly kind: 'met'; readonly by: PeerKey }
+  /** This peer has all that an established leader has. */
+  | { readonly kind: 'led' }
   /** A device's HELLO or letter shows whether it has given up its own history. */
   | { readonly kind: 'heard'; readonly by: PeerKey; readonly hasYielded: boolean }
   | Contradiction
@@ -188,7 +195,10 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return { ...state, doubt: { ...withAnswer(doubt, by, commit), firstAnswerAt } };
     }
     case 'reassured':
-      return { ...state, doubt: null, unmet: doubt?.kind === 'restored' ? event.unmet : unmet };
+      if (doubt?.kind !== 'restored') return { ...state, doubt: null };
+      return { ...state, doubt: null, unmet: event.unmet, oldCopy: 'vouched' };
+    case 'led':
+      return state.oldCopy === 'in-new-fork' ? { ...state, oldCopy: 'vouched' } : state;
     case 'met':
       return unmet.includes(event.by) ? { ...state, unmet: without(unmet, event.by) } : state;
     case 'heard':
@@ -203,7 +213,14 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
-      return { ...state, doubt: null, conflict: null, repair };
+      const isOldCopy = state.oldCopy !== undefined || doubt?.kind === 'restored';
+      return {
+        ...state,
+        doubt: null,
+        conflict: null,
+        repair,
+        ...(isOldCopy && { oldCopy: 'vouched' }),
+      };
     }
     case 'followed':
       return onFollowed(state, event);
@@ -298,6 +315,7 @@ function onFollowed(state: Recovery, { askedAt, by, differs, keptTo, left }: Fol
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
     // The lost original may have voted in this fork, so a refusal there raises a new doubt (R9).
     unmet: [],
+    ...(state.oldCopy !== undefined && { oldCopy: 'in-new-fork' }),
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.
     repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo, left: [left] },

@@ -95,7 +95,7 @@ export interface Stance {
   /** The highest seq that may become final, because the fork to be followed replaces the later ones. */
   readonly commitLimit: Seq;
   readonly action:
-    | { readonly kind: 'none' | 'stop' | 'take-over' | 'repair' }
+    | { readonly kind: 'none' | 'stop' | 'take-over' | 'repair' | 'restart-as-old-copy' }
     | { readonly kind: 'follow' | 'ask'; readonly by: PeerKey };
 }
 
@@ -111,12 +111,12 @@ export function stanceOf(situation: Situation): Stance {
     hasHandedOver && 'handed-over',
     followed !== undefined && 'forking',
     isRepairing(recovery, status.commit, now.wall) && 'repairing',
-    isInDoubt && 'in-doubt',
+    (isInDoubt || hasVoteOfOriginal(situation)) && 'in-doubt',
     mail === 'awaited' && 'unread-mail',
   ] as const;
   return {
     hold: holds.find((reason) => reason !== false) ?? null,
-    abstains: isInDoubt && doubt?.kind === 'restored',
+    abstains: (isInDoubt && doubt?.kind === 'restored') || hasVoteOfOriginal(situation),
     doubt: outcome,
     awaited: isInDoubt ? awaited : [],
     challenges:
@@ -140,6 +140,13 @@ export function reactionToRefusal(
   if (status.commit === 0) return 'take-new-id';
   const isExplained = doubt === null ? unmet.includes(by) : doubt.kind === 'restored';
   return isExplained ? 'promise-again' : 'restart-as-old-copy';
+}
+
+/** A fork begins with one voter, and only a leader gives further votes. So a vote that no leader has given this copy is its lost original's (R10). */
+function hasVoteOfOriginal({ recovery, status }: Situation): boolean {
+  const { doubt, oldCopy } = recovery;
+  if (oldCopy !== 'in-new-fork' || doubt?.kind === 'restored' || status.established) return false;
+  return status.voterSets.some((ids) => ids.includes(status.id));
 }
 
 function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
@@ -249,6 +256,7 @@ function actionOf(
   if (recovery.hasLeft) return { kind: 'stop' };
   if (mail === 'awaited') return { kind: 'none' };
   if (followed !== undefined) return { kind: 'follow', by: followed.by };
+  if (hasVoteOfOriginal(situation)) return { kind: 'restart-as-old-copy' };
   const isConsented = runningRepairOf(recovery, now.wall) !== null;
   if (status.diverged && isConsented && !hasForkFailed) return { kind: 'repair' };
   if (!isInDoubt && isTakeoverDue(situation)) return { kind: 'take-over' };

@@ -1,6 +1,7 @@
 /** Gathers the observations for shared/recovery/stance.ts, and carries its stance out. Nothing else holds the vote, or asks the host for a fork. */
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
+import type { Epoch } from '../../../shared/protocol/types.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { MailInput, Ready } from '../../../shared/protocol/ready.ts';
 import { DEPARTURE } from '../../../shared/record/record-types.ts';
@@ -121,6 +122,7 @@ export class StanceKeeper implements StatusExtension {
     const isCaughtUp = this.isCaughtUp(status);
     // A later entry may cancel the departure.
     if (this.#isListedAsGone && isCaughtUp) recovery.dispatch({ kind: 'left' });
+    if (status.established && isCaughtUp) recovery.dispatch({ kind: 'led' });
     return stanceOf({
       ...this.#deps.testimony.observe(status),
       recovery: recovery.current,
@@ -152,7 +154,9 @@ export class StanceKeeper implements StatusExtension {
   /** Decides anew, so that no turn of the replica runs on an outdated stance. A healthy group skips that. */
   beforeTurn(): void {
     const { forkAnnouncements, recovery, status, testimony } = this.#deps;
-    const isHealthy = recovery.current.doubt === null && !recovery.differs && this.hold === null;
+    const { doubt, oldCopy } = recovery.current;
+    const isHealthy =
+      doubt === null && oldCopy !== 'in-new-fork' && !recovery.differs && this.hold === null;
     const hasNews =
       forkAnnouncements.hasNews || this.#departure === 'handing-over' || this.#isListedAsGone;
     if (isHealthy && !hasNews && this.#applied.splitFrom.length === 0) return;
@@ -214,12 +218,20 @@ export class StanceKeeper implements StatusExtension {
     if (lifecycle.rejectsCommands) return;
     const { action } = this.#decide();
     if (action.kind === 'stop') return lifecycle.fail(HAS_LEFT);
+    if (action.kind === 'restart-as-old-copy') return this.#restartAsOldCopy(null);
     if (action.kind === 'take-over' || action.kind === 'repair') {
       this.#acting = 'restarting';
       lifecycle.emit({ kind: action.kind === 'repair' ? 'repair-due' : 'takeover-due' });
     }
     if ('by' in action) forkAnnouncements.report(action.by, action.kind);
     if (!this.isAboutToFork && this.isCaughtUp(status.current())) onCalm();
+  }
+
+  /** `promised`: the promise of the member that has refused this peer, if one has. */
+  #restartAsOldCopy(promised: Epoch | null): void {
+    const { lifecycle, recovery } = this.#deps;
+    recovery.dispatch({ kind: 'refused' });
+    lifecycle.failAsRolledBack(OLD_COPY_ERROR, { promised, keepsId: true });
   }
 
   /** Call before this peer writes its departure. */
@@ -241,7 +253,7 @@ export class StanceKeeper implements StatusExtension {
 
   /** Handles a member's claim that this peer has made higher promises (M8). Returns false if the peer may have to take a new id (S11). */
   keepsIdAfter({ key, promised }: ConnectionRefused): boolean {
-    const { group, lifecycle, recovery, runner } = this.#deps;
+    const { group, recovery, runner } = this.#deps;
     if (key === null) return false;
     const { current } = recovery;
     const status = this.#deps.status.current();
@@ -256,10 +268,7 @@ export class StanceKeeper implements StatusExtension {
       current.doubt !== null ||
       this.hold !== null ||
       mayRefuseFatally(key, group.self, runner.knownPeers);
-    if (reaction === 'restart-as-old-copy' && isCredible) {
-      recovery.dispatch({ kind: 'refused' });
-      lifecycle.failAsRolledBack(OLD_COPY_ERROR, { promised, keepsId: true });
-    }
+    if (reaction === 'restart-as-old-copy' && isCredible) this.#restartAsOldCopy(promised);
     return reaction !== 'take-new-id';
   }
 }

@@ -381,8 +381,10 @@ export class Device {
       const answer = { by, commit: disk.log.length, isFresh: true, now };
       this.dispatch({ kind: 'answered', ...answer, isAttester: this.isAttester(by) });
     }
-    const { conflict, doubt, hasLeft, repair } = this.disk.recovery;
-    const isHealthy = (conflict ?? doubt ?? repair) === null && !hasLeft;
+    if (this.running.leader !== null && this.#isCaughtUp) this.dispatch({ kind: 'led' });
+    const { conflict, doubt, hasLeft, oldCopy, repair } = this.disk.recovery;
+    const isHealthy =
+      (conflict ?? doubt ?? repair) === null && !hasLeft && oldCopy !== 'in-new-fork';
     this.running.stance = null;
     this.running.hasTurned = true;
     this.running.hasDoubted ||= doubt !== null;
@@ -400,6 +402,7 @@ export class Device {
     if (action.kind === 'stop') this.stop();
     else if (action.kind === 'follow') this.follow(action.by, null);
     else if (action.kind === 'repair') this.repair();
+    else if (action.kind === 'restart-as-old-copy') this.#restartAsOldCopy();
     else this.#repeatOverruled();
   }
 
@@ -438,13 +441,19 @@ export class Device {
     this.#world.log(`  ${this.key} is refused by ${by.key}: ${reaction}`);
     this.save({ promised: Math.max(promised + 1, by.disk.promised) });
     if (reaction === 'promise-again') this.running.leader = null;
-    else if (reaction === 'take-new-id') this.save({ id: this.#world.nextNumber() });
+    else if (reaction === 'restart-as-old-copy') this.#restartAsOldCopy();
     else {
-      this.dispatch({ kind: 'refused' });
-      this.save({ stale: 'restored' });
+      this.save({ id: this.#world.nextNumber() });
+      this.start();
     }
-    if (reaction !== 'promise-again') this.start();
     this.onRefused(by.key);
+  }
+
+  #restartAsOldCopy(): void {
+    this.#world.log(`  ${this.key} restarts as an old copy`);
+    this.dispatch({ kind: 'refused' });
+    this.save({ stale: 'restored' });
+    this.start();
   }
 
   #cut(after: number): void {

@@ -187,6 +187,11 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
     seed: 48_198,
     ...mutant('waiting', REDUCER, '(R9).\n    unmet: [],', '(R9).'),
   },
+  'copy-leads-with-a-found-vote': {
+    rule: 'R10',
+    seed: 8_029_919,
+    ...mutant('waiting', STANCE, "oldCopy !== 'in-new-fork' ||", 'true ||'),
+  },
   'typed-sole-voter-awaits-the-removed': {
     rule: 'R8',
     seed: 31_943,

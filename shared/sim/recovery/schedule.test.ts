@@ -29,6 +29,7 @@ test.for([
   ['with typed ids, both sides give up their order', 7_036_908],
   ['a copy in doubt repeats no decision', 43_984],
   ['a refusal in another fork raises a new doubt', 48_198],
+  ['a vote of the lost original in another fork raises a new doubt', 8_003_729],
 ])('%s', ([, seed]) => {
   expect(runRecoverySchedule(seed).failure).toBeNull();
 });
