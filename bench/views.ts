@@ -16,7 +16,7 @@ import type { ExportSource } from '../main/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
 import type { ViewUpdate } from '../main/view/view-messages.ts';
 import { ViewClient, type ViewHandle } from '../main/view/view-client.ts';
-import { NO_VERDICTS } from '../shared/view/fold.ts';
+import { NO_RULINGS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
@@ -57,7 +57,7 @@ function open(views: ViewClient, store: LogStore): Opened {
     wasTruncated: false,
     read: async (from) => ({
       packed: await store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
-      verdicts: NO_VERDICTS,
+      rulings: NO_RULINGS,
       clocks: NO_CLOCKS,
     }),
     onUpdate: (change) => {

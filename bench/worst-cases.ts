@@ -23,7 +23,7 @@ import { encodeDeletion } from '../shared/record/record.ts';
 import { Roster } from '../shared/record/roster/roster.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
-import { EMPTY_FOLD_STATE, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, foldEntries, NO_RULINGS } from '../shared/view/fold.ts';
 import { namesSelf, story } from '../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { scratchFolder } from './scratch.ts';
@@ -86,7 +86,7 @@ const deletedEdits: Case = (size) => {
       requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));
         setImmediate(() =>
-          projector.applyChunk({ packed, verdicts: NO_VERDICTS, clocks: NO_CLOCKS }),
+          projector.applyChunk({ packed, rulings: NO_RULINGS, clocks: NO_CLOCKS }),
         );
       },
       onUpdate: ({ seq }) => void (applied = seq),

@@ -262,7 +262,7 @@ test.each(releasesSince('28ed89e6'))(
       event: { start: Date.UTC(2127, 2, 27), place: 'Island', sequence: 1 },
       options: [{ by: [replacement.replacedBy] }],
     });
-    const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, peer.verdictsFrom(1));
+    const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, peer.rulingsFrom(1));
     const rows = updates.map(({ row }) => row);
     expect(rows).toContainEqual(expect.objectContaining({ kind: 'removal', ...replacement }));
     expect(rows).toContainEqual(

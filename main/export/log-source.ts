@@ -23,7 +23,7 @@ import {
 } from '../../shared/record/payload.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
-import { type Verdicts, Roster } from '../../shared/record/roster/roster.ts';
+import { type Rulings, Roster } from '../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { orderDecodedBacklog } from '../../shared/view/backlog-order.ts';
@@ -74,7 +74,7 @@ export async function sourceOfLog(
       view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
-        directory.verdictsFrom(entries[0]?.seq ?? 1),
+        directory.rulingsFrom(entries[0]?.seq ?? 1),
       );
     }
   } catch (error) {
@@ -128,8 +128,8 @@ class DirectoryFromLog {
     }
   }
 
-  verdictsFrom(seq: Seq): Verdicts {
-    return this.#roster.verdictsFrom(seq);
+  rulingsFrom(seq: Seq): Rulings {
+    return this.#roster.rulingsFrom(seq);
   }
 
   /** Decodes pending messages as a running peer would. Call it after the last final entry. */

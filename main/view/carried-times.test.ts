@@ -1,6 +1,6 @@
 /** The times that only the view knows survive every rebuild of a readable file. */
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
-import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../shared/view/fold.ts';
 import { says, story } from '../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../peer/storage/write-codec.ts';
 import { temporaryFolder } from '../peer/testing/peers.ts';
@@ -49,7 +49,7 @@ function timesAfterStart(folder, { entries = log, wasTruncated = false, reads = 
   projector.commitTo(entries.length);
   for (let n = 0; n < Math.min(reads, wanted.length); n++) {
     const packed = packEntries(entries.slice(wanted[n] - 1));
-    projector.applyChunk({ packed, verdicts: NO_VERDICTS, clocks: { now: 1e12, ahead: {} } });
+    projector.applyChunk({ packed, rulings: NO_RULINGS, clocks: { now: 1e12, ahead: {} } });
   }
   const [row] = projector.answer({ kind: 'find', ids: [message.id] });
   const finalAt = projector.answer({ kind: 'details', id: message.id })?.finalAt;

@@ -35,7 +35,7 @@ test('a linked device writes and edits as its person until an admin retires it, 
   for (const entry of log) roster.applyFinal(entry);
   const view = ViewDatabase.temporary(group);
   onTestFinished(() => view.abandon());
-  view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.verdictsFrom(1));
+  view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.rulingsFrom(1));
   const rows = view.rows(2, 10);
   expect(rows).toMatchObject([
     { kind: 'joined', people: [ben.key] },

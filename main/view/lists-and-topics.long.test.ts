@@ -7,9 +7,9 @@ import { encodeClosing, encodeOption, encodePick } from '../../shared/record/lis
 import { encodeKey } from '../../shared/record/membership.ts';
 import * as types from '../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../shared/record/record.ts';
-import type { Verdicts } from '../../shared/record/roster/roster.ts';
+import type { Rulings } from '../../shared/record/roster/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../shared/record/topic.ts';
-import { EMPTY_FOLD_STATE, NO_VERDICTS } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
@@ -87,14 +87,14 @@ class Author {
 
 const [ann, ben, cleo, stranger] = [new Author(), new Author(), new Author(), new Author()];
 const members = new Map([ann, ben, cleo].map(({ key }) => [key, [1, Infinity] as const]));
-const VERDICTS: Verdicts = { ...NO_VERDICTS, members };
+const RULINGS: Rulings = { ...NO_RULINGS, members };
 
 /** A view of these messages, built in batches of `piece` entries. */
-function viewOf(messages: readonly Message[], verdicts = VERDICTS, piece = Infinity): ViewDatabase {
+function viewOf(messages: readonly Message[], rulings = RULINGS, piece = Infinity): ViewDatabase {
   const view = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
   const log = story([1], ...messages);
   for (let from = 0; from < log.length; from += piece) {
-    view.applyEntries(log.slice(from, from + piece), SEEN, verdicts);
+    view.applyEntries(log.slice(from, from + piece), SEEN, rulings);
     view.index(Infinity);
   }
   return view;
@@ -128,18 +128,18 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   const list = ann.lists('Who drives?');
   const before = [list, ben.picks(list), cleo.picks(list)];
   const removal = ann.writes(types.REMOVAL, encodeKey(ben.key));
-  const verdicts = {
-    ...VERDICTS,
+  const rulings = {
+    ...RULINGS,
     removals: [removal.id],
     members: new Map([...members, [ben.key, [1, 5] as const]]),
   };
-  const view = viewOf(before, verdicts);
+  const view = viewOf(before, rulings);
   const log = story([1], ...before, removal, ben.picks(list, 2));
-  expect(view.applyEntries(log.slice(4, 5), SEEN, verdicts)).toEqual([2]);
+  expect(view.applyEntries(log.slice(4, 5), SEEN, rulings)).toEqual([2]);
   expect(view.listNoticesFor(cleo.key, [2], 4)).toEqual([
     { message: list.id, seq: 2, question: 'Who drives?', event: { kind: 'seated', label: 'Car' } },
   ]);
-  view.applyEntries(log.slice(5), SEEN, verdicts);
+  view.applyEntries(log.slice(5), SEEN, rulings);
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
 });
 
@@ -148,18 +148,18 @@ test('a seat passes along two heirs who have never picked, and each removal refr
   const [first, second] = [new Author(), new Author()];
   const before = [list, ben.picks(list), cleo.picks(list)];
   const removals = [ben, first, second].map(({ key }) => ann.writes(types.REMOVAL, encodeKey(key)));
-  const verdicts = {
-    ...VERDICTS,
+  const rulings = {
+    ...RULINGS,
     removals: removals.map(({ id }) => id),
     heirs: new Map([
       [ben.key, first.key],
       [first.key, second.key],
     ]),
   };
-  const view = viewOf(before, verdicts);
+  const view = viewOf(before, rulings);
   const steps = story([1], ...before, ...removals)
     .slice(4)
-    .map((entry) => [view.applyEntries([entry], SEEN, verdicts), peopleOn(view.rows(2, 1)[0])]);
+    .map((entry) => [view.applyEntries([entry], SEEN, rulings), peopleOn(view.rows(2, 1)[0])]);
   expect(steps).toEqual([
     [[2], [[first.key, cleo.key], []]],
     [[2], [[second.key, cleo.key], []]],
@@ -172,7 +172,7 @@ test("only an admin can close another member's list, and open lists exclude clos
   const closes = ({ id }: Message): Message =>
     ben.writes(types.ADMIN_LIST_CLOSING, encodeClosing({ message: id }));
   const view = viewOf([first, second, closes(first), closes(second)], {
-    ...VERDICTS,
+    ...RULINGS,
     adminRecordSeqs: new Set([5]),
   });
   expect(textsOf(view.openLists(10))).toEqual(['2 First']);
@@ -188,8 +188,8 @@ test('search finds a list by its options, and deleting the list leaves nothing o
     ['train', 'bicycle', 'has:list'].map(
       (query) => view.search({ query, before: null, limit: 9 }).hits.length,
     );
-  expect(found(viewOf([list, added], VERDICTS, 1))).toEqual([1, 1, 1]);
-  const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], VERDICTS, 1);
+  expect(found(viewOf([list, added], RULINGS, 1))).toEqual([1, 1, 1]);
+  const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], RULINGS, 1);
   expect([found(deleted), peopleOn(deleted.rows(2, 1)[0])]).toEqual([[0, 0, 0], 'erased']);
 });
 
@@ -264,7 +264,7 @@ test('deleting a pick or the closing does not change a closed result', () => {
   ];
   const view = viewOf(
     [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
-    VERDICTS,
+    RULINGS,
     1,
   );
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[ben.key], []]);
@@ -282,7 +282,7 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
   const after = (entries: readonly Entry[]) => {
     const { isRenumbered, isShifted, rows } = lens.changeOf(
       view,
-      view.applyEntries(entries, SEEN, VERDICTS) as number[],
+      view.applyEntries(entries, SEEN, RULINGS) as number[],
     );
     return { isRenumbered, isShifted, rows: textsOf(rows) };
   };
@@ -345,8 +345,8 @@ test('an incrementally built view has the same rows as one rebuilt from the log 
       const adminRecordSeqs = new Set(
         log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])),
       );
-      const verdicts = { ...VERDICTS, adminRecordSeqs };
-      const [live, afresh] = [viewOf(log, verdicts, piece), viewOf(left, verdicts)];
+      const rulings = { ...RULINGS, adminRecordSeqs };
+      const [live, afresh] = [viewOf(log, rulings, piece), viewOf(left, rulings)];
       expect(afresh.rows(1, 99)).toEqual(live.rows(1, 99));
       for (const topic of [TRIP, FOOD])
         expect(afresh.rowsIn(topic, 1, 99)).toEqual(live.rowsIn(topic, 1, 99));

@@ -1,7 +1,7 @@
 /** A pending deletion takes effect whenever it reaches the projector. */
 import { encodeEdit } from '../../shared/record/contents.ts';
 import { EDIT, TEXT } from '../../shared/record/record-types.ts';
-import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
 import { Author, logOf } from '../peer/storage/testing/conversation.ts';
@@ -39,7 +39,7 @@ test.each([0, 1, 2, 3])(
         follower.commitTo(entry.seq);
         follower.applyChunk({
           packed: packEntries([entry]),
-          verdicts: NO_VERDICTS,
+          rulings: NO_RULINGS,
           clocks: NO_CLOCKS,
         });
       }

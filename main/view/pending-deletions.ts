@@ -5,9 +5,9 @@
 import type { MessageId, PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../shared/record/device-deletion.ts';
-import { personAt } from '../../shared/record/roster/verdicts.ts';
+import { personAt } from '../../shared/record/roster/rulings.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
-import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../shared/view/fold.ts';
 
 export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();
@@ -21,19 +21,19 @@ export class PendingDeletions {
     this.#byTarget.clear();
   }
 
-  targeting(entries: readonly Entry[], verdicts = NO_VERDICTS): readonly Deletion[] {
+  targeting(entries: readonly Entry[], rulings = NO_RULINGS): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(
-      ({ author, id, seq }) => this.#byTarget.get(keyOf(id, personAt(verdicts, author, seq))) ?? [],
+      ({ author, id, seq }) => this.#byTarget.get(keyOf(id, personAt(rulings, author, seq))) ?? [],
     );
   }
 
   /** Drops the deletions that are among these final entries. */
-  forgetFinal(entries: readonly Entry[], verdicts = NO_VERDICTS): void {
+  forgetFinal(entries: readonly Entry[], rulings = NO_RULINGS): void {
     if (this.#byTarget.size === 0) return;
     for (const { author, body, seq } of entries) {
       const message = deletionTargetOf(body);
-      if (message !== null) this.#byTarget.delete(keyOf(message, personAt(verdicts, author, seq)));
+      if (message !== null) this.#byTarget.delete(keyOf(message, personAt(rulings, author, seq)));
     }
   }
 }

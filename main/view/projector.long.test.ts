@@ -24,7 +24,7 @@ import {
   TEXT,
 } from '../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../shared/record/record.ts';
-import { EMPTY_FOLD_STATE, NO_VERDICTS } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { MessageDetails, SearchResult } from '../../shared/view/query-results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { says, story } from '../../shared/view/testing/log-builder.ts';
@@ -75,7 +75,7 @@ class Reader {
     folder: string,
     log: () => readonly Entry[],
     clocks = NO_CLOCKS,
-    verdicts = NO_VERDICTS,
+    rulings = NO_RULINGS,
   ) {
     this.follower = new Projector(
       { folder, origin: GROUP, selfPerson: keyOf(2) },
@@ -86,7 +86,7 @@ class Reader {
           this.#underWay += 1;
           setImmediate(() => {
             this.#underWay -= 1;
-            this.follower.applyChunk({ packed: packEntries(entries), verdicts, clocks });
+            this.follower.applyChunk({ packed: packEntries(entries), rulings, clocks });
           });
         },
         onUpdate: (change) => void this.changes.push(change),
@@ -355,9 +355,9 @@ test('a hidden message is absent from rows and search until it is unhidden, even
     ben.edits(rude, 'Sorry'),
     ben.deletes(rude),
   );
-  const verdicts = { ...NO_VERDICTS, adminRecordSeqs: new Set([2, 5, 6, 7]) };
+  const rulings = { ...NO_RULINGS, adminRecordSeqs: new Set([2, 5, 6, 7]) };
   let length = 6;
-  const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, verdicts);
+  const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, rulings);
   await reader.read(length);
   const hidden = { kind: 'hidden', by: ada.key };
   expect(reader.rows().slice(1)).toMatchObject([hidden, hidden]);

@@ -143,7 +143,7 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  applyChunk({ arrivals, clocks, verdicts, packed, unreadAfterSeq = 0 }: LogChunk): void {
+  applyChunk({ arrivals, clocks, rulings, packed, unreadAfterSeq = 0 }: LogChunk): void {
     this.#unreadAfterSeq = unreadAfterSeq;
     this.#runOrRebuild(() => {
       const view = this.#viewAwaitingChunk;
@@ -153,15 +153,15 @@ export class Projector {
       const before = view.seq;
       const timing = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
       const entries = unpackEntries(packed);
-      const modified = view.applyEntries(entries, timing, verdicts);
+      const modified = view.applyEntries(entries, timing, rulings);
       if (modified === 'diverged') {
         this.#rebuild('it was built from another history');
         return;
       }
-      const deletions = this.#deletions.targeting(entries, verdicts);
+      const deletions = this.#deletions.targeting(entries, rulings);
       const changed =
         deletions.length === 0 ? modified : [...new Set([...modified, ...view.erase(deletions)])];
-      if (view === this.#onDisk) this.#deletions.forgetFinal(entries, verdicts);
+      if (view === this.#onDisk) this.#deletions.forgetFinal(entries, rulings);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
       const listNotices =

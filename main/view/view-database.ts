@@ -16,7 +16,7 @@ import { rowHiddenBy } from '../../shared/view/fold-pending.ts';
 import {
   EMPTY_FOLD_STATE,
   foldEntries,
-  NO_VERDICTS,
+  NO_RULINGS,
   type FoldState,
 } from '../../shared/view/fold.ts';
 import type {
@@ -160,7 +160,7 @@ export class ViewDatabase {
   applyEntries(
     entries: readonly Entry[],
     timing: CommitTiming,
-    verdicts = NO_VERDICTS,
+    rulings = NO_RULINGS,
   ): readonly RowIndex[] | 'diverged' {
     const { hash, view } = this.#state;
     const [first] = entries;
@@ -172,7 +172,7 @@ export class ViewDatabase {
     const hasValidSignature = (message: Message): boolean =>
       !(isControlRecord(message.body) || isAmendment(message.body)) ||
       this.#signatures.isSignedByAuthor(message);
-    const { updates, state } = foldEntries(view, added, hasValidSignature, verdicts);
+    const { updates, state } = foldEntries(view, added, hasValidSignature, rulings);
     this.#begin();
     const changed = this.#writer.apply(
       updates,

@@ -9,7 +9,7 @@ import type {
   TopicView,
 } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
-import type { Verdicts } from '../../shared/record/roster/roster.ts';
+import type { Rulings } from '../../shared/record/roster/roster.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import type { PendingHidings } from '../../shared/view/fold-pending.ts';
 import type { ArrivalInfo } from '../../shared/view/late-arrival.ts';
@@ -39,7 +39,7 @@ export interface ViewSource {
 export interface LogChunk {
   /** Packed entries (storage/write-codec.ts); empty if the log is closed. */
   readonly packed: Uint8Array;
-  readonly verdicts: Verdicts;
+  readonly rulings: Rulings;
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */

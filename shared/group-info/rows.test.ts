@@ -4,7 +4,7 @@ import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { type InfoChange, encodeInfoChange } from '../record/group-info.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
-import { EMPTY_FOLD_STATE, NO_VERDICTS, foldEntries } from '../view/fold.ts';
+import { EMPTY_FOLD_STATE, NO_RULINGS, foldEntries } from '../view/fold.ts';
 import { story } from '../view/testing/log-builder.ts';
 import { expect, test } from 'vitest';
 
@@ -27,7 +27,7 @@ test('a change gets a row only if it counts', () => {
     { ...messageOf(20, 2), body: unsigned(MEMBER_PICTURE, new Uint8Array(0)) },
   );
   const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, {
-    ...NO_VERDICTS,
+    ...NO_RULINGS,
     members: new Map([1, 2].map((id) => [keyOf(id), [0, Infinity]])),
     adminRecordSeqs: new Set(
       entries.filter(({ author }) => author === keyOf(1)).map(({ seq }) => seq),

@@ -6,7 +6,7 @@ import {
   EMPTY_FOLD_STATE,
   type FoldUpdate,
   foldEntries,
-  NO_VERDICTS,
+  NO_RULINGS,
   foldStateAfter,
 } from './fold.ts';
 import type { Row } from './row.ts';
@@ -36,9 +36,9 @@ const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;
 function rowsOf(
   entries: readonly Entry[],
   start = EMPTY_FOLD_STATE,
-  verdicts = NO_VERDICTS,
+  rulings = NO_RULINGS,
 ): readonly Partial<Row>[] {
-  const { updates } = foldEntries(start, entries, () => true, verdicts);
+  const { updates } = foldEntries(start, entries, () => true, rulings);
   return updates.flatMap((change) => (change.kind === 'added' ? [change.row] : []));
 }
 
@@ -59,7 +59,7 @@ test('a computer that has joined by mail is renamed from the name in its mail ke
   const log = story([1], lets(1, 1, 2), publishesKeys(2, 1, 2, 'Ben'), namesSelf(3, 2, 'Benny'));
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).at(-1)).toMatchObject({
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.rulingsFrom(1)).at(-1)).toMatchObject({
     name: 'Benny',
     previousName: 'Ben',
   });
@@ -69,7 +69,7 @@ test('a new member who writes before becoming a voter gets one join row, above t
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1))).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.rulingsFrom(1))).toMatchObject([
     { kind: 'founded' },
     { seq: 2, kind: 'joined', people: [ben] },
     { seq: 4, kind: 'text', author: ben },
@@ -144,7 +144,7 @@ test('of several removals of one member, only the first valid one gets a row', (
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(3)).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.rulingsFrom(1)).slice(3)).toMatchObject([
     { kind: 'appointment' },
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
@@ -161,7 +161,7 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(2)).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.rulingsFrom(1)).slice(2)).toMatchObject([
     { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
     { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
   ]);
@@ -181,7 +181,7 @@ test('only an appointment that makes a new admin gets a row, and only a voter’
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(3)).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.rulingsFrom(1)).slice(3)).toMatchObject([
     { kind: 'appointment', who: ben, id: idOf(4) },
     { kind: 'seat-notice', who: clara, id: idOf(8) },
   ]);
@@ -201,13 +201,13 @@ test('a hiding counts only if its author is an admin at that seq', () => {
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  const { updates } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.verdictsFrom(1));
+  const { updates } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.rulingsFrom(1));
   expect(updates.slice(4)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);
   expect(roster.hiderOf(idOf(2))).toBe(ben);
-  expect([...roster.verdictsFrom(7).adminRecordSeqs]).toEqual([9]);
+  expect([...roster.rulingsFrom(7).adminRecordSeqs]).toEqual([9]);
 });
 
 test('a change of a message has no row, and counts only if it is signed', () => {
@@ -234,15 +234,15 @@ test('a change of a message has no row, and counts only if it is signed', () => 
 test('a fork gets a row that names its author', () => {
   const log = story([1], [1, 2, 3], [2], [2, 3]);
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
-  const verdicts = { ...NO_VERDICTS, forks: [{ from: 3, by: ben }] };
-  expect(rowsOf(byBen, EMPTY_FOLD_STATE, verdicts).slice(2)).toMatchObject([
+  const rulings = { ...NO_RULINGS, forks: [{ from: 3, by: ben }] };
+  expect(rowsOf(byBen, EMPTY_FOLD_STATE, rulings).slice(2)).toMatchObject([
     { seq: 3, kind: 'forked', author: ben, protocolEventsBefore: { droppedVoters: [ada, clara] } },
   ]);
 });
 
 test('a fork by a member whose admission is not final skips no row index', () => {
-  const verdicts = { ...NO_VERDICTS, forks: [{ from: 2, by: ben }] };
-  expect(rowsOf(story([1], [2], says(1, 2, 'Hi')), EMPTY_FOLD_STATE, verdicts)).toMatchObject([
+  const rulings = { ...NO_RULINGS, forks: [{ from: 2, by: ben }] };
+  expect(rowsOf(story([1], [2], says(1, 2, 'Hi')), EMPTY_FOLD_STATE, rulings)).toMatchObject([
     { rowIndex: 1, kind: 'founded' },
     { rowIndex: 2, kind: 'forked', protocolEventsBefore: { droppedVoters: [ada] } },
     { rowIndex: 3, kind: 'text' },

@@ -24,7 +24,7 @@ import {
 } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
-import { type Verdicts, isRetiredAt, personAt } from '../record/roster/verdicts.ts';
+import { type Rulings, isRetiredAt, personAt } from '../record/roster/rulings.ts';
 import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';
 import { type LeaderChange, leaderChangeAfter } from './leader-change.ts';
@@ -103,7 +103,7 @@ type BatchState = { -readonly [Key in keyof FoldState]: FoldState[Key] } & {
   readonly topicAssignments: TopicAssignments;
 };
 
-export const NO_VERDICTS: Verdicts = {
+export const NO_RULINGS: Rulings = {
   forks: [],
   removals: [],
   heirs: new Map(),
@@ -113,12 +113,12 @@ export const NO_VERDICTS: Verdicts = {
   deviceOnlyDepartures: new Set(),
 };
 
-/** Folds the entries that follow `before.seq`. The roster's `verdicts` must cover all of them. */
+/** Folds the entries that follow `before.seq`. The roster's `rulings` must cover all of them. */
 export function foldEntries(
   before: FoldState,
   entries: readonly Entry[],
   hasValidSignature: SignatureCheck,
-  verdicts = NO_VERDICTS,
+  rulings = NO_RULINGS,
 ): { readonly state: FoldState; readonly updates: readonly FoldUpdate[] } {
   const updates: FoldUpdate[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
@@ -129,7 +129,7 @@ export function foldEntries(
   };
   for (const entry of entries) {
     state.seq = entry.seq;
-    const update = foldEntry(state, entry, hasValidSignature, verdicts);
+    const update = foldEntry(state, entry, hasValidSignature, rulings);
     if (update !== null) updates.push(update);
   }
   return { state, updates };
@@ -139,15 +139,15 @@ function foldEntry(
   state: BatchState,
   entry: Entry,
   hasValidSignature: SignatureCheck,
-  verdicts: Verdicts,
+  rulings: Rulings,
 ): FoldUpdate | null {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, hasValidSignature, verdicts);
+      return foldMessage(state, entry, hasValidSignature, rulings);
     case 'voters': {
-      const byPerson = withPersonAsAuthor(entry, verdicts);
-      const joinRow = foldVoters(state, byPerson, verdicts);
-      const isFork = verdicts.forks.some(({ from }) => from === entry.seq);
+      const byPerson = withPersonAsAuthor(entry, rulings);
+      const joinRow = foldVoters(state, byPerson, rulings);
+      const isFork = rulings.forks.some(({ from }) => from === entry.seq);
       const content = isFork ? ({ kind: 'forked' } as const) : joinRow;
       return content && addRow(state, byPerson, content);
     }
@@ -162,13 +162,13 @@ function foldEntry(
 type PersonEntry = Omit<Entry, 'author'> & { readonly author: PersonKey };
 
 /** Whether the entry lies between its author's admission and removal. */
-function isMemberAt(members: Verdicts['members'], { author, seq }: PersonEntry): boolean {
+function isMemberAt(members: Rulings['members'], { author, seq }: PersonEntry): boolean {
   const [from, until] = members.get(author) ?? [Infinity, 0];
   return from <= seq && seq < until;
 }
 
-function withPersonAsAuthor(entry: Entry, verdicts: Verdicts): PersonEntry {
-  const author = personAt(verdicts, entry.author, entry.seq);
+function withPersonAsAuthor(entry: Entry, rulings: Rulings): PersonEntry {
+  const author = personAt(rulings, entry.author, entry.seq);
   return { ...entry, author };
 }
 
@@ -176,16 +176,16 @@ function foldMessage(
   state: BatchState,
   signed: Entry,
   hasValidSignature: SignatureCheck,
-  verdicts: Verdicts,
+  rulings: Rulings,
 ): FoldUpdate | null {
-  const { adminRecordSeqs, members, deviceOnlyDepartures } = verdicts;
-  const entry = withPersonAsAuthor(signed, verdicts);
+  const { adminRecordSeqs, members, deviceOnlyDepartures } = rulings;
+  const entry = withPersonAsAuthor(signed, rulings);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
     return null;
   // A retired device's key may be stolen, so its signatures prove nothing.
-  const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
+  const isRetired = isRetiredAt(rulings, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? TRUST_NONE : hasValidSignature);
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
@@ -214,14 +214,14 @@ function foldMessage(
       return foldReplacement(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, payload, verdicts);
+      return foldExclusion(state, entry, payload, rulings);
     case 'admission': {
       const who = personKeyFrom(payload.joiner);
       const isEffective = members.get(who)?.[0] === entry.seq;
       return isEffective ? foldAdmission(state, entry, who) : null;
     }
     case 'appointment': {
-      const who = personAt(verdicts, firstDeviceOf(payload.who), entry.seq);
+      const who = personAt(rulings, firstDeviceOf(payload.who), entry.seq);
       return adminRecordSeqs.has(entry.seq)
         ? addRow(state, entry, { kind: 'appointment', who })
         : null;
@@ -264,18 +264,18 @@ function foldExclusion(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'removal' | 'retirement'>,
-  verdicts: Verdicts,
+  rulings: Rulings,
 ): FoldUpdate | null {
   const device = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
-  const who = personAt(verdicts, device, entry.seq);
+  const who = personAt(rulings, device, entry.seq);
   const isShown =
     payload.kind === 'removal'
-      ? verdicts.removals.includes(entry.id)
-      : verdicts.devices.get(device)?.until === entry.seq && who !== entry.author;
+      ? rulings.removals.includes(entry.id)
+      : rulings.devices.get(device)?.until === entry.seq && who !== entry.author;
   if (!isShown) return null;
   const replacement = state.replacements?.[entry.author];
   const isReplaced = payload.kind === 'removal' && replacement?.id === entry.after;
-  const heir = payload.kind === 'removal' ? verdicts.heirs.get(who) : undefined;
+  const heir = payload.kind === 'removal' ? rulings.heirs.get(who) : undefined;
   return addRow(state, entry, {
     ...payload,
     who,
@@ -323,7 +323,7 @@ function foldInfo(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'group-info'>,
-  members: Verdicts['members'],
+  members: Rulings['members'],
 ): FoldUpdate | null {
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
@@ -359,14 +359,14 @@ function foldName(
 }
 
 /** Returns the content of a row for the new members, if any need one. */
-function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): RowContent | null {
+function foldVoters(state: BatchState, entry: PersonEntry, rulings: Rulings): RowContent | null {
   const { people, voters: before } = state;
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before === null) return null;
   const voters = decoded.value.map(({ key }) => key);
   const joined = voters.filter((key) => people[key]?.wasVoter !== true);
   const needJoinRow = joined
-    .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
+    .filter((key) => firstDeviceOf(personAt(rulings, key, entry.seq)) === key)
     .filter((key) => people[key]?.isAdmitted !== true)
     .map(personKeyFrom);
   state.voters = voters;

@@ -9,7 +9,7 @@ import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { joiningStatus } from '../../../main/peer/idle-status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
@@ -114,7 +114,7 @@ function fakePeer(shown: JsonInterface): Peer {
       renameSelf: act,
       renameGroup: act,
     },
-    verdictsFrom: () => NO_VERDICTS,
+    rulingsFrom: () => NO_RULINGS,
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>

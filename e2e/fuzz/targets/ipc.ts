@@ -38,7 +38,7 @@ import type { Random } from '../../../shared/util/random.ts';
 import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 import { err, ok } from '../../../shared/util/result.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { openedUrls, registeredHandlers } from '../electron.ts';
 import {
@@ -342,7 +342,7 @@ const openPeer = async (options, onEvent) => {
     mailbox: UNUSED_MAILBOX,
     reach: UNDECIDED_REACH,
     greetings: { whenStored: async () => {} },
-    verdictsFrom: () => NO_VERDICTS,
+    rulingsFrom: () => NO_RULINGS,
     clocks: NO_CLOCKS,
     sendEphemeral: () => undefined,
     sendReadReceipt: () => undefined,

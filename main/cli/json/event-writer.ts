@@ -4,11 +4,11 @@ import { assertNever } from '../../../shared/util/assert.ts';
 import type { MessageId, PeerError, RejectionReason, Seq } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/roster/verdicts.ts';
+import { type Rulings, isRetiredAt, personAt } from '../../../shared/record/roster/rulings.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { badCommand } from '../../peer/command-errors.ts';
 import type { BufferedStdout } from '../output.ts';
@@ -83,9 +83,9 @@ export class JsonEventWriter {
 
   showFinal(entries: readonly Entry[]): void {
     const peer = this.headless.peer();
-    const verdicts = peer?.verdictsFrom(entries[0]?.seq ?? 1) ?? NO_VERDICTS;
+    const rulings = peer?.rulingsFrom(entries[0]?.seq ?? 1) ?? NO_RULINGS;
     for (const entry of entries) {
-      const fields = finalFields(entry, verdicts, this.#topicAssignments);
+      const fields = finalFields(entry, rulings, this.#topicAssignments);
       const signed =
         this.#verifies && peer !== null && entry.kind === 'message'
           ? `,"signed":${peer.history.hasValidSignature(entry)}`
@@ -125,11 +125,11 @@ export class JsonEventWriter {
   }
 }
 
-function finalFields(entry: Entry, verdicts: Verdicts, topicAssignments: TopicAssignments): string {
+function finalFields(entry: Entry, rulings: Rulings, topicAssignments: TopicAssignments): string {
   const { author, seq } = entry;
   return (
-    entryFields(entry, personAt(verdicts, author, seq)) +
-    (isRetiredAt(verdicts, author, seq) ? ',"retired":true' : '') +
+    entryFields(entry, personAt(rulings, author, seq)) +
+    (isRetiredAt(rulings, author, seq) ? ',"retired":true' : '') +
     topicField(topicAssignments, entry)
   );
 }
@@ -143,12 +143,12 @@ async function* historyLine(
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield '{"event":"history","entries":[';
   const topicAssignments: TopicAssignments = {};
-  const verdicts = peer.verdictsFrom(last);
+  const rulings = peer.rulingsFrom(last);
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));
     if (entries.length === 0) break;
-    const objects = entries.map((entry) => `{${finalFields(entry, verdicts, topicAssignments)}}`);
+    const objects = entries.map((entry) => `{${finalFields(entry, rulings, topicAssignments)}}`);
     yield (next === from ? '' : ',') + objects.join(',');
     next += entries.length;
   }

@@ -22,7 +22,7 @@ import {
 import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { entryFields } from '../../export/entry-fields.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
@@ -172,7 +172,7 @@ test('`accepted` echoes the ref of its command, and stays before the `final` of 
   const settlers = [];
   // The outcome reaches the interface some microtasks after the events.
   const renameGroup = async () => await new Promise((settle) => settlers.push(settle));
-  const peer = { info: { renameGroup }, verdictsFrom: () => NO_VERDICTS };
+  const peer = { info: { renameGroup }, rulingsFrom: () => NO_RULINGS };
   const output = { line: (line) => lines.push(JSON.parse(line)) };
   const machine = new JsonInterface(output, { peer: () => peer });
   for (const ref of ['a', 'b'])

@@ -55,11 +55,11 @@ export function chatViewOf(
       // A device also announces a name that has not changed.
       return members.some(({ nameSeq }) => nameSeq === seq) ? ENTRY : HIDDEN;
     case 'removal':
-      return peer.verdictsFrom(seq).removals.includes(id)
+      return peer.rulingsFrom(seq).removals.includes(id)
         ? notice(`${by} removed ${names.ofKey(payload.who)}`)
         : HIDDEN;
     case 'departure':
-      return peer.verdictsFrom(seq).deviceOnlyDepartures.has(seq)
+      return peer.rulingsFrom(seq).deviceOnlyDepartures.has(seq)
         ? notice(`a device of ${by} has left`)
         : ENTRY;
     default:

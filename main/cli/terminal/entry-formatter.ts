@@ -70,7 +70,7 @@ export class EntryFormatter {
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
     const lacksAdminRights =
-      needsAdmin(entry.body) && !peer.verdictsFrom(seq).adminRecordSeqs.has(seq);
+      needsAdmin(entry.body) && !peer.rulingsFrom(seq).adminRecordSeqs.has(seq);
     return this.messageLine({
       author: personKeyFrom(author),
       payload: lacksAdminRights ? { kind: 'opaque' } : payload,

@@ -17,7 +17,7 @@ import {
   MAILBOX_KEY,
   MEMBER_NAME,
 } from '../../../shared/record/record-types.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import {
   answers,
   deletes,
@@ -112,7 +112,7 @@ beforeEach(() => {
   log = stored;
   const peer = {
     status: () => status,
-    verdictsFrom: () => ({ ...NO_VERDICTS, adminRecordSeqs: new Set([8]) }),
+    rulingsFrom: () => ({ ...NO_RULINGS, adminRecordSeqs: new Set([8]) }),
     messages: {
       enqueueText: ({ text }: { readonly text: string }) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),

@@ -1,6 +1,6 @@
 /** How a conversation tracks pending messages. */
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { edits, says, story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
@@ -36,7 +36,7 @@ function open(
     views: localViews,
     read: async (from) => ({
       packed: packEntries(log.slice(from - 1, final())),
-      verdicts: NO_VERDICTS,
+      rulings: NO_RULINGS,
       clocks: NO_CLOCKS,
     }),
     clocks: () => NO_CLOCKS,
@@ -148,7 +148,7 @@ test('the earlier rows stay when the log is read in several parts', async () => 
   const log = story([1], [1, 2], ...['a', 'b', 'c'].map((text, i) => says(i + 7, 2, text)));
   const read = async (from) => ({
     packed: packEntries(log.slice(from - 1, from + 1)),
-    verdicts: NO_VERDICTS,
+    rulings: NO_RULINGS,
     clocks: NO_CLOCKS,
   });
   const conversation = open(log, () => 0, { commit: 3, read });

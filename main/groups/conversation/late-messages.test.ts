@@ -1,7 +1,7 @@
 /** Which messages are marked as having arrived late. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { decodedMessageOf } from '../../../shared/record/payload.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
@@ -69,7 +69,7 @@ test.each<[string, Story, number | undefined]>([
     clocks,
     read: async (from) => ({
       packed: packEntries(log.slice(from - 1, final)),
-      verdicts: { ...NO_VERDICTS, devices },
+      rulings: { ...NO_RULINGS, devices },
       clocks: clocks(),
     }),
     readState: { readTo: 1, topics: () => ({ topics: [], readIn: {}, muted: [] }) },

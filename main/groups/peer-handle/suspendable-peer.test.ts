@@ -2,7 +2,7 @@
 import type { FatalCode, PeerError, SendOutcome } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
@@ -111,7 +111,7 @@ async function openPeerHandle(
     notes: NO_NOTES,
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
-    verdictsFrom: () => NO_VERDICTS,
+    rulingsFrom: () => NO_RULINGS,
     clocks: NO_CLOCKS,
     sendEphemeral: ({ kind }, to) => story.push(`${number} sends ${kind} to ${to ?? 'all'}`),
     status: () => status,

@@ -39,7 +39,7 @@ export function openConversation(
       const instance = await peerHandle.whenRunning();
       return {
         packed: await instance.history.packedEntries(from),
-        verdicts: instance.verdictsFrom(from),
+        rulings: instance.rulingsFrom(from),
         clocks: clockOffsets.update(instance.clocks),
       };
     },

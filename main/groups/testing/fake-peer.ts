@@ -7,7 +7,7 @@ import { needsAdmin } from '../../../shared/record/record.ts';
 import { unsignedText } from '../../../shared/record/testing/unsigned.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
@@ -112,7 +112,7 @@ export class FakePeer {
       mailbox: this.mailbox,
       reach: UNDECIDED_REACH,
       greetings: { whenStored: async () => {} },
-      verdictsFrom: () => NO_VERDICTS,
+      rulingsFrom: () => NO_RULINGS,
       clocks: NO_CLOCKS,
       sendEphemeral: (frame) => this.sentFrames.push(frame),
       sendReadReceipt: (receipt) => this.sentFrames.push(receipt),

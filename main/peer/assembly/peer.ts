@@ -5,7 +5,7 @@
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
-import type { Verdicts } from '../../../shared/record/roster/roster.ts';
+import type { Rulings } from '../../../shared/record/roster/roster.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -236,9 +236,9 @@ function publicApiOf(parts: AssembledPeer) {
       return parts.shutdown.depart(mode);
     },
 
-    /** The roster's verdicts on the committed records from `seq` on. */
-    verdictsFrom(seq: Seq): Verdicts {
-      return parts.group.roster.verdictsFrom(seq);
+    /** The roster's rulings on the committed records from `seq` on. */
+    rulingsFrom(seq: Seq): Rulings {
+      return parts.group.roster.rulingsFrom(seq);
     },
 
     /** The measured clock offsets of the members. */

@@ -213,8 +213,8 @@ export class ListIndex implements MessageListener {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const { group, history } = this.#deps;
     const view = foldStateAfter(list.seq);
-    const verdicts = group.roster.verdictsFrom(list.seq);
-    const { updates } = foldEntries(view, entries, history.hasValidSignature, verdicts);
+    const rulings = group.roster.rulingsFrom(list.seq);
+    const { updates } = foldEntries(view, entries, history.hasValidSignature, rulings);
     return updates.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];
       const left = memberLeftIn(change.row);

@@ -26,7 +26,7 @@ test('a replacement reads as a new device, and the next removal of a namesake as
   const lines = [];
   let state = EMPTY_FOLD_STATE;
   for (const entry of await cleo.peer.history.entries(1, commit)) {
-    const folded = foldEntries(state, [entry], () => true, cleo.peer.verdictsFrom(1));
+    const folded = foldEntries(state, [entry], () => true, cleo.peer.rulingsFrom(1));
     state = folded.state;
     const row = folded.updates[0]?.row;
     if (row?.kind === 'removal')

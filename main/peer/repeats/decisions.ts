@@ -4,7 +4,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { decodeRecord, needsAdmin, recordTypeOf } from '../../../shared/record/record.ts';
-import { isRetiredAt, personAt } from '../../../shared/record/roster/verdicts.ts';
+import { isRetiredAt, personAt } from '../../../shared/record/roster/rulings.ts';
 import { subjectsOf } from './subjects.ts';
 import { type Decision, Overruled } from '../../../shared/recovery/overruled.ts';
 import { hexOf } from '../../util/bytes.ts';
@@ -142,18 +142,18 @@ export async function readMessageDecisions(
     }
   }
   if (authors.size === 0) return overruled;
-  const verdicts = group.roster.verdictsFrom(from);
+  const rulings = group.roster.rulingsFrom(from);
   for await (const entries of history.all('changes', to, from)) {
     for (const entry of entries) {
       const payload = scopeOf(entry, group) === null ? null : payloadOf(entry.body);
       const owner = payload && 'message' in payload ? authors.get(payload.message) : undefined;
       if (payload === null || owner === undefined) continue;
       const { author, body, seq } = entry;
-      const person = personAt(verdicts, author, seq);
+      const person = personAt(rulings, author, seq);
       const hasRight = needsAdmin(body)
-        ? verdicts.adminRecordSeqs.has(seq)
+        ? rulings.adminRecordSeqs.has(seq)
         : payload.kind === 'reaction' || person === owner;
-      if (!hasRight || isRetiredAt(verdicts, author, seq) || !group.hasValidSignature(entry))
+      if (!hasRight || isRetiredAt(rulings, author, seq) || !group.hasValidSignature(entry))
         continue;
       for (const decision of decisionsIn(entry, payload, person)) overruled.apply(decision);
     }

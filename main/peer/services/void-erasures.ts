@@ -13,7 +13,7 @@ import {
 import { deletionTargetOf, deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
 import { chainedPart, isErased } from '../../../shared/record/record.ts';
-import { isRetiredAt } from '../../../shared/record/roster/verdicts.ts';
+import { isRetiredAt } from '../../../shared/record/roster/rulings.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -104,13 +104,13 @@ export class VoidErasures implements MessageListener {
     for (const { author, payload } of history.pending((body) => deletionTargetOf(body) !== null))
       if (payload.kind === 'deletion' && owners.get(payload.message) === author)
         deleted.add(payload.message);
-    const verdicts = group.roster.verdictsFrom(1);
+    const rulings = group.roster.rulingsFrom(1);
     for await (const entries of history.all('control-records', runner.commitIndex)) {
       for (const entry of entries) {
         const target = deletionTargetOf(entry.body);
         if (target === null || owners.get(target) !== group.personOf(entry.author)) continue;
         const isVoid =
-          deviceDeletionIn(entry.body) !== null && isRetiredAt(verdicts, entry.author, entry.seq);
+          deviceDeletionIn(entry.body) !== null && isRetiredAt(rulings, entry.author, entry.seq);
         if (!isVoid && group.hasValidSignature(entry)) deleted.add(target);
       }
     }

@@ -32,10 +32,10 @@ import {
   type InviteState,
   PENDING_SEQ,
 } from './roster-state.ts';
-import type { Verdicts, DeviceSpan } from './verdicts.ts';
+import type { Rulings, DeviceSpan } from './rulings.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
-export type { Verdicts } from './verdicts.ts';
+export type { Rulings } from './rulings.ts';
 
 /** Signature checks that the caller provides. */
 export interface RosterChecks {
@@ -58,7 +58,7 @@ export class Roster {
   /** The state with the pending records applied in arrival order; computed lazily. */
   #withPending: RosterState | null = null;
   readonly #forks: ForkHistory;
-  /** See {@link Verdicts.adminRecordSeqs}; ascending. */
+  /** See {@link Rulings.adminRecordSeqs}; ascending. */
   readonly #adminRecordSeqs: Seq[] = [];
   /** The admins before each final appointment; ascending. */
   readonly #beforeAppointments: { readonly seq: Seq; readonly admins: Admins }[] = [];
@@ -270,8 +270,8 @@ export class Roster {
     return state;
   }
 
-  /** The roster's verdicts that the fold needs for the entries from `seq` on. */
-  verdictsFrom(seq: Seq): Verdicts {
+  /** The roster's rulings that the fold needs for the entries from `seq` on. */
+  rulingsFrom(seq: Seq): Rulings {
     const removals = [...this.#final.excluded.values()]
       .filter(({ body }) => recordTypeOf(body) !== RETIREMENT)
       .map(({ id }) => id);

@@ -12,7 +12,7 @@ import {
 } from '../../../../shared/record/payload.ts';
 import { LIST, LIST_PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import type { Verdicts } from '../../../../shared/record/roster/verdicts.ts';
+import type { Rulings } from '../../../../shared/record/roster/rulings.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
   changesIn,
@@ -62,7 +62,7 @@ function isEntry(record: Message): record is Entry {
 export class RecordIndex {
   readonly #deps: RecordIndexDeps;
   readonly #scope: LogScope;
-  readonly #verdicts: Verdicts;
+  readonly #rulings: Rulings;
   readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
   readonly #lists: Message[] = [];
   readonly #leavers: RecordedChange[] = [];
@@ -71,7 +71,7 @@ export class RecordIndex {
   constructor(deps: RecordIndexDeps, scope: LogScope) {
     this.#deps = deps;
     this.#scope = scope;
-    this.#verdicts = deps.group.roster.verdictsFrom(1);
+    this.#rulings = deps.group.roster.rulingsFrom(1);
   }
 
   async load(): Promise<void> {
@@ -229,7 +229,7 @@ export class RecordIndex {
       foldStateAfter(record.seq - 1),
       [record],
       hasValidSignature,
-      this.#verdicts,
+      this.#rulings,
     );
     return updates.flatMap((change): readonly RecordedChange[] => {
       if (change.kind !== 'added') return [{ ...change, record }];

@@ -1,4 +1,4 @@
-/** The roster's verdicts on final records, as plain data: the fold needs them, and may run on another thread. */
+/** The roster's rulings on final records, as plain data: the fold needs them, and may run on another thread. */
 import {
   type ForkPoint,
   type MessageId,
@@ -16,7 +16,7 @@ export interface DeviceSpan {
 }
 
 /** Outcomes that depend on the group's state, and cannot be read from a single entry. */
-export interface Verdicts {
+export interface Rulings {
   readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
@@ -36,12 +36,12 @@ export interface Verdicts {
  * The person for whom a device wrote the entry at `seq`. It depends on no later entry, so that the result is the same
  * however much of the log has been read.
  */
-export function personAt({ devices }: Verdicts, device: PeerKey, seq: Seq): PersonKey {
+export function personAt({ devices }: Rulings, device: PeerKey, seq: Seq): PersonKey {
   const span = devices.get(device);
   return span !== undefined && span.from <= seq ? span.person : personKeyFrom(device);
 }
 
 /** Whether the entry at `seq` follows this device's retirement. */
-export function isRetiredAt({ devices }: Verdicts, device: PeerKey, seq: Seq): boolean {
+export function isRetiredAt({ devices }: Rulings, device: PeerKey, seq: Seq): boolean {
   return (devices.get(device)?.until ?? Infinity) < seq;
 }
