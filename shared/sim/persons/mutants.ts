@@ -5,8 +5,8 @@ import type { SourceEdit } from '../mutants/mutant.ts';
 function heirActsAsEarlierPerson(kind: 'edit' | 'deletion'): SourceEdit {
   const find = 'if (update !== null) updates.push(update);';
   const replace = `${find}
-    for (const [author, heir] of verdicts.heirs)
-      if (update?.kind === '${kind}' && update.author === heir && verdicts.members.get(author)[1] < entry.seq)
+    for (const [author, heir] of rulings.heirs)
+      if (update?.kind === '${kind}' && update.author === heir && rulings.members.get(author)[1] < entry.seq)
         updates.push({ ...update, author });`;
   return { file: '../view/fold.ts', find, replace };
 }
@@ -113,7 +113,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'hasValidSignature',
   },
   'person-depends-on-later-entries': {
-    file: '../record/roster/verdicts.ts',
+    file: '../record/roster/rulings.ts',
     find: 'span !== undefined && span.from <= seq',
     replace: 'span !== undefined',
   },
@@ -130,8 +130,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'void-removal-has-a-row': {
     file: '../view/fold.ts',
-    find: 'verdicts.removals.includes(entry.id)',
-    replace: 'verdicts.removals.includes(entry.id) || verdicts.heirs.has(who)',
+    find: 'rulings.removals.includes(entry.id)',
+    replace: 'rulings.removals.includes(entry.id) || rulings.heirs.has(who)',
   },
   'heir-needs-no-claim': {
     file: '../record/roster/inheritances.ts',

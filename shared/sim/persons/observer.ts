@@ -48,8 +48,8 @@ export class Observer {
   project(log: readonly Entry[], count: number): void {
     const from = this.#view.seq - 1;
     const entries = log.slice(from, Math.min(this.applied, from + count));
-    const verdicts = this.roster.verdictsFrom(this.#view.seq + 1);
-    const { updates, state } = foldEntries(this.#view, entries, SIGNED, verdicts);
+    const rulings = this.roster.rulingsFrom(this.#view.seq + 1);
+    const { updates, state } = foldEntries(this.#view, entries, SIGNED, rulings);
     this.#view = state;
     for (const change of updates) {
       if (change.kind !== 'added') {
