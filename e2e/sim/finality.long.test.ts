@@ -22,9 +22,9 @@ test.each([
   ['the fork begins with its author', ' || keysIn(first).join() !== fork.by', ''],
   ['the chain begins at the last final entry', 'bytesEqual(ownHash, chain.start.hash)', 'true'],
 ])('%s', async (_, find, replace) => {
-  const { CASES, verdictIn } = await loadEdited(
+  const { CASES, finalityIn } = await loadEdited(
     `export * from '../mailbox/testing/finality-cases.ts';`,
     [{ file: '../mailbox/finality.ts', find, replace }],
   );
-  expect(CASES.some(([, example, verdict]) => verdictIn(example) !== verdict)).toBe(true);
+  expect(CASES.some(([, example, finality]) => finalityIn(example) !== finality)).toBe(true);
 });

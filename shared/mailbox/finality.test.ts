@@ -1,6 +1,6 @@
-import { CASES, verdictIn } from './testing/finality-cases.ts';
+import { CASES, finalityIn } from './testing/finality-cases.ts';
 import { expect, test } from 'vitest';
 
-test.each(CASES)('%s', (_, example, verdict) => {
-  expect(verdictIn(example)).toBe(verdict);
+test.each(CASES)('%s', (_, example, finality) => {
+  expect(finalityIn(example)).toBe(finality);
 });

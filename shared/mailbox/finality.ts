@@ -35,7 +35,7 @@ export interface Chain {
   readonly entries: readonly Entry[];
 }
 
-export type Verdict =
+export type Finality =
   | { readonly kind: 'unproven' }
   /** `final`: the chain is final up to the checkpoint. `conflict`: it is signed that far, but its start contradicts the final log. */
   | { readonly kind: 'final' | 'conflict'; readonly checkpoint: VerifiedCheckpoint };
@@ -45,12 +45,12 @@ export function isSigner({ isRemoved, voters }: Trust, key: PeerKey): boolean {
 }
 
 /** `ownHash` is the final log's hash at the chain's start. Checkpoints that are not on the chain are ignored. */
-export function verdictOf(
+export function finalityOf(
   trust: Trust,
   ownHash: Uint8Array,
   chain: Chain,
   checkpoints: readonly VerifiedCheckpoint[],
-): Verdict {
+): Finality {
   const hashes = new Map([chain.start, ...chain.entries].map(({ hash, seq }) => [seq, hash]));
   const onChain = checkpoints
     .filter(({ hash, seq }) => bytesEqual(hashes.get(seq) ?? new Uint8Array(0), hash))

@@ -2,7 +2,7 @@
 import { keyOf } from '../../protocol/testing/entries.ts';
 import type { Entry } from '../../protocol/types.ts';
 import { encodeVoters } from '../../protocol/wire/entry-codec.ts';
-import { type Trust, verdictOf, type VerifiedCheckpoint } from '../finality.ts';
+import { type Trust, finalityOf, type VerifiedCheckpoint } from '../finality.ts';
 
 /** Unless a case says otherwise, the log ends at 10, and knows only voter 1. The chain adds voter 2 at 12 and voter 3 at 14, and ends at 20. */
 interface Case {
@@ -102,7 +102,7 @@ export const CASES: readonly (readonly [string, Case, string])[] = [
   ],
 ];
 
-export function verdictIn({
+export function finalityIn({
   checkpoints,
   start = 10,
   ownHash = hashAt(start),
@@ -111,6 +111,8 @@ export function verdictIn({
   const known = { voters: new Set([keyOf(1)]), isRemoved: () => false, fork: null, welcomed: [] };
   const entries = [entryAt(12, [1, 2]), entryAt(14, [3]), entryAt(20, [])];
   const chain = { start: { seq: start, hash: hashAt(start) }, entries };
-  const verdict = verdictOf({ ...known, ...trust }, ownHash, chain, checkpoints);
-  return verdict.kind === 'unproven' ? verdict.kind : `${verdict.kind} ${verdict.checkpoint.seq}`;
+  const finality = finalityOf({ ...known, ...trust }, ownHash, chain, checkpoints);
+  return finality.kind === 'unproven'
+    ? finality.kind
+    : `${finality.kind} ${finality.checkpoint.seq}`;
 }

@@ -1,5 +1,5 @@
 /** The envelope that a simulated host posts to the mailbox, and its conversion into inputs for the receiving replica. */
-import { isSigner, type Trust, verdictOf } from '../../mailbox/finality.ts';
+import { isSigner, type Trust, finalityOf } from '../../mailbox/finality.ts';
 import type { MailInput } from '../../protocol/ready.ts';
 import {
   type ChainHash,
@@ -76,7 +76,7 @@ export function finalityFor(
   const entries = withEntries ? log.slice(seq) : [];
   const chain = { start: { seq, hash: log[seq - 1]?.hash ?? NO_HASH }, entries };
   const checkpoint = { kind: 'checkpoint', by, seq: log.length, hash } as const;
-  const verdict = verdictOf(trust, own[seq - 1]?.hash ?? NO_HASH, chain, [checkpoint]);
+  const verdict = finalityOf(trust, own[seq - 1]?.hash ?? NO_HASH, chain, [checkpoint]);
   if (verdict.kind === 'conflict') return 'conflict';
   const inputs: MailInput[] = [];
   if (verdict.kind === 'final') inputs.push({ kind: 'final', entries });

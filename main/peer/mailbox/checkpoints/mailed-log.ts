@@ -3,8 +3,8 @@ import { EntryBuffer } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   type Chain,
   isSigner,
-  type Verdict,
-  verdictOf,
+  type Finality,
+  finalityOf,
   type VerifiedCheckpoint,
 } from '../../../../shared/mailbox/finality.ts';
 import type { Letter, LogSegment } from '../../../../shared/mailbox/letter.ts';
@@ -93,20 +93,20 @@ export class MailedLog {
       if (!isSigner(directories.trust(), checkpoint.by) && ++strangers > UNKNOWN_SIGNERS_MAX)
         continue;
       const chain = this.#buffer.chainTo(checkpoint, runner.commitIndex);
-      const verdict = chain && this.#verdictOn(chain, checkpoints);
-      if (verdict?.kind === 'conflict')
-        this.#conflicts.set(keyOf(verdict.checkpoint), runner.commitIndex);
-      if (chain !== null && verdict?.kind === 'final')
-        this.commit(chain.entries, verdict.checkpoint.seq);
+      const finality = chain && this.#finalityOf(chain, checkpoints);
+      if (finality?.kind === 'conflict')
+        this.#conflicts.set(keyOf(finality.checkpoint), runner.commitIndex);
+      if (chain !== null && finality?.kind === 'final')
+        this.commit(chain.entries, finality.checkpoint.seq);
     }
   }
 
-  #verdictOn(chain: Chain, checkpoints: readonly VerifiedCheckpoint[], own?: OwnHashes): Verdict {
+  #finalityOf(chain: Chain, checkpoints: readonly VerifiedCheckpoint[], own?: OwnHashes): Finality {
     const { directories, history } = this.#deps;
     const { seq } = chain.start;
     const ownHash = own?.get(seq) ?? history.recentHashAt(seq);
     if (ownHash === undefined) return { kind: 'unproven' };
-    return verdictOf(directories.trust([...this.#welcomed]), ownHash, chain, checkpoints);
+    return finalityOf(directories.trust([...this.#welcomed]), ownHash, chain, checkpoints);
   }
 
   /** Commits proven entries up to `to`. Returns false if the log ends before the last of those. */
@@ -174,7 +174,7 @@ export class MailedLog {
     const chain = isWithinLog
       ? { start: checkpoint, entries: [] }
       : this.#buffer.chainTo(checkpoint, runner.commitIndex);
-    if (chain !== null && this.#verdictOn(chain, [checkpoint], own).kind === 'conflict')
+    if (chain !== null && this.#finalityOf(chain, [checkpoint], own).kind === 'conflict')
       return { kind: 'conflict', checkpoint, at: chain.start.seq };
     if (isWithinLog) return { kind: 'agrees', checkpoint };
     return { kind: seq <= (mailStore.data.voidTo[by] ?? 0) ? 'void' : 'ahead', checkpoint };

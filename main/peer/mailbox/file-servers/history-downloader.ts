@@ -10,7 +10,7 @@ import { isHashChain } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   type Chain,
   isSigner,
-  verdictOf,
+  finalityOf,
   type VerifiedCheckpoint,
 } from '../../../../shared/mailbox/finality.ts';
 import {
@@ -208,9 +208,9 @@ export class HistoryDownloader {
     const trust = directories.trust(
       isWelcome ? [...welcomedBy, pointer.checkpoint.by] : welcomedBy,
     );
-    const verdict = verdictOf(trust, ownHash, chain, checkpoints);
-    if (verdict.kind === 'final') received.trustedTo = verdict.checkpoint.seq;
-    if (verdict.kind === 'conflict' && verdict.checkpoint.by === from)
+    const finality = finalityOf(trust, ownHash, chain, checkpoints);
+    if (finality.kind === 'final') received.trustedTo = finality.checkpoint.seq;
+    if (finality.kind === 'conflict' && finality.checkpoint.by === from)
       testimony.onConflict(from, chain.start.seq, receivedAt);
     mailStore.scheduleSave();
     await mailStore.save();
