@@ -23,7 +23,7 @@ import {
 } from './server-state.ts';
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
-import { moveRoute, type MoveVerdict } from './move-route.ts';
+import { moveRoute, type MoveOutcome } from './move-route.ts';
 
 /** How soon an expired link of the first admin is replaced. */
 const RENEWAL_CHECK_MS = 60_000;
@@ -94,7 +94,7 @@ export class ClubHost {
    * The admin gives up her old server between the first request and the last. So a link that has once been accepted stays valid past its
    * expiry, and until this server has the group. A link has its invite's private key, so a matching key proves that the sender has the link.
    */
-  decideMove({ adminLink, inviteLink }: MoveRequest): MoveVerdict {
+  decideMove({ adminLink, inviteLink }: MoveRequest): MoveOutcome {
     const parsed = parseInvite(adminLink);
     if (!parsed.ok) return 'malformed';
     const { key } = parsed.value.bearerInvite.invite;

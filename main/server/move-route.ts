@@ -9,14 +9,14 @@ const BODY_BYTES_MAX = 8_192;
 export const MOVE_STATUS = { accepted: 204, malformed: 400, refused: 409, later: 503 } as const;
 const schema = v.object({ adminLink: v.string(), inviteLink: v.optional(v.string()) });
 
-export type MoveVerdict = keyof typeof MOVE_STATUS;
+export type MoveOutcome = keyof typeof MOVE_STATUS;
 
-export function moveRoute(decide: (request: MoveRequest) => MoveVerdict): PageRoute {
+export function moveRoute(decide: (request: MoveRequest) => MoveOutcome): PageRoute {
   return {
     answer(request, response) {
       if (request.url !== MOVE_PATH) return false;
-      const reply = (verdict: MoveVerdict): void =>
-        void response.writeHead(MOVE_STATUS[verdict], { connection: 'close' }).end();
+      const reply = (outcome: MoveOutcome): void =>
+        void response.writeHead(MOVE_STATUS[outcome], { connection: 'close' }).end();
       const onBody = (body: string): void => {
         const parsed = v.safeParse(schema, parseJson(body));
         reply(parsed.success ? decide(parsed.output) : 'malformed');
