@@ -41,8 +41,8 @@ export class TraceTimeline implements DiagramData {
   readonly frames: readonly TracedFrame[] = [];
   readonly narrative: readonly NarrativeItem[] = this.#narrator.narrative;
   readonly journeys = new JourneyTracker(this);
-  /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
-  readonly verdicts: readonly Timestamped<CheckResult>[] = [];
+  /** The invariant checkers' results, oldest first. Empty if no checker runs. */
+  readonly checkResults: readonly Timestamped<CheckResult>[] = [];
   /** Injected connection faults, oldest first. */
   readonly connectionFaults: readonly ConnectionFault[] = [];
   /** Times of notable events, ascending. */
@@ -77,7 +77,7 @@ export class TraceTimeline implements DiagramData {
         }
         break;
       case 'judged':
-        (this.verdicts as Timestamped<CheckResult>[]).push(event);
+        (this.checkResults as Timestamped<CheckResult>[]).push(event);
         break;
       case 'treats':
         (this.connectionFaults as ConnectionFault[]).push(event);
@@ -248,9 +248,12 @@ export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | unde
   return snapshots[partitionPoint(snapshots, (snapshot) => snapshot.at > at) - 1];
 }
 
-/** The checkers' verdict as of this time; undefined if no checker runs. */
-export function checkResultAt({ verdicts }: TraceTimeline, at: number): CheckResult | undefined {
-  return verdicts[partitionPoint(verdicts, (checkResult) => checkResult.at > at) - 1];
+/** The checkers' result as of this time; undefined if no checker runs. */
+export function checkResultAt(
+  { checkResults }: TraceTimeline,
+  at: number,
+): CheckResult | undefined {
+  return checkResults[partitionPoint(checkResults, (checkResult) => checkResult.at > at) - 1];
 }
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */
