@@ -54,23 +54,23 @@ interface MountedBanner {
 }
 
 /** The mounted banners. This is a store instead of a React context, because the browser peer mounts banners outside `App`. */
-const useMountedBanners = create<{ readonly claims: readonly MountedBanner[] }>(() => ({
-  claims: [],
+const useMountedBanners = create<{ readonly banners: readonly MountedBanner[] }>(() => ({
+  banners: [],
 }));
 
 /** Renders its children unless a more urgent banner is mounted. */
 export function Banner({ children, kind }: MountedBanner & { readonly children: ReactNode }) {
   useLayoutEffect(() => {
-    const claim = { kind };
-    useMountedBanners.setState(({ claims }) => ({ claims: [...claims, claim] }));
+    const banner = { kind };
+    useMountedBanners.setState(({ banners }) => ({ banners: [...banners, banner] }));
     return () =>
-      useMountedBanners.setState(({ claims }) => ({
-        claims: claims.filter((other) => other !== claim),
+      useMountedBanners.setState(({ banners }) => ({
+        banners: banners.filter((other) => other !== banner),
       }));
   }, [kind]);
   const isFirst = useMountedBanners(
-    ({ claims }) =>
-      PRIORITY.find((candidate) => claims.some((claim) => claim.kind === candidate)) === kind,
+    ({ banners }) =>
+      PRIORITY.find((candidate) => banners.some((banner) => banner.kind === candidate)) === kind,
   );
   return isFirst ? children : null;
 }
