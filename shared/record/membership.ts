@@ -188,7 +188,7 @@ export function decodeAdmission(content: Uint8Array): Admission | null {
   return decodeWhole(content, readAdmission);
 }
 
-/** The content of a revocation, a removal, a replacement, a claim or a retirement. */
+/** The content of a revocation, a removal, a replacement, an heir claim or a retirement. */
 export function encodeKey(key: string): Uint8Array {
   writer.reset();
   writer.key(key);

@@ -205,7 +205,7 @@ export class MembershipCommands {
       return badCommand('unknown-member', 'there is no such member');
     if (!group.roster.mayRemoveOrDemote(group.self, person)) return EARLIER_ADMIN_REJECTION;
     const { members } = status.current();
-    const isClaimed = replacedBy !== undefined && group.roster.claimOf(replacedBy) === person;
+    const isClaimed = replacedBy !== undefined && group.roster.heirClaimOf(replacedBy) === person;
     if (replacedBy !== undefined && !isClaimed && !canReplace(members, replacedBy, person))
       return badCommand('unknown-member', 'only a later member of the same name can replace them');
     const devices = group.roster.unretiredDevicesOf(person);

@@ -23,7 +23,7 @@ function olgas(
     excluded: new Map(),
     departed: new Set(),
     heirs: new Map(),
-    claimOf: () => undefined,
+    heirClaimOf: () => undefined,
   };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
   const directories = new Directories(group);

@@ -126,7 +126,7 @@ export class MemberDescriber {
     const heir = roster.heirs.get(roster.personOf(key));
     const replacedBy =
       heir ?? (removal && this.#deps.directories.replacements.replacementFor(removal));
-    const claimsToBe = roster.claimOf(roster.personOf(key));
+    const claimsToBe = roster.heirClaimOf(roster.personOf(key));
     const deviceId = this.#deps.directories.deviceProofs.of(key)?.id;
     const maker = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission?.invite
       .maker;

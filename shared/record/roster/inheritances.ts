@@ -16,7 +16,7 @@ export function isInheritanceRecord(body: Uint8Array): boolean {
 export class Inheritances {
   /** By the removed person. */
   readonly heirs = new Map<PersonKey, PersonKey>();
-  /** Each person's latest claim. */
+  /** Each person's latest heir claim. */
   readonly claims = new Map<PersonKey, PersonKey>();
   /** Each device's latest confirmation. */
   readonly #confirmations = new Map<
@@ -24,7 +24,7 @@ export class Inheritances {
     { readonly id: MessageId; readonly heir: PersonKey }
   >();
 
-  /** Takes a claim or a confirmation with a valid signature. */
+  /** Takes an heir claim or a confirmation with a valid signature. */
   apply({ author, body, id }: Message, roster: RosterState): void {
     const content = decodeRecord(body)?.content;
     const key = content === undefined ? null : decodeKey(content);

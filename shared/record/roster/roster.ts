@@ -177,7 +177,7 @@ export class Roster {
   }
 
   /** The earlier person who this one says that they are, by a final record. */
-  claimOf(person: PersonKey): PersonKey | undefined {
+  heirClaimOf(person: PersonKey): PersonKey | undefined {
     return this.#inheritances.claims.get(person);
   }
 
