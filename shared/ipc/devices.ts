@@ -1,8 +1,8 @@
 /** The IPC data types for the user's own devices: the list, and both sides of linking (docs/devices.md). */
 import type { GroupRef } from './contract.ts';
 
-/** Names one installation of the app, or one browser, in all groups. Only the user's own devices know it. */
-export type DeviceId = string;
+/** Names one installation of the app, or one browser, in all groups. Only the user's own devices know it, unlike the device id. */
+export type InstallationId = string;
 
 export const DEVICE_KINDS = ['computer', 'phone', 'browser'] as const;
 export type DeviceKind = (typeof DEVICE_KINDS)[number];
@@ -12,7 +12,7 @@ export const PAIRING_MEDIA = ['computer', 'wifi', 'site'] as const;
 export type PairingMedium = (typeof PAIRING_MEDIA)[number];
 
 export interface DeviceView {
-  readonly id: DeviceId;
+  readonly id: InstallationId;
   /** Empty, and `kind` null, for a device that has not introduced itself. */
   readonly name: string;
   readonly kind: DeviceKind | null;
@@ -25,7 +25,7 @@ export interface DeviceView {
   /** The number of groups that the device is invited to and has not joined yet. */
   readonly awaited: number;
   /** The devices that the listed device has linked, transitively. Never includes the local device. */
-  readonly descendants: readonly DeviceId[];
+  readonly descendants: readonly InstallationId[];
   /**
    * The user has confirmed the listed device: by linking it (on the local device, or on the device that linked the local device), or by
    * choosing to keep it when retiring other devices.

@@ -1,8 +1,8 @@
 /**
  * Besides its key in each group, a device has a device key, whose public half is its id. It signs a proof of each of
- * its group keys, so that neither another device nor a group forged by a thief can impersonate it.
+ * its group keys, so that neither another device nor a group forged by a thief can impersonate it. There are two such
+ * keys: that of the installation id, for the user's own devices, and that of the device id, for all members (../people/).
  */
-import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { deviceProofSignedBytes } from '../../../shared/record/device-proof.ts';
 import {
@@ -15,7 +15,7 @@ import type { DeviceProof } from './device-note.ts';
 
 /** `secret` is the Ed25519 private key, hex. */
 export interface DeviceKey {
-  readonly id: DeviceId;
+  readonly id: string;
   readonly secret: string;
 }
 

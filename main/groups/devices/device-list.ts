@@ -1,5 +1,5 @@
 /** Builds the rows of *My devices* from the rosters of all groups. A device is listed even if it has sent no profile. */
-import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
+import type { InstallationId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { DeviceState } from './device-store.ts';
@@ -9,13 +9,13 @@ import { isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 export function listDevices(
   state: DeviceState,
   all: readonly SyncedGroup[],
-  retired: ReadonlySet<DeviceId>,
+  retired: ReadonlySet<InstallationId>,
 ): readonly DeviceView[] {
   const awaited = all.flatMap(invitedDevicesIn);
   const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
   const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
   const ancestors = all.flatMap(ancestorsIn);
-  const rowOf = (id: DeviceId): DeviceView => {
+  const rowOf = (id: InstallationId): DeviceView => {
     const known = state.devices[id];
     const profile = id === state.self.id ? state.self : known;
     const entries = all.flatMap((membership) =>
@@ -64,7 +64,7 @@ export function invitedDevicesIn({
   ownDevices,
   peer,
   syncState,
-}: SyncedGroup): readonly DeviceId[] {
+}: SyncedGroup): readonly InstallationId[] {
   if (Object.keys(syncState.issued).length === 0) return [];
   const usedOrUsable = peer.devices
     .invites()
@@ -77,7 +77,7 @@ export function invitedDevicesIn({
  * This device, the device that linked it, the one that linked that, and so on. Empty unless the user has requested the group on this
  * device, with a link or a recovery file.
  */
-function ancestorsIn({ ownDevices, syncState, status }: SyncedGroup): readonly DeviceId[] {
+function ancestorsIn({ ownDevices, syncState, status }: SyncedGroup): readonly InstallationId[] {
   if (syncState.offeredBy.length > 0) return [];
   const lineage = new Set([status.key]);
   for (const linked of lineage)
@@ -86,7 +86,7 @@ function ancestorsIn({ ownDevices, syncState, status }: SyncedGroup): readonly D
 }
 
 /** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
-function descendantsOf(id: DeviceId, all: readonly SyncedGroup[]): readonly DeviceId[] {
+function descendantsOf(id: InstallationId, all: readonly SyncedGroup[]): readonly InstallationId[] {
   const found = new Set([id]);
   for (const maker of found) {
     for (const { ownDevices, siblings } of all) {

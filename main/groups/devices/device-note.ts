@@ -1,5 +1,5 @@
 /** The messages of multi-device sync: sealed notes in the channel `devices`. */
-import { DEVICE_KINDS, type DeviceId } from '../../../shared/ipc/devices.ts';
+import { DEVICE_KINDS, type InstallationId } from '../../../shared/ipc/devices.ts';
 import { integer, key, shortString, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { groupSchema } from '../settings/settings-schema.ts';
@@ -11,14 +11,14 @@ import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 
 /** An Ed25519 public key: see device-key.ts. */
-export const deviceId = key;
+export const installationId = key;
 /** An Ed25519 signature in base64url. */
 const proof = v.pipe(v.string(), v.regex(/^[\w-]{86}$/));
 const seq = integer(0, Number.MAX_SAFE_INTEGER);
 const groupId = groupSchema.entries.group;
 
 export const profileSchema = v.object({
-  id: deviceId,
+  id: installationId,
   name: v.pipe(v.string(), v.maxLength(NAME_BYTES_MAX)),
   kind: v.picklist(DEVICE_KINDS),
   /** The device is a browser peer loaded from the website. It can reach only groups that use the mailbox. */
@@ -39,7 +39,7 @@ export const vouchedSchema = v.object({
 
 export type VouchedProfile = v.InferOutput<typeof vouchedSchema>;
 
-export const deviceProofSchema = v.object({ id: deviceId, proof });
+export const deviceProofSchema = v.object({ id: installationId, proof });
 
 /** A device's signature that proves that it owns a key in a group. */
 export type DeviceProof = v.InferOutput<typeof deviceProofSchema>;
@@ -60,7 +60,7 @@ export const groupOfferSchema = v.object({
   /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own proof. */
   keys: v.optional(v.record(key, deviceProofSchema)),
   /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */
-  offeredBy: v.optional(v.array(deviceId)),
+  offeredBy: v.optional(v.array(installationId)),
   marks: v.optional(readMarksSchema),
   choices: v.optional(syncedMutesSchema),
 });
@@ -79,7 +79,7 @@ export const OFFERED_BY_MAX = 16;
 
 /** Appends `sender`, the device whose note has carried the offer, to the offer's provenance. */
 export function withProvenance<Offer extends Pick<GroupOffer, 'offeredBy'>>(
-  sender: DeviceId,
+  sender: InstallationId,
   offer: Offer,
 ): Offer {
   return { ...offer, offeredBy: [...(offer.offeredBy ?? []), sender].slice(-OFFERED_BY_MAX) };

@@ -4,7 +4,7 @@
  */
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import type { InstallationId } from '../../../shared/ipc/devices.ts';
 import { canPostMail } from '../../../shared/mailbox/availability.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
@@ -32,7 +32,7 @@ export class DeviceRetirer {
    * Retires devices in all groups, and resolves with the groups that have refused. All open device links are revoked,
    * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
-  async retire(ids: readonly DeviceId[]): Promise<readonly SyncedGroup[]> {
+  async retire(ids: readonly InstallationId[]): Promise<readonly SyncedGroup[]> {
     const { deviceStore, syncedGroups } = this.#deps;
     deviceStore.addRetired(ids);
     const all = syncedGroups.allIncludingUnshared();
@@ -59,7 +59,10 @@ export class DeviceRetirer {
     return all.filter((_, index) => areDone[index] !== true);
   }
 
-  async #enforceIn(membership: SyncedGroup, retired: ReadonlySet<DeviceId>): Promise<boolean> {
+  async #enforceIn(
+    membership: SyncedGroup,
+    retired: ReadonlySet<InstallationId>,
+  ): Promise<boolean> {
     const { session, ownDevices, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
     const toRetire = ownDevices.filter(
@@ -135,7 +138,7 @@ export function abandonedKeysIn(
 /** Revokes the recovery invites that the lost devices made or used. They survive a retirement, so a thief could rejoin with them. */
 async function revokeHeldRecoveryInvites(
   membership: SyncedGroup,
-  ids: readonly DeviceId[],
+  ids: readonly InstallationId[],
 ): Promise<void> {
   const lost = membership.ownDevices.filter(({ device }) => ids.includes(device));
   if (lost.length === 0) return;

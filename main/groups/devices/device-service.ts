@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type {
-  DeviceId,
+  InstallationId,
   DevicesView,
   LeftOutGroup,
   PairingMedium,
@@ -104,7 +104,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   /** See `GroupOffer.offeredBy`. */
-  offeredBy(ref: GroupRef): readonly DeviceId[] {
+  offeredBy(ref: GroupRef): readonly InstallationId[] {
     return this.#deviceStore.state.groups[ref]?.offeredBy ?? [];
   }
 

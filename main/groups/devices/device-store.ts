@@ -6,7 +6,7 @@ import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   deviceProofSchema,
-  deviceId,
+  installationId,
   type GroupOffer,
   groupOfferSchema,
   profileSchema,
@@ -17,7 +17,7 @@ import { DEVICES_FILE } from './device-service-deps.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
-import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import type { InstallationId } from '../../../shared/ipc/devices.ts';
 
 const knownDeviceSchema = v.object({
   ...vouchedSchema.entries,
@@ -32,9 +32,9 @@ const groupStateSchema = v.object({
   /** The verified proofs of the user's keys. */
   keys: v.record(v.string(), deviceProofSchema),
   /** Maps the key of each invite that this device has made to the device that it was made for. */
-  issued: v.record(v.string(), deviceId),
+  issued: v.record(v.string(), installationId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
-  offeredBy: v.array(deviceId),
+  offeredBy: v.array(installationId),
   choices: syncedMutesSchema,
   /** The state that was last sent to the other devices. */
   told: v.object({
@@ -51,7 +51,7 @@ const stateSchema = v.object({
   self: profileSchema,
   /** The private half of `self.id`. */
   secret: key,
-  devices: v.record(deviceId, knownDeviceSchema),
+  devices: v.record(installationId, knownDeviceSchema),
   /** The devices that the user has retired on this device. */
   retired: v.array(v.string()),
   /** By `GroupRef`. */
@@ -156,7 +156,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   }
 
   /** Ignores this device's own id. */
-  addRetired(ids: readonly DeviceId[]): void {
+  addRetired(ids: readonly InstallationId[]): void {
     const { retired, self } = this.data;
     this.#update({ retired: [...new Set([...retired, ...ids])].filter((id) => id !== self.id) });
   }

@@ -3,7 +3,7 @@
  * offered-groups.ts is the receiving side.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import type { InstallationId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { shortNameOf } from '../../../shared/names.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -95,7 +95,7 @@ export async function revokeUnneededInvites(
 ): Promise<void> {
   const { trusts } = deps.syncedGroups.trust(all);
   for (const membership of all) {
-    const hasJoinedWithOther = (id: DeviceId, invite: string): boolean =>
+    const hasJoinedWithOther = (id: InstallationId, invite: string): boolean =>
       membership.ownDevices.some(
         ({ device, invitedWith }) => device === id && invitedWith !== invite,
       );
@@ -128,7 +128,7 @@ export async function announceLeaving(
 /** Revokes the still usable invites that this device has issued to other devices, if `shouldRevoke` returns true for them. */
 export async function revokeIssued(
   membership: SyncedGroup,
-  shouldRevoke: (device: DeviceId, invite: string) => boolean,
+  shouldRevoke: (device: InstallationId, invite: string) => boolean,
 ): Promise<void> {
   const { syncState } = membership;
   if (Object.keys(syncState.issued).length === 0) return;
@@ -144,7 +144,10 @@ export async function revokeIssued(
  * Whether this device is responsible for inviting `device`. True if this device is the user's oldest in the group. Also true if it has
  * invited `device` before, because the oldest device may not know that `device` exists.
  */
-function isInviter({ ownDevices, syncState, status }: SyncedGroup, device: DeviceId): boolean {
+function isInviter(
+  { ownDevices, syncState, status }: SyncedGroup,
+  device: InstallationId,
+): boolean {
   return (
     ownDevices.find((member) => !isFormerMember(member))?.key === status.key ||
     Object.values(syncState.issued).includes(device)
@@ -152,14 +155,14 @@ function isInviter({ ownDevices, syncState, status }: SyncedGroup, device: Devic
 }
 
 /** The groups that carry notes to a device: those shared with it that are most likely to deliver. */
-function carriersTo(id: DeviceId, all: readonly SyncedGroup[]): readonly SyncedGroup[] {
+function carriersTo(id: InstallationId, all: readonly SyncedGroup[]): readonly SyncedGroup[] {
   const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
   return rankedForDelivery(shared).slice(0, CARRIERS_MAX);
 }
 
 async function sendToDevice(
   note: DeviceNote,
-  id: DeviceId,
+  id: InstallationId,
   carriers: readonly SyncedGroup[],
 ): Promise<void> {
   for (const { peer, siblings } of carriers) {

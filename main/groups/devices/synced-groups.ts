@@ -1,7 +1,7 @@
 /** The user's open groups as the device code sees them: which member is which of the user's devices. */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
+import type { InstallationId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -15,7 +15,7 @@ import { type Trust, trustOf } from './trust.ts';
 /** One of the user's devices in one group. */
 export interface UserDevice extends MemberDevice {
   /** The device's id; the member's key until the device is identified. */
-  readonly device: DeviceId;
+  readonly device: InstallationId;
 }
 
 export interface SyncedGroup extends ActiveMembership {
@@ -89,7 +89,7 @@ export class SyncedGroups {
 function identifyDevices(
   status: PeerStatus,
   state: GroupSyncState,
-  self: DeviceId,
+  self: InstallationId,
 ): readonly UserDevice[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
@@ -106,7 +106,7 @@ function identifyDevices(
 }
 
 /** Whether a device has left every group that it was in. */
-export function hasLeftAllGroups(id: DeviceId, all: readonly SyncedGroup[]): boolean {
+export function hasLeftAllGroups(id: InstallationId, all: readonly SyncedGroup[]): boolean {
   const entries = all.flatMap(({ ownDevices }) => ownDevices.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }

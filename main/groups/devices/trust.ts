@@ -6,7 +6,7 @@
  * another one. The same goes for groups offered by a device that is known only from untrusted groups. A group stays untrusted when
  * another device passes the offer on.
  */
-import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import type { InstallationId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -17,15 +17,15 @@ export interface Trust {
    * The devices that the user has retired, here or on another device. A retirement by an admin, or after a departure, holds
    * only in its group.
    */
-  readonly retired: ReadonlySet<DeviceId>;
-  /** Takes a device id or one of its group keys. A trusted device's notes are applied, and it is invited to groups. */
-  readonly trusts: (device: DeviceId) => boolean;
+  readonly retired: ReadonlySet<InstallationId>;
+  /** Takes an installation id or a key in a group. A trusted device's notes are applied, and it is invited to groups. */
+  readonly trusts: (device: InstallationId) => boolean;
 }
 
 type KnownDevices = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
 interface GroupDevices {
-  readonly ownDevices: readonly (MemberDevice & { readonly device: DeviceId })[];
+  readonly ownDevices: readonly (MemberDevice & { readonly device: InstallationId })[];
   readonly syncState: Pick<GroupSyncState, 'offeredBy'>;
   readonly status: PeerStatus;
 }
@@ -43,21 +43,24 @@ export function trustOf(known: KnownDevices, all: readonly GroupDevices[]): Trus
   return trustGiven(new Set([...provisional.retired, ...retiredInTrustedGroups]), known, all);
 }
 
-function retiredIn({ ownDevices, status }: Omit<GroupDevices, 'syncState'>): readonly DeviceId[] {
+function retiredIn({
+  ownDevices,
+  status,
+}: Omit<GroupDevices, 'syncState'>): readonly InstallationId[] {
   return ownDevices
     .filter(({ departed, retired }) => retired === true && departed !== true)
     .flatMap(({ device, excludedBy }) => (excludedBy === personKeyOf(status) ? device : []));
 }
 
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
-function hasLeftEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
+function hasLeftEverywhere(id: InstallationId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ ownDevices }) => ownDevices.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(isFormerMember);
 }
 
 /** Computes the trusted devices as a fixed point: trust spreads from vouched devices through the groups that trusted devices have offered. */
 function trustGiven(
-  retired: ReadonlySet<DeviceId>,
+  retired: ReadonlySet<InstallationId>,
   known: KnownDevices,
   all: readonly GroupDevices[],
 ): Trust {

@@ -43,7 +43,7 @@ const schema = v.object({
   isSoleAdminDismissed: v.optional(v.boolean()),
   /** The refs of the groups in which the user has dismissed the question to the only admin. */
   staysSoleAdmin: v.optional(v.array(v.string())),
-  /** This data folder began as a copy of another device's, and its device id has since been renewed. */
+  /** This data folder began as a copy of another device's, and its installation id has since been renewed. */
   isCopy: v.optional(v.boolean()),
   /** Replaces `file.withheld` after `recovery.json` was found damaged: the refs of all groups that this device had at that time. */
   withheld: v.optional(v.array(v.string())),

@@ -43,7 +43,7 @@ export function openStoragePort(folder: string, tail: TailLimits, disk: number):
   return { ...portOver(port), closed, terminate };
 }
 
-/** The device id of a folder, or of its nearest existing ancestor. */
+/** The file system (`st_dev`) of a folder, or of its nearest existing ancestor. */
 export async function diskOf(folder: string): Promise<number> {
   try {
     return (await stat(folder)).dev;

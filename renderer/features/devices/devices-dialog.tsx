@@ -2,7 +2,12 @@
 import { Globe, Laptop, type LucideIcon, ShieldQuestion, Smartphone } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { DeviceId, DeviceKind, DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
+import type {
+  InstallationId,
+  DeviceKind,
+  DevicesView,
+  DeviceView,
+} from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -21,7 +26,7 @@ const ICONS: Readonly<Record<DeviceKind, LucideIcon>> = {
 
 export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   const devices = useChat(({ app }) => app.devices);
-  const [retiring, setRetiring] = useState<DeviceId | null>(null);
+  const [retiring, setRetiring] = useState<InstallationId | null>(null);
   if (devices === undefined) return null;
   const { leftOut, list, initiator } = devices;
   if (initiator !== null)
@@ -49,7 +54,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
 /** The actions below the device list, or the progress while this device retires itself. */
 function DeviceActions(props: {
   readonly devices: DevicesView;
-  readonly onRetire: (id: DeviceId) => void;
+  readonly onRetire: (id: InstallationId) => void;
 }) {
   const { retireSelf, shareGroups } = useActions();
   const { retiringFrom, list, withheld } = props.devices;

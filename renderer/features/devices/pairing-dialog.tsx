@@ -2,7 +2,11 @@
 import { useState } from 'react';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { DeviceId, DevicesView, PairingInitiatorView } from '../../../shared/ipc/devices.ts';
+import type {
+  InstallationId,
+  DevicesView,
+  PairingInitiatorView,
+} from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
@@ -16,7 +20,7 @@ import { deviceName, LeftOutGroups, PairingNumber, usePhoneLinkLabel } from './d
 interface OfferProps {
   readonly devices: DevicesView;
   readonly offer: PairingInitiatorView;
-  readonly onRetire: (id: DeviceId) => void;
+  readonly onRetire: (id: InstallationId) => void;
 }
 
 /** Closing the dialog keeps an unused link valid, but refuses a device that awaits confirmation. */

@@ -1,7 +1,7 @@
 /** The confirmations before another device, or this one, is retired. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
+import type { InstallationId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
@@ -16,7 +16,7 @@ export function RetireDialog(props: {
 }) {
   const { all, device, onClose } = props;
   const { retireDevices } = useActions();
-  const [ticks, setTicks] = useState<Readonly<Record<DeviceId, boolean>>>({});
+  const [ticks, setTicks] = useState<Readonly<Record<InstallationId, boolean>>>({});
   const texts = t.devices.retire;
   const suspects = all.filter(
     ({ id, isSelf, isVouched }) =>
