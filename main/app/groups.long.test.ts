@@ -464,7 +464,7 @@ describe('joining', () => {
     const to = { groupId: group, groupName: 'Old friends', seeds: [form.seed] };
     const inviteLink = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
-    const card = { name: 'Old friends', crossDeviceId: '01'.repeat(16), problem: null };
+    const card = { name: 'Old friends', sharedId: '01'.repeat(16), problem: null };
     expect(controller.view().groups).toMatchObject([card]);
   });
 

@@ -10,12 +10,12 @@ function chatById({ direct }: AppView, id: string | undefined): DirectChatView |
 }
 
 export function directChatOf(app: AppView, ref: GroupRef): DirectChatView | undefined {
-  return chatById(app, app.groups.find((card) => card.ref === ref)?.crossDeviceId);
+  return chatById(app, app.groups.find((card) => card.ref === ref)?.sharedId);
 }
 
 /** The selected chat, or the invitation on screen. */
 export function shownDirectChat({ app }: ChatState): DirectChatView | undefined {
-  return chatById(app, app.shownInvitation ?? selectedGroup(app)?.crossDeviceId);
+  return chatById(app, app.shownInvitation ?? selectedGroup(app)?.sharedId);
 }
 
 /** The id of the direct chat on screen while the user awaits admission to it; otherwise null. A refused join has its own screen. */
@@ -27,7 +27,7 @@ export function chatAwaitingAdmissionId({ app, phase }: ChatState): string | nul
     phase.kind === 'joining'
       ? phase.mail !== 'refused'
       : phase.kind === 'loading' && card.phase === 'joining';
-  return awaitsAdmission ? card.crossDeviceId : null;
+  return awaitsAdmission ? card.sharedId : null;
 }
 
 /** The URL of a person's picture in the group where the chat began; null without one. */

@@ -15,14 +15,14 @@ import {
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 test('a group has the same colour for all members, whatever other groups they are in', () => {
-  const lake = { crossDeviceId: 'c0ffee00c0ffee00', name: 'Lake weekend' };
+  const lake = { sharedId: 'c0ffee00c0ffee00', name: 'Lake weekend' };
   const [ann, ben] = ['a', 'b'].map((ref) => groupCard({ ...lake, ref }));
-  const lab = groupCard({ ref: 'lab', crossDeviceId: '0123456789abcdef' });
+  const lab = groupCard({ ref: 'lab', sharedId: '0123456789abcdef' });
   const colour = (ref: string, ...groups: Parameters<typeof groupColours>[0]) =>
     groupColours(groups).get(ref);
   expect(ann && colour('a', ann)).toBe(ben && colour('b', lab, ben));
   // Two groups whose ids are not known yet get different colours.
-  const joining = ['x', 'y'].map((ref) => groupCard({ ref, crossDeviceId: '' }));
+  const joining = ['x', 'y'].map((ref) => groupCard({ ref, sharedId: '' }));
   expect(new Set(groupColours(joining).values()).size).toBe(2);
 });
 

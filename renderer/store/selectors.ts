@@ -414,8 +414,7 @@ export function otherGroups({ app }: ChatState): readonly GroupCard[] {
 
 /** Group colours. All members see the same one, unless it collides with another of their groups. */
 export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef, number> {
-  const idOf = ({ crossDeviceId, ref }: GroupCard): string =>
-    crossDeviceId === '' ? ref : crossDeviceId;
+  const idOf = ({ sharedId, ref }: GroupCard): string => (sharedId === '' ? ref : sharedId);
   const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
   const colours = coloursOf([...new Set(byAge.map(idOf))]);
   return new Map(

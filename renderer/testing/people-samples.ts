@@ -9,9 +9,7 @@ import { appView, groupCard, keyOf, member, status } from './samples.ts';
 export function appWithPeople(people: Partial<PeopleView> = {}): AppView {
   const names = { here: 'Rowing club', board: 'Committee', choir: 'Choir' };
   return appView({
-    groups: Object.entries(names).map(([ref, name]) =>
-      groupCard({ ref, name, crossDeviceId: ref }),
-    ),
+    groups: Object.entries(names).map(([ref, name]) => groupCard({ ref, name, sharedId: ref })),
     people: { invitations: [], sent: [], warnings: [], ...people },
   });
 }

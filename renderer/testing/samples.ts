@@ -212,7 +212,7 @@ export function startView(part: Partial<StartView> = {}): StartView {
 export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
   return {
     ref: 'here',
-    crossDeviceId: 'c0ffee00c0ffee00',
+    sharedId: 'c0ffee00c0ffee00',
     name: 'Ben Okafor and Chiara',
     phase: 'open',
     problem: null,

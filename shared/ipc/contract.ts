@@ -95,7 +95,7 @@ export interface StartView {
 export interface GroupCard {
   readonly ref: GroupRef;
   /** The id by which other devices name the group, hex: its origin or, while joining, the invite's group id. Empty before either is known. */
-  readonly crossDeviceId: string;
+  readonly sharedId: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
   /** For the search in the group list; absent if there is none. */

@@ -53,9 +53,7 @@ export function decodeLastScreen(
   try {
     const { app, refs, build: writer } = JSON.parse(first, reviveBytes) as Header;
     if (writer !== build) return null;
-    const named = app.groups.find(
-      ({ crossDeviceId, ref }) => tapped === ref || tapped === crossDeviceId,
-    );
+    const named = app.groups.find(({ sharedId, ref }) => tapped === ref || tapped === sharedId);
     const selected = tapped === null ? refs[0] : named?.ref;
     if (selected === undefined) return null;
     const line = lines[refs.indexOf(selected)] ?? 'null';

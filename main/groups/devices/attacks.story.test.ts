@@ -83,7 +83,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   const desktop = await linkedApp('Desktop', laptop);
   await thief.startGroup('Plant');
   const { link } = valueOf(await peerIn(thief, 'Plant').devices.makeInvite({ kind: 'link' }));
-  const groups = [{ group: thief.card('Plant').crossDeviceId, invite: link, name: 'Ada' }];
+  const groups = [{ group: thief.card('Plant').sharedId, invite: link, name: 'Ada' }];
   await thief.quit();
   const note = encodeNote({ kind: 'groups', groups });
   await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
@@ -124,7 +124,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
 /** The stolen laptop offers the desktop a group of the thief's. */
 async function plant(laptop: TestApp, desktop: TestApp, thief: TestApp, keys = {}) {
   const { link } = valueOf(await peerIn(thief, 'Plant').devices.makeInvite({ kind: 'link' }));
-  const groups = [{ group: thief.card('Plant').crossDeviceId, invite: link, name: 'Ada', keys }];
+  const groups = [{ group: thief.card('Plant').sharedId, invite: link, name: 'Ada', keys }];
   const note = encodeNote({ kind: 'groups', groups });
   await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
 }
@@ -179,7 +179,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   await meet('Later', ben, desktop);
   await until(() => expect(phone.groupNames).toEqual(['Choir', 'Later']));
   const sent = (await planted.notes.read('devices')).map(({ content }) => Buffer.from(content));
-  expect(sent.join()).not.toContain(desktop.card('Later').crossDeviceId);
+  expect(sent.join()).not.toContain(desktop.card('Later').sharedId);
 });
 
 test('after the retirement, a chat that the thief has begun is not the one with Ben, and a false read mark goes', async () => {
@@ -207,7 +207,7 @@ async function chatOf(sender: TestApp, isDirect = true) {
   valueOf(
     await peer.direct.begin({ group: new Uint8Array(16), person: 'a'.repeat(64), name: 'Ada' }),
   );
-  const via = { origin: sender.card('Choir').crossDeviceId, status: sender.status('Choir') };
+  const via = { origin: sender.card('Choir').sharedId, status: sender.status('Choir') };
   const note = {
     kind: 'invitation',
     link: peer.direct.link(),

@@ -200,7 +200,7 @@ describe('staying in step', () => {
     const { key } = desktop.status('Choir');
     const left = encodeNote({
       kind: 'left',
-      group: desktop.card('Choir').crossDeviceId,
+      group: desktop.card('Choir').sharedId,
       keys: [key],
     });
     await ben.notes.write('devices', left, { to: [key] });

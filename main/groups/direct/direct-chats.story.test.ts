@@ -38,7 +38,7 @@ test('who deletes a chat while the other is away tells them in their group, and 
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   valueOf(await answer(ben, 'accept'));
   await untilChatting(ada, ben, ['first']);
-  const [old, chat] = [ada.group('Ben').ref, ada.card('Ben').crossDeviceId];
+  const [old, chat] = [ada.group('Ben').ref, ada.card('Ben').sharedId];
   const hasLeft = () => partnerOf(ada.manager.get(old).lastStatus)?.departed === true;
 
   const to = [ada.status('Choir').key];

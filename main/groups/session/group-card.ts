@@ -57,7 +57,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
-    crossDeviceId: settings?.origin ?? target?.groupId ?? '',
+    sharedId: settings?.origin ?? target?.groupId ?? '',
     name: title === '' ? standInTitle(source) : title + (settings?.titleSuffix ?? ''),
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),

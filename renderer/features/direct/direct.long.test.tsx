@@ -100,7 +100,7 @@ test('an invitation opens as a chat, with the question in place of the composer'
 
 test('an accepted chat has faces, ticks and a composer before it opens, and loses no answer meanwhile', async () => {
   const card = groupCard({
-    crossDeviceId: 'c',
+    sharedId: 'c',
     name: ben.name,
     phase: 'joining',
     isDirect: true,

@@ -122,7 +122,7 @@ function ListContent(props: {
   );
   // An accepted invitation stays in `invitations` for a moment after its group has appeared; don't list both.
   const invitations = (direct?.invitations ?? []).filter(
-    ({ chat }) => query === '' && !groups.some(({ crossDeviceId }) => crossDeviceId === chat),
+    ({ chat }) => query === '' && !groups.some(({ sharedId }) => sharedId === chat),
   );
   const archived = query === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (

@@ -52,7 +52,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     },
     async leaveGroup(args) {
       const { groups } = await inWorker.getApp({});
-      const id = groups.find(({ ref }) => ref === args.group)?.crossDeviceId ?? '';
+      const id = groups.find(({ ref }) => ref === args.group)?.sharedId ?? '';
       trackJoined(base64UrlOf(bytesOfHex(id)), false);
       return inWorker.leaveGroup(args);
     },

@@ -36,7 +36,7 @@ function followMessage(
 ): () => void {
   // A direct chat's push carries the group id, not the local `GroupRef`, so both are matched.
   const isInGroup = ({ app }: ChatState): boolean =>
-    app.selected === group || selectedGroup(app)?.crossDeviceId === group;
+    app.selected === group || selectedGroup(app)?.sharedId === group;
   let lastStep = '';
   const once = (step: string, run: () => void): void => {
     if (step === lastStep) return;

@@ -27,7 +27,7 @@ function cacheOf(snapshots) {
     write: (bytes) => void (disk.text += new TextDecoder().decode(bytes)),
   };
   const refs = Object.keys(snapshots);
-  const groups = refs.map((ref) => groupCard({ ref, crossDeviceId: `id of ${ref}` }));
+  const groups = refs.map((ref) => groupCard({ ref, sharedId: `id of ${ref}` }));
   const writer = new LastScreenWriter(file, {
     build: 'this build',
     app: () => appView({ groups, start: startView({ inviteLink: 'a secret link' }) }),

@@ -86,6 +86,6 @@ export function untilChatting(a: TestApp, b: TestApp, texts: readonly string[]):
       expect(app.texts(name).toSorted()).toEqual(texts);
       expect(app.group(name).snapshot().pending).toEqual([]);
     }
-    expect(a.card(b.name).crossDeviceId).toBe(b.card(a.name).crossDeviceId);
+    expect(a.card(b.name).sharedId).toBe(b.card(a.name).sharedId);
   });
 }
