@@ -1,4 +1,4 @@
-/** Mutation testing of the rules of recovery: the model fails without any one of them. */
+/** Mutation testing of the rules of restore and repair: the model fails without any one of them. */
 import { readFileSync } from 'node:fs';
 import { RECOVERY_MUTANTS } from '../../shared/sim/recovery/mutants.ts';
 import { sampleOf } from '../setup/sample.ts';

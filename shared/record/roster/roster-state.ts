@@ -291,7 +291,7 @@ export class RosterState {
     this.#admins = null;
   }
 
-  /** Whether the invite's maker is still entitled to admit: it is a member, or has recorded the invite for recovery. */
+  /** Whether the invite's maker is still entitled to admit: it is a member, or has recorded it as a recovery invite. */
   isMakerEntitled({ device, key, maker }: Invite): boolean {
     if (this.isAuthorised(maker)) return true;
     const known = this.invites.get(key);
