@@ -182,6 +182,17 @@ export function forgetLostWinner(s: ReplicaState): void {
   markStatusDirty(s);
 }
 
+/** A winner that follows another peer has given up. While it is awaited, this peer's testimony says nothing about the leader (T16). */
+export function forgetWinnerThatFollows(
+  s: ReplicaState,
+  from: PeerId,
+  { leader }: Heartbeat,
+): void {
+  if (s.candidacy.winner?.id !== from || leader === null || leader === from) return;
+  forgetWinner(s);
+  markStatusDirty(s);
+}
+
 export function forgetWinner(s: ReplicaState): void {
   (s.candidacy as Candidacy).winner = null;
 }

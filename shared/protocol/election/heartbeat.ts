@@ -15,7 +15,7 @@ import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { isSource, isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
-import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
+import { clearElectionDelay, extendWaitForWinner, forgetWinnerThatFollows } from './candidacy.ts';
 import { checkDeadLinks } from './dead-links.ts';
 import {
   hasFullRate,
@@ -26,7 +26,7 @@ import {
 } from './heartbeat-rate.ts';
 import { trackGroupActivity } from './idle.ts';
 import { isOtherWait } from './lead-wait.ts';
-import { backlogMs, deadAfterMs } from './links.ts';
+import { backlogMs, deadAfterMs, lateMs, unheardMs } from './links.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import { keepDeputiesInformed, onTestimony, takeTestimony } from './witnesses.ts';
@@ -181,6 +181,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
   if (heartbeat.echo !== null) peer.delay.onEcho(s.now, heartbeat.echo);
   if (s.hasDiverged || peer.diverged) return;
+  forgetWinnerThatFollows(s, peer.id, heartbeat);
   if (heartbeat.testimony !== null) onTestimony(s, peer, heartbeat.testimony);
   learnLeader(s, peer, heartbeat);
   if (line !== null && line.missedMs >= deadAfterMs(s)) checkDeadLinks(s);
@@ -224,13 +225,24 @@ function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): vo
 
 /**
  * A non-voter never campaigns, so no REFUSE names the leader to it. It follows its peers' leader indirectly; otherwise
- * its messages would stay pending until it has a direct connection.
+ * its messages would stay pending until it has a direct connection. So does a voter that hears the leader without being
+ * heard: the leader is alive, and the voter's turn to campaign may be seconds away (T17).
  */
 function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
   const indirect = leaderThrough(s, peer);
-  if (indirect === null || !peer.isConnected || isSelfVoter(s)) return;
+  if (indirect === null || !peer.isConnected) return;
+  if (isSelfVoter(s) && !isUnheardBy(s, indirect.id)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
   becomeFollowing(s, indirect);
+}
+
+function isUnheardBy(s: ReplicaState, leader: PeerId): boolean {
+  const peer = s.peers.get(leader);
+  if (peer === undefined || s.attempt !== null || s.candidacy.winner !== null) return false;
+  const isLeading = peer.heartbeat?.established === true && peer.heartbeat.leader === leader;
+  return (
+    isLeading && !peer.hearsUs && lateMs(s, peer) === 0 && unheardMs(s, peer) > s.config.heartbeatMs
+  );
 }
 
 /**

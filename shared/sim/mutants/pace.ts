@@ -291,6 +291,29 @@ export const paceMutants: readonly Mutant[] = [
     scheduleBudget: null,
   },
   {
+    name: 'winner-is-awaited-although-it-follows',
+    breaks: 'A peer stops waiting for a winner that follows another peer (T16).',
+    script: 'pace/winner-that-follows-is-forgotten.txt',
+    edits: [
+      {
+        file: 'election/heartbeat.ts',
+        find: '  forgetWinnerThatFollows(s, peer.id, heartbeat);\n',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'unheard-voter-must-campaign',
+    breaks:
+      'A voter that the leader does not hear follows through a witness without a pre-vote (T17).',
+    script: 'pace/unheard-voter-needs-no-campaign.txt',
+    edits: [
+      { file: 'election/heartbeat.ts', find: ' && !isUnheardBy(s, indirect.id)', replace: '' },
+    ],
+    scheduleBudget: null,
+  },
+  {
     name: 'leader-links-slow-down',
     breaks: "Delay slows the heartbeats on a leader's links only to the quiet rate (T10).",
     script: 'pace/slow-spell-leaves-links-watched.txt',
