@@ -28,6 +28,21 @@ function closeWindow({ electron }: AppDriver): Promise<void> {
   return electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
 }
 
+/**
+ * Playwright emulates focus even in a hidden window. The renderer would mark messages as read there, which withdraws the group's
+ * notification. This makes it lose the focus while hidden, as it does without Playwright.
+ */
+function blurWhileHidden({ electron }: AppDriver): Promise<void> {
+  return electron.evaluate(({ BrowserWindow }) => {
+    const [window] = BrowserWindow.getAllWindows();
+    const dispatch = (type: 'blur' | 'focus') =>
+      void window.webContents.executeJavaScript(
+        `document.hasFocus = () => ${type === 'focus'}; dispatchEvent(new Event('${type}'))`,
+      );
+    window.on('hide', () => dispatch('blur')).on('show', () => dispatch('focus'));
+  });
+}
+
 function isVisible({ electron }: AppDriver): Promise<boolean | undefined> {
   return electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible());
 }
@@ -68,18 +83,20 @@ test.runIf(canPlay)(
     await app.page.getByText(t.delivery.sending).waitFor();
     await app.saveScreenshots('waiting-at-the-door');
     await desktop.until(/^icon /);
+    await blurWhileHidden(app);
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.stillRunning.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     const ben = await cluster.startPeer(1);
     const admitted = await desktop.until(like(`Lake weekend | ${t.joining.isIn}`));
-    desktop.writeLine(`click ${admitted.split(' ')[1]}`);
-    await expect.poll(() => isVisible(app)).toBe(true);
+    // The notification outlasts the arrival of the history in the hidden window.
     const talk = ['Who comes?', 'Hello, this is Ada.'];
     await expect.poll(() => app.messages('final')).toEqual(talk);
+    desktop.writeLine(`click ${admitted.split(' ')[1]}`);
+    await expect.poll(() => isVisible(app)).toBe(true);
 
-    // Playwright emulates focus and visibility, even while the window is hidden.
+    // A click leads from another screen to the notification's group.
     await button(app, t.common.newGroup).click();
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.stillRunning.title} |`));
