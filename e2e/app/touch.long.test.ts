@@ -1,5 +1,6 @@
 /** The renderer on a phone: the layout of every scene (layout-faults.ts), real touch input and the session history. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { keyOf, waitingMessage } from '../../renderer/testing/samples.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type Gallery, openGallery, resize } from './gallery.ts';
@@ -45,6 +46,29 @@ test('the invite dialog shows its main button without scrolling on a short scree
   await phone.show('dialog-invite-site', 'de');
   const box = await page.locator('.page-invite .button-primary').boundingBox();
   expect(box.y + box.height).toBeLessThanOrEqual(500);
+});
+
+test.each(['events', 'polls'])('a pending pick moves no button in the scene %s', async (scene) => {
+  const { page } = phone;
+  await phone.show(scene, 'de');
+  const card = page.locator('[data-message=m2] .seats');
+  const layout = () =>
+    card.evaluate((seats) => {
+      const { height, x, y } = seats.getBoundingClientRect();
+      const boxes = [...seats.querySelectorAll('button')].map((one) => one.getBoundingClientRect());
+      return { height, buttons: boxes.map((box) => [box.x - x, box.y - y]) };
+    });
+  const before = await layout();
+  // The member ends up with the same option, so only the label differs.
+  const picks = [false, true].map((isOn) =>
+    waitingMessage('', {
+      author: keyOf(4),
+      payload: { kind: 'pick', message: 'm2', option: 2, isOn },
+    }),
+  );
+  await page.evaluate((pending) => window.fake.emit('message-pending', pending), picks);
+  await card.locator('.seats-so-far').waitFor();
+  expect(await layout()).toEqual(before);
 });
 
 test('the selection bar takes the place of the composer', async () => {

@@ -107,7 +107,7 @@ test.each([
   expect((await screen.findByRole('button', { name: /^Going/ })).disabled).toBe(
     !actions.includes(t.events.addToCalendar),
   );
-  expect(textsOf('.seats-foot > *')).toEqual(actions);
+  expect(textsOf('.seats-foot > :not([aria-hidden=true])')).toEqual(actions);
 });
 
 test('the end of a weekend follows its start date, also while that is typed', async () => {

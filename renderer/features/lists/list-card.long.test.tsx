@@ -115,9 +115,10 @@ test('another member’s pending pick is not shown as settled', async () => {
     payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
   show({ conversation: conversationOf([carRow([])]), pending: [pick] });
-  await screen.findByText('Result so far');
+  const label = await screen.findByText('Result so far');
+  expect(label.getAttribute('aria-hidden')).toBe('false');
   act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), projected: [pick.id] }));
-  expect(screen.queryByText('Result so far')).toBeNull();
+  expect(screen.getByText('Result so far').getAttribute('aria-hidden')).toBe('true');
 });
 
 test('a pending pick without seats is only ticked', async () => {

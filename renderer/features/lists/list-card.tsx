@@ -192,19 +192,24 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
       tabIndex: isTabbable ? 0 : -1,
       onClick: () => openDialog({ kind, messageId: id }),
     }) as const;
+  const isFinal = list === finalList;
+  // An open list keeps the label's room: any member's pick shows it for a moment, and no button may move under a finger.
+  const soFar = mayChangeOutcome && (isOpen || !isFinal) && (
+    <span className="seats-so-far" title={t.lists.soFarHint} aria-hidden={isFinal}>
+      {t.lists.resultSoFar}
+    </span>
+  );
   return (
     <p className="seats-foot">
       {showsKind && (
-        <span>
-          {!isOpen && <Lock size={12} aria-hidden />}
-          {kindOf(list)}
-          {!isOpen && ` · ${t.lists.closed}`}
-          {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
-        </span>
-      )}
-      {list !== finalList && mayChangeOutcome && (
-        <span className="seats-so-far" title={t.lists.soFarHint}>
-          {t.lists.resultSoFar}
+        <span className="seats-notes">
+          <span>
+            {!isOpen && <Lock size={12} aria-hidden />}
+            {kindOf(list)}
+            {!isOpen && ` · ${t.lists.closed}`}
+            {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
+          </span>
+          {soFar}
         </span>
       )}
       {list.options.some(({ by }) => by.length > NAMED_MAX) && (
@@ -218,6 +223,7 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
       )}
       {mayClose && <button {...button('close-list')}>{t.lists.close}</button>}
       {props.children}
+      {!showsKind && soFar}
     </p>
   );
 }
