@@ -92,7 +92,12 @@ function LinkButtons({ media }: Pick<DevicesView, 'media'>) {
   const hasGroups = useChat(({ app }) => app.groups.some(({ phase }) => phase === 'open'));
   const isOwing = useChat(({ app }) => app.owed !== undefined);
   // A device that has just moved lists no group, but may still be handing over its vote. This dialog covers the line that says so.
-  if (!hasGroups && isOwing) return <p role="status">{t.mailbox.stillSending}</p>;
+  if (!hasGroups && isOwing)
+    return (
+      <p className="still-sending-hint" role="status">
+        {t.mailbox.stillSending}
+      </p>
+    );
   if (media.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
   }

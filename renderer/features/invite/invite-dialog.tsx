@@ -203,7 +203,6 @@ export function InviteOptions(props: {
   const { invites, isMaking, make, own, problem, revoke } = props.of;
   return (
     <>
-      <StillSendingHint />
       {own === null && isMaking && <ProgressLine words={t.invite.making} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
@@ -224,6 +223,7 @@ export function InviteOptions(props: {
           )}
         </div>
       </details>
+      <StillSendingHint />
     </>
   );
 }
