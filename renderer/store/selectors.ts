@@ -131,6 +131,12 @@ export function personEntryOf(
   return personsOf(members).find((member) => member.key === person);
 }
 
+/** The end of the chain of this person's heirs: the person themselves if they have none. */
+export function latestHeirOf(status: PeerStatus | null, who: PersonKey): PersonKey {
+  const { isInherited, replacedBy } = personEntryOf(status, who) ?? {};
+  return isInherited && replacedBy !== undefined ? latestHeirOf(status, replacedBy) : who;
+}
+
 /** The name for one device: its owner's, or “your other device”. */
 export function deviceOwnerLabel(status: PeerStatus, key: PeerKey): string {
   if (isSelfPerson(status, key) && key !== status.key) return t.people.ownDevice;

@@ -2,11 +2,14 @@
 import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
+import { isAdmin, isSelfPerson, latestHeirOf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTextMessage } from '../message-text/quote.tsx';
@@ -84,7 +87,12 @@ export function ChangeEventDialog(props: {
     onClose,
   );
   const event = message?.content.list?.event;
+  const needsAdmin = useChat(
+    ({ status }) =>
+      message !== null && isInheritedBySelf(status, message.author) && !isAdmin(status),
+  );
   if (event === undefined) return null;
+  if (needsAdmin) return <AskAdminDialog onClose={onClose} />;
   const target = {
     message: messageId,
     ...(message?.topic !== undefined && { topic: message.topic }),
@@ -101,6 +109,22 @@ export function ChangeEventDialog(props: {
     >
       <p>{cancel.words}</p>
     </ConfirmDialog>
+  );
+}
+
+function isInheritedBySelf(status: PeerStatus | null, who: PersonKey): boolean {
+  return !isSelfPerson(status, who) && isSelfPerson(status, latestHeirOf(status, who));
+}
+
+/** Every app ignores an heir's change of the earlier person's event (rule 15 in shared/record/PERSONS.md). */
+function AskAdminDialog({ onClose }: { readonly onClose: () => void }) {
+  const status = useChat((state) => state.status);
+  const people = status === null ? [] : Object.values(peopleOf(status)).flat();
+  const admins = people.filter((person) => person.isAdmin).map(({ name }) => name);
+  return (
+    <Dialog title={t.events.inherited.title} onClose={onClose}>
+      <p>{t.events.inherited.words(admins)}</p>
+    </Dialog>
   );
 }
 

@@ -13,6 +13,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { CalendarEvent } from '../../../shared/record/schedule.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
+import { latestHeirOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { LinkedLine, MessageText } from '../message-text/message-text.tsx';
@@ -52,7 +53,9 @@ export function EventActions(
   const { event, hasEnded } = props;
   const { author, content, id } = props.message;
   const { copyText, openDialog, saveCalendarFile, showWarning } = useActions();
-  const mayChange = useChat(({ status }) => mayManage(status, author)) && !event.isCancelled;
+  // An heir looks for these buttons on an earlier event too. Their dialog says whom to ask.
+  const offersChange =
+    useChat(({ status }) => mayManage(status, latestHeirOf(status, author))) && !event.isCancelled;
   const [step, setStep] = useState<'none' | 'offered' | 'copied'>('none');
   // On iOS only Safari hands the file to the calendar, and a page can't tell whether that has worked.
   const isBrowser = useCapabilities().host === 'browser';
@@ -82,8 +85,9 @@ export function EventActions(
       {!hasEnded && button(t.events.addToCalendar, () => void save())}
       {offersCopy && button(step === 'copied' ? t.events.copied : t.events.copy, () => void copy())}
       {event.isCancelled && button(t.events.updateCalendar, () => void save())}
-      {mayChange && button(t.events.move, () => openDialog({ kind: 'move-event', messageId: id }))}
-      {mayChange &&
+      {offersChange &&
+        button(t.events.move, () => openDialog({ kind: 'move-event', messageId: id }))}
+      {offersChange &&
         !hasEnded &&
         button(t.events.cancel.open, () => openDialog({ kind: 'cancel-event', messageId: id }))}
       {step !== 'none' && (event.isCancelled || event.sequence > 0) && (

@@ -110,6 +110,26 @@ test.each([
   expect(textsOf('.seats-foot > :not([aria-hidden=true])')).toEqual(actions);
 });
 
+test.each([t.events.move, t.events.cancel.open])(
+  '%s tells an heir which admin can change her earlier event',
+  async (action) => {
+    const [self, earlier, admin] = status().members;
+    const members = [
+      self,
+      { ...earlier, excluded: true, isInherited: true, replacedBy: ann },
+      { ...admin, admin: true },
+    ];
+    const conversation = conversationOf([eventRow(1)]);
+    renderApp(
+      createFakeBridge({ snapshot: snapshot({ conversation, status: status({ members }) }) }),
+    );
+    await press(action);
+    await screen.findByText(t.events.inherited.words([admin.name]));
+    expect(screen.queryByLabelText(form.start.date)).toBeNull();
+    expect(screen.queryByRole('button', { name: t.events.cancel.confirm })).toBeNull();
+  },
+);
+
 test('the end of a weekend follows its start date, also while that is typed', async () => {
   const days = (start, end) => ({ isAllDay: true, start: Date.parse(start), end: Date.parse(end) });
   show(eventRow(1, days('2099-07-18', '2099-07-20'), ann));

@@ -3,7 +3,6 @@ import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
 import {
@@ -11,6 +10,7 @@ import {
   describeRoute,
   isAdmin,
   isSelfPerson,
+  latestHeirOf,
   listedMembersOf,
   personEntryOf,
 } from '../../store/selectors.ts';
@@ -29,6 +29,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const { onClose } = props;
   const { setAdmin, openDialog } = useActions();
   const status = useChat((state) => state.status);
+  // The messages of a person who has come back stand under one name, and so lead to one card.
   const who = latestHeirOf(status, props.who);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const [isRemoving, setRemoving] = useState(false);
@@ -87,12 +88,6 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       </div>
     </Dialog>
   );
-}
-
-/** The messages of a person who has come back stand under one name, and so lead to one card. */
-function latestHeirOf(status: PeerStatus | null, who: PersonKey): PersonKey {
-  const { isInherited, replacedBy } = personEntryOf(status, who) ?? {};
-  return isInherited && replacedBy !== undefined ? latestHeirOf(status, replacedBy) : who;
 }
 
 function Facts({ member, name }: { readonly member: MemberPerson; readonly name: string }) {

@@ -2,7 +2,7 @@
 import type { events as english } from '../en/events.ts';
 import { grammarOf } from '../grammar.ts';
 
-const { count } = grammarOf('de');
+const { count, or } = grammarOf('de');
 
 export const events = {
   events: {
@@ -23,6 +23,11 @@ export const events = {
       words: 'Die Gruppe bekommt eine Nachricht. Das lässt sich nicht zurücknehmen.',
       confirm: 'Termin absagen',
       keep: 'Behalten',
+    },
+    inherited: {
+      title: 'Nur Admins können diesen Termin ändern',
+      words: (admins: readonly string[]) =>
+        `Du hast ihn auf deinem verlorenen Gerät erstellt. Bitte ${or(admins) || 'einen Admin'}, ihn zu verlegen oder abzusagen. Beim Verlegen bleiben alle Antworten.`,
     },
     form: {
       create: 'Neuer Termin',

@@ -1,7 +1,7 @@
 /** Texts of events. */
 import { grammarOf } from '../grammar.ts';
 
-const { count } = grammarOf('en-GB');
+const { count, or } = grammarOf('en-GB');
 
 export const events = {
   events: {
@@ -22,6 +22,11 @@ export const events = {
       words: 'The group gets a message. You can’t undo this.',
       confirm: 'Cancel event',
       keep: 'Keep it',
+    },
+    inherited: {
+      title: 'Only an admin can change this event',
+      words: (admins: readonly string[]) =>
+        `You made it on the device that you lost. Ask ${or(admins) || 'an admin'} to move or cancel it. If it is moved, all answers stay.`,
     },
     form: {
       create: 'New event',
