@@ -174,7 +174,8 @@ class DirectoryFromLog {
       null,
       ...new Set(Array.from(this.names.keys(), this.#roster.personOf)),
     ].flatMap((owner) => {
-      const picture = owner === null ? this.#info.picture : this.#info.pictureOf(owner);
+      const picture =
+        owner === null ? this.#info.picture : this.#info.pictureOf(owner, this.#roster.heirs);
       return picture === null ? [] : [[owner, () => readStoredPicture(folder, picture)] as const];
     });
     return new Map(readers);

@@ -164,12 +164,27 @@ describe.each(['pending', 'final'] as const)('%s records', (state) => {
       shows(CLEO, null),
       decorates(BEN, 4),
     ]);
-    expect([info.pictureOf(keyOf(BEN))?.size, info.pictureOf(keyOf(CLEO)), info.picture]).toEqual([
-      2,
-      null,
-      null,
-    ]);
+    expect([
+      info.pictureOf(keyOf(BEN), new Map())?.size,
+      info.pictureOf(keyOf(CLEO), new Map()),
+      info.picture,
+    ]).toEqual([2, null, null]);
   });
+});
+
+test.each([
+  ['the earlier person’s', [], 1],
+  ['that of the heir before', [shows(CLEO, 2)], 2],
+  ['none if that heir has removed it', [shows(CLEO, null)], undefined],
+  ['his own, also if it is older', [shows(ADMIN, 3), shows(CLEO, 2)], 3],
+  ['none once he has removed it', [shows(ADMIN, null)], undefined],
+])('the heir of an heir shares one picture with both: %s', (_, records, size) => {
+  const heirs = new Map([
+    [keyOf(BEN), keyOf(CLEO)],
+    [keyOf(CLEO), keyOf(ADMIN)],
+  ]);
+  const info = infoAfter('final', [...records, shows(BEN, 1)]);
+  for (const who of [BEN, CLEO, ADMIN]) expect(info.pictureOf(keyOf(who), heirs)?.size).toBe(size);
 });
 
 test('a replaced picture is kept only while the log may still put it last', () => {

@@ -4,7 +4,7 @@
  *
  * - Every member may change the group info, unless an admin has restricted that to admins.
  * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
- * - A member's picture is set by that member alone.
+ * - A member's picture is set by that member alone. An heir has the earlier person's until they set or remove one.
  */
 import {
   type Attribution,
@@ -26,6 +26,7 @@ import {
 } from '../record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../record/record.ts';
+import { latestHeirOf } from '../record/roster/inheritances.ts';
 import type { Roster } from '../record/roster/roster.ts';
 import type { DescriptionView, PinView } from '../status/group-info.ts';
 
@@ -72,7 +73,8 @@ class InfoState {
   pins = new Map<MessageId, PinView & { readonly author: PersonKey }>();
   description: DescriptionView | null = null;
   picture: PictureRecord | null = null;
-  memberPictures = new Map<PersonKey, PictureRecord>();
+  /** Null for a picture that its owner has removed. */
+  memberPictures = new Map<PersonKey, PictureRecord | null>();
   isRestricted = false;
   /** The latest deletions, keyed by target and author, each with its deferred signature check. */
   #deletions = new Map<string, Step['hasValidSignature']>();
@@ -91,10 +93,9 @@ class InfoState {
     const { by } = record;
     if (payload.kind === 'deletion') this.#delete(payload.message, by, hasValidSignature);
     else if (payload.kind === 'hiding' && isAdmin) this.#hide(payload.message, payload.isHidden);
-    else if (payload.kind === 'member-picture') {
-      if (payload.picture === null) this.memberPictures.delete(by);
-      else this.memberPictures.set(by, pictureRecordOf(payload.picture, record));
-    } else if (payload.kind === 'group-info' && (isAdmin || !payload.asAdmin)) {
+    else if (payload.kind === 'member-picture')
+      this.memberPictures.set(by, payload.picture && pictureRecordOf(payload.picture, record));
+    else if (payload.kind === 'group-info' && (isAdmin || !payload.asAdmin)) {
       if (isInfoChangePermitted(payload.change, payload.asAdmin, this.isRestricted))
         this.#change(payload.change, record);
     }
@@ -243,8 +244,19 @@ export class GroupInfo {
     return this.#current.isGone(messageId, author);
   }
 
-  pictureOf(who: PersonKey): PictureRecord | null {
-    return this.#current.memberPictures.get(who) ?? null;
+  /** An earlier person has their heir's picture, as they have their heir's name. */
+  pictureOf(who: PersonKey, heirs: Roster['heirs']): PictureRecord | null {
+    return this.#lastChoiceOf(latestHeirOf(who, heirs), heirs) ?? null;
+  }
+
+  /** Undefined if neither this person nor one from whom they have inherited has ever set or removed a picture. */
+  #lastChoiceOf(who: PersonKey, heirs: Roster['heirs']): PictureRecord | null | undefined {
+    const own = this.#current.memberPictures.get(who);
+    if (own !== undefined) return own;
+    return [...heirs]
+      .filter(([, heir]) => heir === who)
+      .map(([earlier]) => this.#lastChoiceOf(earlier, heirs))
+      .findLast((choice) => choice !== undefined);
   }
 
   /**

@@ -14,6 +14,7 @@ import {
   linkTo,
   open,
   peopleViewOf,
+  PICTURE,
   placeOf,
   requestsOf,
   untilContacts,
@@ -149,6 +150,68 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
   const form = { id: null, name: 'Otto', host: '127.0.0.1', port: 0, seed: '', code: '' };
   await older.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') });
   await until(() => expect(older.session.startScreen.view.error?.code).toBe('VERSION'));
+});
+
+/** Ben has a picture in these groups, and loses his phone. Ada confirms his new one, which has not answered yet. */
+async function lostWithPictureIn(...groups) {
+  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
+  await meet('Club', ada, lost, ben);
+  await meet('Committee', ada, lost);
+  await untilContacts(ada, ['Ben 2', 'Benjamin 1']);
+  // A picture that only a group has would go to the groups that were joined since the start.
+  await lost.quit();
+  await lost.start();
+  for (const group of groups) {
+    await lost.untilSettled(group);
+    valueOf(await peerIn(lost, group).info.setPicture({ of: 'self', bytes: PICTURE }));
+    await until(() => expect(picturesOfBen(ada, group)).toEqual([true]));
+  }
+  const earlier = placeOf(lost, 'Club', ada);
+  await lost.kill();
+  await confirm(ada, earlier, ben);
+  return [ada, ben];
+}
+
+/** For the earlier person and then the heir, whether the app has their picture's file. Undefined if it shows no picture. */
+function picturesOfBen(app, group) {
+  return app
+    .status(group)
+    .members.filter(({ name }) => name === 'Ben')
+    .toSorted((a, b) => a.admissionSeq - b.admissionSeq)
+    .map(({ picture }) => picture?.isDownloaded);
+}
+
+async function comeBack(ada, ben) {
+  valueOf(await answerInvitation(ben, ['Club', 'Committee']));
+  await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
+  for (const group of ['Club', 'Committee'])
+    for (const app of [ada, ben]) await app.untilSettled(group);
+}
+
+test('the heir has his picture again, only where it was, until he removes it', async () => {
+  const [ada, ben] = await lostWithPictureIn('Committee');
+  await ada.quit();
+  await ada.start();
+  await comeBack(ada, ben);
+  for (const app of [ada, ben])
+    await until(() => expect(picturesOfBen(app, 'Committee')).toEqual([true, true]));
+  expect((await requestsOf(ben).getProfile()).picture).toHaveLength(PICTURE.length);
+  await meet('Chess', ada, ben);
+  await untilContacts(ben, ['Ada 3']);
+  for (const group of ['Club', 'Chess'])
+    expect(selfMemberOf(ben.status(group)).picture).toBeUndefined();
+
+  valueOf(await requestsOf(ben).setProfilePicture({ bytes: null }));
+  for (const app of [ada, ben])
+    await until(() => expect(picturesOfBen(app, 'Committee')).toEqual([undefined, undefined]));
+});
+
+test('an heir who has chosen to have no picture inherits none', async () => {
+  const [ada, ben] = await lostWithPictureIn('Club', 'Committee');
+  valueOf(await requestsOf(ben).setProfilePicture({ bytes: null }));
+  await comeBack(ada, ben);
+  for (const group of ['Club', 'Committee'])
+    await until(() => expect(picturesOfBen(ada, group)).toEqual([undefined, undefined]));
 });
 
 test('a member who does not accept gets nothing, and the admin can take it back', async () => {

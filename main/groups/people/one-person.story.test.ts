@@ -16,15 +16,12 @@ import {
   keyIn,
   open,
   peopleViewOf,
+  PICTURE,
   placeOf,
   requestsOf,
   untilContacts,
 } from './testing/people.ts';
 
-const PICTURE = Buffer.from(
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
-  'base64',
-);
 const selfIn = (app, group) => selfMemberOf(app.status(group));
 
 async function chat(from, to, group) {

@@ -25,15 +25,12 @@ import {
   linkTo,
   open,
   peopleViewOf,
+  PICTURE,
   placeOf,
   requestsOf,
   untilContacts,
 } from './testing/people.ts';
 
-const PICTURE = Buffer.from(
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
-  'base64',
-);
 const selfIn = (app, group) => selfMemberOf(app.status(group));
 const invitedTo = (app) => peopleViewOf(app).invitations.flatMap(({ groupNames }) => groupNames);
 const awaited = (app) => peopleViewOf(app).sent.map(({ to }) => to.name);

@@ -98,10 +98,7 @@ export class ProfileKeeper {
     const { bytes } = this.#document.data;
     if (this.#profile.picture !== undefined)
       return bytes === undefined ? null : bytesOfBase64Url(bytes);
-    const source = oldestFirst(context, context.book.groups).find(
-      ({ status }) => selfMemberOf(status)?.picture?.isDownloaded === true,
-    );
-    return source === undefined ? null : readOwnPicture(source);
+    return oldestPictureIn(context, context.book.groups);
   }
 
   #keepsName({ origin }: ActiveMembership): boolean {
@@ -228,9 +225,10 @@ export class ProfileKeeper {
     await this.#tellOwnDevices(context);
   }
 
-  /** An earlier version kept the picture in each group alone. The one that the settings show goes to the groups that are joined from now on. */
+  /** An earlier version kept the picture in each group alone. The one that the settings show goes to the groups that are joined from now on. An inherited one stays in its group. */
   async #adoptPicture(context: PeopleContext): Promise<void> {
-    const bytes = this.#profile.picture === undefined ? await this.#shownPicture(context) : null;
+    const own = context.book.groups.filter((group) => !hasInheritedPicture(group));
+    const bytes = this.#profile.picture === undefined ? await oldestPictureIn(context, own) : null;
     if (bytes === null || this.#profile.picture !== undefined) return;
     const { data } = this.#document;
     for (const { joinedAt = 0, ref } of context.settingsStore.groups())
@@ -280,7 +278,9 @@ export class ProfileKeeper {
       if (isRight || (await peer.info.renameSelfRecordFirst({ name: name.value })).ok)
         copied.name = name.at;
     }
-    if (picture === undefined || copied.picture >= picture.at) return;
+    // An inheritance can bring a picture after the user has removed theirs.
+    const isUnwanted = picture?.file === null && hasInheritedPicture(group);
+    if (picture === undefined || (copied.picture >= picture.at && !isUnwanted)) return;
     if (picture.file !== null && bytes === undefined) return;
     const file = bytes === undefined ? null : bytesOfBase64Url(bytes);
     const isRight = self.picture === undefined ? file === null : picture.at === ADOPTED_AT;
@@ -344,6 +344,21 @@ function labelOf({ deviceId, key }: MemberDevice): string {
 
 function ownNameIn({ status }: ActiveMembership): string {
   return selfMemberOf(status)?.name ?? '';
+}
+
+function hasInheritedPicture({ status }: ActiveMembership): boolean {
+  const picture = selfMemberOf(status)?.picture;
+  return picture !== undefined && picture.by !== personKeyOf(status);
+}
+
+async function oldestPictureIn(
+  context: PeopleContext,
+  groups: readonly ActiveMembership[],
+): Promise<Uint8Array | null> {
+  const source = oldestFirst(context, groups).find(
+    ({ status }) => selfMemberOf(status)?.picture?.isDownloaded === true,
+  );
+  return source === undefined ? null : readOwnPicture(source);
 }
 
 async function readOwnPicture({ peer, status }: ActiveMembership): Promise<Uint8Array | null> {

@@ -3,6 +3,7 @@ import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-
 import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { MemberDevice, PersonKey, PictureView } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import { latestHeirOf } from '../../../shared/record/roster/inheritances.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
@@ -22,8 +23,8 @@ export class InfoIndex implements MessageListener, StatusExtension {
   /** Caches each member's colour; `refresh` resets it to null. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
-  /** The current members who have a picture. The element null stands for the group's own picture. */
-  #pictureOwners: ReadonlySet<PersonKey | null> = new Set();
+  /** The people with a current device. Empty while nobody has a picture. */
+  #people: ReadonlySet<PersonKey> = new Set();
 
   constructor(deps: InfoIndexDeps) {
     this.#deps = deps;
@@ -39,15 +40,21 @@ export class InfoIndex implements MessageListener, StatusExtension {
     if (hasChanged && !isReplay) status.invalidate();
   }
 
-  /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */
+  /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed too, unless an heir has it or may get it. */
   refresh(): void {
     this.#colours = null;
     const all = [this.info, this.#deps.repeater].flatMap((source) => source.picturesToKeep());
     const kept = [...new Map(all.map((one) => [one.picture.message, one])).values()];
-    const people = kept.length === 0 ? new Set() : this.#currentPeople();
-    const pictures = kept.filter(({ of }) => of === null || people.has(of));
-    this.#pictureOwners = new Set(pictures.map(({ of }) => of));
+    this.#people = kept.length === 0 ? new Set() : this.#currentPeople();
+    const pictures = kept.filter(({ of, picture }) => of === null || this.#isNeeded(of, picture));
     this.#deps.files.retainPictures(pictures.map(({ picture }) => picture));
+  }
+
+  #isNeeded(owner: PersonKey, { message }: PictureRecord): boolean {
+    const { roster } = this.#deps.group;
+    const heir = latestHeirOf(owner, roster.heirs);
+    if (!this.#people.has(heir) && !roster.mayGetHeir(heir)) return false;
+    return heir === owner || this.info.pictureOf(heir, roster.heirs)?.message === message;
   }
 
   #currentPeople(): ReadonlySet<PersonKey> {
@@ -79,7 +86,8 @@ export class InfoIndex implements MessageListener, StatusExtension {
         (key) => this.#deps.directories.deviceProofs.of(key)?.colour,
       );
     const colour = this.#colours?.get(person);
-    const picture = this.#pictureOwners.has(person) ? this.info.pictureOf(person) : null;
+    const isShown = this.#people.has(latestHeirOf(person, roster.heirs));
+    const picture = isShown ? this.info.pictureOf(person, roster.heirs) : null;
     return {
       ...member,
       ...(colour !== undefined && { colour }),

@@ -13,6 +13,12 @@ export function isInheritanceRecord(body: Uint8Array): boolean {
   return recordTypeOf(body) === HEIR_CLAIM || recordTypeOf(body) === INHERITANCE;
 }
 
+/** The end of the chain of this person's heirs: the person themselves if they have none. */
+export function latestHeirOf(who: PersonKey, heirs: ReadonlyMap<PersonKey, PersonKey>): PersonKey {
+  const heir = heirs.get(who);
+  return heir === undefined ? who : latestHeirOf(heir, heirs);
+}
+
 export class Inheritances {
   /** By the removed person. */
   readonly heirs = new Map<PersonKey, PersonKey>();

@@ -176,6 +176,12 @@ export class Roster {
     return this.#inheritances.heirs;
   }
 
+  /** Whether a person has no device left, and no final removal has yet decided if they have an heir. Pending exclusions count. */
+  mayGetHeir(person: PersonKey): boolean {
+    const [, removedAt = Infinity] = this.#membershipSpans.get(person) ?? [];
+    return removedAt === Infinity && this.unretiredDevicesOf(person).length === 0;
+  }
+
   /** The earlier person who this one says that they are, by a final record. */
   heirClaimOf(person: PersonKey): PersonKey | undefined {
     return this.#inheritances.claims.get(person);

@@ -9,6 +9,11 @@ import { until, valueOf } from '../../../peer/testing/peers.ts';
 import { TestApp } from '../../devices/testing/apps.ts';
 import { peerIn } from '../../direct/testing/chats.ts';
 
+export const PICTURE = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
+  'base64',
+);
+
 export function open(...names: readonly string[]): Promise<TestApp[]> {
   return Promise.all(names.map((name) => TestApp.open(name)));
 }
