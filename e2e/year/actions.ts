@@ -3,12 +3,11 @@ import { stripPicture } from '../../shared/files/strip-metadata.ts';
 import { photoOf } from '../../shared/files/testing/photo.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { DevicesView } from '../../shared/ipc/devices.ts';
-import { personKeyOf } from '../../shared/persons.ts';
 import type { Schedule } from '../../shared/record/schedule.ts';
 import { assertNever, must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
-import type { Club, Device, Person } from './club.ts';
+import { type Club, type Device, excludedAt } from './club.ts';
 import type { Action, Crash } from './events.ts';
 import type { App } from './app.ts';
 import { advance, drive } from '../host/clock.ts';
@@ -144,6 +143,7 @@ function trackRetirement(club: Club, device: Device): void {
 /** A retirement by another device goes first, because the key may be stolen. It voids the changes that are not final by then. */
 export function trackRetirementByOther(club: Club, device: Device): void {
   trackRetirement(club, device);
+  device.isRetired = true;
   for (const { author, id, payload } of device.screen?.conversation.pending ?? []) {
     if (author !== device.owner.key) continue;
     club.mayBeVoid.add(id);
@@ -172,14 +172,6 @@ async function devicesAt(app: App): Promise<DevicesView> {
 
 function newText({ club, device }: Visit): string {
   const text = `text ${club.texts.length + 1} from ${device.name}`;
-  const devices = device.screen?.status?.members ?? [];
-  const isExcluded = ({ key }: Person): boolean => {
-    const own = devices.filter((member) => personKeyOf(member) === key);
-    return own.length > 0 && own.every(({ excluded }) => excluded === true);
-  };
-  const secretFrom = [...club.people.values()].filter(
-    (person) => person.standing === 'removed' && isExcluded(person),
-  );
   const settled = club.active.filter(({ stage }) => stage === 'settled');
   const dueAt = new Set(device.stage === 'settled' && club.isMailReliable ? settled : []);
   device.owner.wroteAt = Date.now();
@@ -187,7 +179,7 @@ function newText({ club, device }: Visit): string {
     text,
     from: device,
     dueAt,
-    secretFrom,
+    secretFrom: excludedAt(club, device),
     wasSent: false,
     at: Date.now(),
     mayBeLost: false,
@@ -407,6 +399,7 @@ async function chat({ app, club, device }: Visit, name: string): Promise<void> {
   if ((await app.show(group)).phase.kind === 'joining')
     await app.ask('queueEarlyMessage', { group, text });
   else accepted(await app.ask('sendText', { group, text, replyTo: null }));
+  club.chats.push([device.owner, club.person(name)]);
   club.directTexts.push({ text, to: club.active.filter(({ owner }) => owner.name === name) });
 }
 

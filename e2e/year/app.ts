@@ -12,6 +12,7 @@ import { answerRequest, type RequestHandlers } from '../../main/groups/window/re
 import { WindowController } from '../../main/groups/window/window-controller.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../main/peer/assembly/peer.ts';
 import { servedGroupHashOf } from '../../main/peer/network/pages/served-group.ts';
+import type { PeerEvent } from '../../main/peer/peer-event.ts';
 import { bytesOfHex } from '../../main/util/bytes.ts';
 import type { Logger } from '../../main/util/logger.ts';
 import type { ChatState } from '../../renderer/store/chat-state.ts';
@@ -61,6 +62,8 @@ export interface Machine {
 export class App {
   /** Gets what is sent to the renderer. */
   onEvent: (event: RendererEvent) => void = nothing;
+  /** Gets the events of all its peers. */
+  onPeerEvent: (event: PeerEvent) => void = nothing;
   readonly #machine: Machine;
   readonly #settingsStore: SettingsStore;
   readonly #mailbox: MailServerProvider;
@@ -218,6 +221,7 @@ export class App {
     };
     const opened = await openPeer(options, (event) => {
       if (event.kind === 'ready') ownOrigin = event.origin;
+      this.onPeerEvent(event);
       if (!this.#isKilled) onEvent(event);
     });
     if (!opened.ok) return opened;

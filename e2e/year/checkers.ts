@@ -16,9 +16,9 @@ type Violations = Generator<string, void>;
 
 /** What must hold whenever a window is open. Also tracks the numbers and ticks that it shows. */
 export function* checkAlways(club: Club, device: Device): Violations {
-  const { name, numbers, owner, screen, seen } = device;
+  const { name, numbers, screen, seen } = device;
   for (const { secretFrom = [], text } of [...club.texts, ...club.directTexts])
-    if (secretFrom.includes(owner) && seen.has(text)) yield `removal: ${name} shows “${text}”`;
+    if (secretFrom.includes(device) && seen.has(text)) yield `removal: ${name} reads “${text}”`;
   if (screen?.phase.kind !== 'open') return;
   if (device.isRepairing) numbers.clear();
   if (screen.status?.diverged === false) device.isRepairing = false;

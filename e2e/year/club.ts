@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Logger } from '../../main/util/logger.ts';
 import type { ChatState } from '../../renderer/store/chat-state.ts';
 import type { NewRecoveryFile } from '../../shared/ipc/recovery.ts';
-import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import { p256 } from '@noble/curves/nist.js';
 import type { PushTarget } from '../../shared/push/subscription.ts';
 import { RETENTION_MS } from '../../shared/mailbox/state.ts';
@@ -39,8 +39,14 @@ export interface Person {
 export interface Device extends Machine {
   readonly name: DeviceName;
   readonly owner: Person;
-  /** `new` until it has first agreed with the others. A device that is `gone` is not opened, unless it is found. */
+  /** `new` until it has first agreed with the others. A device that is `gone` is not opened, unless it is found or excluded. */
   stage: 'new' | 'settled' | 'gone';
+  /** Its key in the club. */
+  key: PeerKey | null;
+  /** Another device has retired it, in all groups and chats. */
+  isRetired: boolean;
+  /** It has been opened since it was lost and excluded. */
+  wasSwitchedOn: boolean;
   /** Null while the app is closed. */
   app: App | null;
   /** What its window last showed of the club. */
@@ -66,8 +72,8 @@ interface Text {
   readonly from: Device;
   /** The devices that must show it at their next visit. */
   readonly dueAt: Set<Device>;
-  /** The people whom the author's window showed as removed. */
-  readonly secretFrom: readonly Person[];
+  /** The devices that the author's window showed as removed or retired. */
+  readonly secretFrom: readonly Device[];
   wasSent: boolean;
   /** Milliseconds since 1970. */
   readonly at: number;
@@ -81,7 +87,7 @@ interface Text {
 interface Addressed {
   readonly text: string;
   readonly to: readonly Device[];
-  readonly secretFrom?: readonly Person[];
+  readonly secretFrom?: readonly Device[];
 }
 
 interface Picture {
@@ -123,6 +129,8 @@ export class Club {
     readonly option: number;
     readonly place: number;
   }[] = [];
+  /** The two people of each chat. */
+  readonly chats: (readonly Person[])[] = [];
   readonly committee = new Set<Person>();
   /** The list is an event, which was last moved to this time; null if that move may be void. */
   eventStart: number | null = null;
@@ -219,6 +227,9 @@ export class Club {
       pushTarget: kind === 'phone' ? pushTargetOf(name) : null,
       pushed: [],
       stage: 'new',
+      key: null,
+      isRetired: false,
+      wasSwitchedOn: false,
       app: null,
       screen: null,
       seen: new Set(),
@@ -255,6 +266,12 @@ export class Club {
     };
     return { debug, info: write, warn: write, error: write };
   }
+}
+
+/** The devices that this one's window shows as removed or retired. */
+export function excludedAt(club: Club, { screen }: Device): readonly Device[] {
+  const excluded = screen?.status?.members.filter((member) => member.excluded === true) ?? [];
+  return [...club.devices.values()].filter(({ key }) => excluded.some((one) => one.key === key));
 }
 
 export function today(): string {

@@ -1,9 +1,10 @@
 /** What an admin does with people across groups: adds them to the committee, and brings one back who has lost all devices. */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { must } from '../../shared/util/assert.ts';
-import { accepted, groupOf, trackRetirementByOther, write } from './actions.ts';
+import { accepted, groupOf, trackRetirementByOther } from './actions.ts';
 import { type Club, COMMITTEE, type Device, type Person } from './club.ts';
 import type { App } from './app.ts';
+import { writeEverywhere } from './lost-devices.ts';
 import { textsOf } from './screen.ts';
 import { closeAll, open, stay } from './visits.ts';
 
@@ -27,12 +28,12 @@ export async function addToCommittee(
       : await app.ask('addPeople', { group, people }),
   );
   for (const name of [device.owner.name, ...names]) club.committee.add(club.person(name));
-  await writeToCommittee(club, device, []);
+  await writeToCommittee(club, device);
   await stay(club);
   await closeAll(club);
 }
 
-/** The admin writes in both groups and in their chat right after her confirmation. The lost devices must get no such text. */
+/** The admin writes in both groups and in their chat right after her confirmation. */
 export async function bringBack(
   club: Club,
   device: Device,
@@ -54,28 +55,18 @@ export async function bringBack(
     club.report(`contacts: ${device.name} can lock ${earlier.name} out of ${people.length} groups`);
   accepted(await app.ask('lockOut', { people, heir: placeOf(heir), passesRights: true }));
   trackInheritance(club, device, earlier, heir);
-  if (isInCommittee) {
-    club.committee.add(heir);
-    await writeToCommittee(club, device, [earlier]);
-  }
+  if (isInCommittee) club.committee.add(heir);
   await stay(club, 1);
-  await tryChatsWith(club, device, earlier);
-  await write({ app, club, device });
-  if (club.texts.at(-1)?.secretFrom.includes(earlier) !== true)
+  await writeEverywhere(club, device);
+  const secretFrom = club.texts.at(-1)?.secretFrom ?? [];
+  if (
+    [...club.devices.values()].some(
+      (one) => one.owner === earlier && one.screen !== null && !secretFrom.includes(one),
+    )
+  )
     club.report(`removal: ${device.name} still lists a device of ${earlier.name}`);
   await stay(club);
   await closeAll(club);
-}
-
-/** The app may refuse these texts. */
-async function tryChatsWith(club: Club, device: Device, lost: Person): Promise<void> {
-  const app = open(device);
-  for (const { isDirect, name, ref: group } of (await app.ask('getApp', {})).groups) {
-    if (isDirect !== true || name !== lost.name) continue;
-    const text = `private text ${club.directTexts.length + 1} from ${device.name}`;
-    await app.ask('sendText', { group, text, replyTo: null });
-    club.directTexts.push({ text, to: [], secretFrom: [lost] });
-  }
 }
 
 function trackInheritance(club: Club, { screen }: Device, earlier: Person, heir: Person): void {
@@ -87,6 +78,8 @@ function trackInheritance(club: Club, { screen }: Device, earlier: Person, heir:
     if (place >= 0) club.inheritedPlaces.push({ heir, option, place });
     club.waitingSince.delete(`${earlier.name} ${option}`);
   }
+  const picture = club.pictures.findLast(({ of }) => of === earlier);
+  if (picture !== undefined) club.pictures.unshift({ ...picture, by: heir, of: heir });
   club.people.set(heir.name, earlier).set(earlier.name, heir);
   Object.assign(heir, { name: earlier.name, isAdmin: earlier.isAdmin });
   Object.assign(earlier, { standing: 'removed', isLockedOut: true });
@@ -97,16 +90,12 @@ async function committeeAt(app: App): Promise<GroupRef | null> {
   return (await app.ask('getApp', {})).groups.find(({ name }) => name === COMMITTEE)?.ref ?? null;
 }
 
-async function writeToCommittee(
-  club: Club,
-  device: Device,
-  secretFrom: readonly Person[],
-): Promise<void> {
+async function writeToCommittee(club: Club, device: Device): Promise<void> {
   const app = open(device);
   await stay(club, 1);
   const group = must(await committeeAt(app), `${device.name} has the committee`);
   const text = `committee text ${club.directTexts.length + 1} from ${device.name}`;
   accepted(await app.ask('sendText', { group, text, replyTo: null }));
   const to = club.active.filter(({ owner }) => club.committee.has(owner));
-  club.directTexts.push({ text, to, secretFrom });
+  club.directTexts.push({ text, to });
 }

@@ -101,7 +101,6 @@ function* comingBack(club: Club, random: Random): Events {
   if (random.chance(0.3)) yield* fault(club, random);
   yield { kind: 'bring-back', device, who, heir };
   if (random.chance(0.3)) yield* fault(club, random);
-  yield { kind: 'visit', on: lost.name };
   yield SETTLE;
 }
 

@@ -98,7 +98,7 @@ export type YearEvent =
     }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }
-  /** Outages end. A few rounds of visits follow, after which all checkers must hold. It takes weeks if a voter is lost. */
+  /** Outages end. A few rounds of visits follow, after which all checkers must hold. It takes weeks if a voter is lost. Lost devices that are excluded by then are switched on once. */
   | { readonly kind: 'settle' };
 
 export const SETTLE: YearEvent = { kind: 'settle' };

@@ -76,6 +76,7 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'ring', on: 'Ben.phone' },
     { kind: 'send-file', on: 'Cleo.phone' },
     { kind: 'chat', on: 'Ben.phone', who: 'Cleo' },
+    { kind: 'chat', on: 'Ada.phone', who: 'Dan' },
     { kind: 'save-recovery-file', on: 'Dan.phone' },
     ...RACE_FOR_A_SEAT,
     { kind: 'link', on: 'Ben.phone', device: 'Ben.phone2' },
@@ -647,20 +648,21 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'lose', device: 'Ben.phone' },
     SETTLE,
   ],
-  // Ben's lost phone stays switched on. He comes back as Eva's phone, since names need not match.
+  // Ben comes back as Eva's phone, since names need not match.
   'coming-back': [
     ...THREE_PHONES,
     { kind: 'pick', on: 'Ben.phone', option: 1 },
     { kind: 'add', device: 'Ada.phone', people: ['Ben'] },
+    { kind: 'set-picture', on: 'Ben.phone', of: 'self' },
     { kind: 'pick', on: 'Cleo.phone', option: 1 },
     { kind: 'add', device: 'Ada.phone', people: ['Cleo'] },
     { kind: 'chat', on: 'Ada.phone', who: 'Ben' },
+    { kind: 'chat', on: 'Ben.phone', who: 'Cleo' },
     { kind: 'join', on: 'Eva.phone' },
     SETTLE,
     { kind: 'lose', device: 'Ben.phone' },
     { kind: 'bring-back', device: 'Ada.phone', who: 'Ben', heir: 'Eva' },
     { kind: 'write', on: 'Cleo.phone' },
-    { kind: 'visit', on: 'Ben.phone' },
     SETTLE,
   ],
   'crashes-and-outages': [

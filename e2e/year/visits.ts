@@ -108,6 +108,7 @@ async function look(club: Club, device: Device): Promise<void> {
   const group = (others.find(({ name }) => !nameless.has(name)) ?? others[0])?.ref;
   device.screen = group === undefined ? null : await read(device, group);
   if (group === undefined || device.screen?.phase.kind !== 'open') return;
+  device.key = device.screen.phase.key;
   device.owner.key ??= personKeyOf(device.screen.phase);
   for (const { bytes, message } of club.pictures) {
     if (device.loaded.has(message)) continue;

@@ -12,6 +12,7 @@ import { addToCommittee, bringBack } from './contacts.ts';
 import type { YearEvent } from './events.ts';
 import { applyToFolder, applyToRelay, applyToServer, carry, endOutages } from './faults.ts';
 import { installPlatform } from '../host/platform.ts';
+import { switchOnLostDevices } from './lost-devices.ts';
 import { RESTORE_WAIT_MS } from './restores.ts';
 import { isVoter } from './screen.ts';
 import { startServices } from './services.ts';
@@ -128,6 +129,7 @@ async function settle(club: Club, random: Random): Promise<void> {
     if (device.stage === 'new') device.stage = 'settled';
     if (device.owner.standing === 'removed') device.stage = 'gone';
   }
+  if (await switchOnLostDevices(club)) await settle(club, random);
 }
 
 /** A member writes, so that a record waits, and the visits go on until a takeover is due. */
