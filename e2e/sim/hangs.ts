@@ -6,7 +6,7 @@ import type { SimulationHooks } from '../../shared/sim/machines.ts';
 
 export const HANGS_USAGE = `npm run sim -- --hangs [--seed=N] [--runs=N] [--peers=N] [--log=full]
   Runs one seed by default. In one group the leader hangs or is cut off six times, and loses
-  some of its links three times. In another, one peer stalls again and again for an hour.
+  some of its links three times. In another, one or two peers stall again and again for an hour.
 `;
 
 /** Returns the exit code. */

@@ -79,6 +79,7 @@ import {
   yieldForLonger,
 } from './candidacy.ts';
 import {
+  campaignsLast,
   expectsHigherLeader,
   hearsOfEstablished,
   indirectLeader,
@@ -187,7 +188,8 @@ export function maybeCampaign(s: ReplicaState): void {
     return;
   }
   if (s.now < s.candidacy.waitUntil) return;
-  scheduleCampaign(s, peersAbove(s));
+  const stableVoters = campaignsLast(s) ? (newestVoterSet(s)?.voters.length ?? 0) : 0;
+  scheduleCampaign(s, peersAbove(s) + stableVoters);
   if (isCampaignDue(s)) startPreVote(s);
 }
 
@@ -276,7 +278,7 @@ function synchronisingWinner(s: ReplicaState, candidate: PeerId): PeerId | null 
 function canAnswer(s: ReplicaState, election: Election): boolean {
   if (campaignReason(s) === null || !hearsQuorum(s) || s.now < s.candidacy.failedUntil)
     return false;
-  if (s.attempt === null && s.now < s.candidacy.waitUntil) return false;
+  if (s.attempt === null && (s.now < s.candidacy.waitUntil || campaignsLast(s))) return false;
   if (comparePositions(election.last, s.log.last) <= 0) return true;
   const behind = election.last.seq - s.log.last.seq;
   return behind <= s.config.farBehindEntries && isInVoterSet(election.voterSet, s.self);

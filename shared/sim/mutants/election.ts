@@ -400,6 +400,26 @@ export const electionMutants: readonly Mutant[] = [
     scheduleBudget: null,
   },
   {
+    name: 'flaky-peer-campaigns-first',
+    breaks: 'A peer whose connection keeps breaking campaigns after all other voters (E29).',
+    script: 'election/flaky-peer-campaigns-last.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'peersAbove(s) + stableVoters',
+        replace: 'peersAbove(s)',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'flaky-peer-answers',
+    breaks: 'A peer whose connection keeps breaking supports a lower candidate (E29).',
+    script: 'election/flaky-peer-campaigns-last.txt',
+    edits: [{ file: 'election/election.ts', find: ' || campaignsLast(s)))', replace: '))' }],
+    scheduleBudget: null,
+  },
+  {
     name: 'wait-unannounced',
     breaks: 'Heartbeats tell the others why a higher voter waits (E28).',
     script: 'election/flaky-follower-keeps-waiting.txt',

@@ -1,5 +1,5 @@
 /**
- * One peer on bad Wi-Fi: it stalls again and again for an hour, while the group talks. Besides the safety checkers, two rules hold: the
+ * One or two peers on bad Wi-Fi: they stall again and again for an hour, while the group talks. Besides the safety checkers, two rules hold: the
  * elections die down, and once the line has been calm the highest peer leads again.
  */
 import { Random } from '../../util/random.ts';
@@ -12,7 +12,7 @@ import { type LinkCut, directionsOf } from './link-cuts.ts';
 import { simOptionsOf } from './room.ts';
 
 const HALF_HOUR_MS = 1_800_000;
-/** In the second half hour, if the highest peer stalls. Any other peer may cause none. */
+/** In the second half hour, for each peer that stalls, if the highest is among them. Otherwise they may cause none. */
 const ELECTIONS_MAX = 5;
 /** The longest flap damping, and time for an election. */
 const CALM_MS = 610_000;
@@ -24,6 +24,8 @@ export interface StallOptions {
   readonly peers: number;
   /** The number of peers with a higher id than the one that stalls. */
   readonly rank: number;
+  /** The peer below that one stalls too, at other times. */
+  readonly hasSecond?: boolean;
   readonly fault: 'pause' | Exclude<LinkCut, 'none'>;
   readonly stallMs: Range;
   readonly gapMs: Range;
@@ -64,6 +66,7 @@ export function drawStalls(seed: number, peers?: number): StallOptions {
     stallMs: [stallMs, 2 * stallMs],
     gapMs: [gapMs, 3 * gapMs],
     textGapMs: random.pick([8_000, 60_000, 60_000, 600_000]),
+    hasSecond: size > 3 && random.chance(0.4),
   };
 }
 
@@ -90,11 +93,13 @@ class Stalls extends Simulation {
     for (const host of hosts) this.start(host, []);
     this.advance(5_000);
     this.#textAt = this.now;
-    const flaky = hosts.at(-1 - rank) as Host;
+    const flaky = hosts.toReversed().slice(rank, rank + (this.#plan.hasSecond === true ? 2 : 1));
     const [first, second] = [this.#endureHalfHour(flaky), this.#endureHalfHour(flaky)];
     this.elections.push(first, second);
-    if (rank === 0 ? second > ELECTIONS_MAX : first + second > 0)
-      this.problems.push(`stalls of ${flaky.id} caused ${first} elections, and then ${second}`);
+    if (rank === 0 ? second > ELECTIONS_MAX * flaky.length : first + second > 0)
+      this.problems.push(
+        `stalls of ${flaky.map(({ id }) => id).join(' and ')} caused ${first} elections, and then ${second}`,
+      );
     const highest = hosts.at(-1) as Host;
     const calmUntil = this.now + CALM_MS;
     while (highest.led === null && this.now < calmUntil) this.#talk(1_000);
@@ -102,16 +107,17 @@ class Stalls extends Simulation {
   }
 
   /** Returns the number of elections. */
-  #endureHalfHour(host: Host): number {
+  #endureHalfHour(flaky: readonly Host[]): number {
     const { fault, gapMs, stallMs } = this.#plan;
     const { checkers, network } = this;
     const [end, entries] = [this.now + HALF_HOUR_MS, checkers.canonical.length];
-    const directions =
-      fault === 'pause'
-        ? []
-        : network.pairsOf(host).flatMap((pair) => directionsOf(pair, host, fault));
-    while (this.now < end) {
-      this.#talk(this.#random.between(...gapMs));
+    for (let stall = 0; this.now < end; stall++) {
+      const host = flaky[stall % flaky.length] as Host;
+      const directions =
+        fault === 'pause'
+          ? []
+          : network.pairsOf(host).flatMap((pair) => directionsOf(pair, host, fault));
+      this.#talk(this.#random.between(...gapMs) / flaky.length);
       if (fault === 'pause') this.pause(host);
       for (const direction of directions) network.block(direction, { now: true, breaks: false });
       this.#talk(this.#random.between(...stallMs));
