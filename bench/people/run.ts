@@ -61,7 +61,7 @@ const { manager, user } = assembleGroups({
   capabilities: DESKTOP_CAPABILITIES,
   pages: null,
 });
-const { requests } = user.people;
+const requests = user.people;
 
 /** Waits until the user's own entry is like this in every group, and nothing is pending. */
 async function untilEverywhere(isReady: (self: MemberDevice) => boolean): Promise<void> {

@@ -108,6 +108,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return this.#deviceStore.state.groups[ref]?.offeredBy ?? [];
   }
 
+  /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
   joinGroups(offers: readonly GroupOffer[]): boolean {
     // Invites that were used here before are accepted too: a recovery file can be restored twice.
     this.#deviceStore.allowInvitesAgain(offers.flatMap(({ invite }) => inviteKeyOf(invite) ?? []));

@@ -11,7 +11,6 @@ import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { documentExists } from '../user/document-exists.ts';
 import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
-import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
 import { pairingMediaOf } from './pairing-media.ts';
@@ -23,32 +22,20 @@ const SLEEP_DELAY_MAX_MS = 500;
 /** The minimum interval between two notes that are triggered by the browser tab becoming hidden. */
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
-export class LazyDeviceService {
-  readonly requests: LazyHandlers<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, {
-    load: () => this.#load(),
-  });
+export class LazyDeviceService extends LazyService<DeviceService> {
+  readonly requests: LazyHandlers<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, this);
   readonly #deps: DeviceServiceDeps;
-  readonly #service: LazyService<DeviceService>;
   #hiddenNoteSentAt = 0;
 
-  constructor(options: DeviceServiceDeps) {
-    const { settingsStore } = options;
-    this.#deps = options;
-    this.#service = new LazyService(async () => {
-      const { DeviceService } = await import('./device-service.ts');
-      return new DeviceService(options);
-    });
-    if (documentExists(settingsStore, DEVICES_FILE)) void this.#load();
+  constructor(deps: DeviceServiceDeps) {
+    super(deps.logger, async () => new (await import('./device-service.ts')).DeviceService(deps));
+    this.#deps = deps;
+    if (documentExists(deps.settingsStore, DEVICES_FILE)) void this.load();
   }
 
-  /** Null until the multi-device code is loaded. */
-  get loaded(): DeviceService | null {
-    return this.#service.loaded;
-  }
-
-  async #load(): Promise<DeviceService> {
+  override async load(): Promise<DeviceService> {
     const isNew = this.loaded === null;
-    const loaded = await this.#service.load();
+    const loaded = await super.load();
     if (isNew) this.#deps.manager.notifyChanged();
     return loaded;
   }
@@ -80,11 +67,6 @@ export class LazyDeviceService {
     return { list: [self], media, ...idle };
   }
 
-  /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
-  async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
-    return (await this.#load()).joinGroups(offers);
-  }
-
   /** Whether the thief of a device may have fabricated this group. See trust.ts. */
   isUntrusted(ref: GroupRef): boolean {
     return this.loaded?.isUntrusted(ref) ?? false;
@@ -95,14 +77,9 @@ export class LazyDeviceService {
     return this.loaded?.isWithheld(ref) ?? false;
   }
 
-  /** Excludes this device's current groups from device sync. Returns false if the device is linked already. */
-  async withholdGroups(): Promise<boolean> {
-    return (await this.#load()).linking.withholdGroups();
-  }
-
   /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */
   async makeLinks(): Promise<DeviceLinks> {
-    return (await this.#load()).linking.makeLinks();
+    return (await this.load()).linking.makeLinks();
   }
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
@@ -138,6 +115,6 @@ export class LazyDeviceService {
   scheduleReconcile(): void {
     const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
     if (this.loaded !== null) this.loaded.sync.scheduleReconcile();
-    else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
+    else if (this.#deps.manager.list().some(hasSibling)) void this.load();
   }
 }

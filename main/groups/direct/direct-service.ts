@@ -7,7 +7,7 @@
 import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
-import type { DirectView, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
@@ -181,18 +181,18 @@ export class DirectService {
     this.#reconciler.reconcile();
   }
 
-  /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
-  onMessagesChanged(ref: GroupRef): void {
+  /** Reconciles if the event concerns the first texts of a chat whose addressee has not joined. */
+  onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
-    if (origin !== undefined && origin in this.#directStore.sentInvitations) this.reconcile();
-  }
-
-  /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
-  onDeliveryChanged(ref: GroupRef): void {
-    const origin = this.#deps.settingsStore.group(ref)?.origin;
-    const sentInvitations = Object.values(this.#directStore.sentInvitations);
-    if (sentInvitations.some(({ group, unsent }) => group === origin && unsent !== undefined))
-      this.reconcile();
+    for (const [chat, { group, unsent }] of Object.entries(this.#directStore.sentInvitations)) {
+      // The chat's messages have changed, and its first-texts note must follow.
+      if (chat === origin && (kind === 'message-durable' || kind === 'rows-changed'))
+        this.reconcile();
+      // The carrier's deliveries or connections have changed, and that note awaits its handoff.
+      const awaitsHandoff = group === origin && unsent !== undefined;
+      if (awaitsHandoff && (kind === 'deliveries-changed' || kind === 'status-changed'))
+        this.reconcile();
+    }
   }
 
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */

@@ -1,10 +1,10 @@
 /** What the parts of the service for people share. */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import type { DirectServiceDeps } from '../direct/direct-service.ts';
-import type { LazyDirectService } from '../direct/lazy-direct-service.ts';
+import type { DirectService, DirectServiceDeps } from '../direct/direct-service.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
+import type { LazyService } from '../user/lazy-service.ts';
 import { writeNote } from '../user/note-bus.ts';
 import type { AddressBook } from '../user/address-book.ts';
 import type { PeopleNote } from './people-note.ts';
@@ -16,7 +16,7 @@ export interface PeopleServiceDeps extends Pick<
 > {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
-  readonly direct: Pick<LazyDirectService, 'load' | 'loaded'>;
+  readonly direct: LazyService<DirectService>;
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   /** When the app was started. */
   readonly startedAt: number;

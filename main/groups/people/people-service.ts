@@ -287,7 +287,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     await this.#notes.listen(this.#context().book.groups);
     const inboxes = Object.values(this.#store.data.inboxes);
     if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
-      await direct.load();
+      await direct.tryLoad();
     await finishTasks(this.#context());
     await finishAcceptances(this.#context(), this.ownName);
     const context = this.#context();

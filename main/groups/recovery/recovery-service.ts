@@ -27,7 +27,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
-  readonly devices: Pick<LazyDeviceService, 'joinGroups' | 'loaded' | 'withholdGroups'>;
+  readonly devices: Pick<LazyDeviceService, 'load' | 'loaded'>;
   readonly logger: Logger;
 }
 
@@ -147,7 +147,7 @@ export class RecoveryService {
       const { devices, manager } = this.#deps;
       const restorer = await this.#restorer();
       const isOwn = restorer.isOwn(content.value, this.#joinedGroups());
-      if (!isOwn && !(await devices.withholdGroups()))
+      if (!isOwn && !(await devices.load()).linking.withholdGroups())
         return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
         ? ((this.#recoveryStore.data.file ?? this.#recoveryStore.data).withheld ?? [])

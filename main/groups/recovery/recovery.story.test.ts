@@ -139,7 +139,7 @@ test('a restore ends a thief’s file and devices, and a replaced file says that
   const saved = await makeFile(ada);
   const { link } = valueOf(await peerIn(ada, 'Choir').devices.makeInvite({ kind: 'recovery' }));
   const thief = await TestApp.open('thief');
-  await thief.devices.joinGroups([
+  (await thief.devices.load()).joinGroups([
     { group: ada.card('Choir').sharedId, invite: link, name: 'Ada' },
   ]);
   await thief.untilSettled('Choir');

@@ -22,7 +22,7 @@ import type { RecoveryFileStore, RestoreInProgress } from './recovery-file-store
 const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
-  readonly devices: Pick<LazyDeviceService, 'joinGroups'>;
+  readonly devices: Pick<LazyDeviceService, 'load'>;
   readonly manager: Pick<GroupManager, 'leavePermanently'>;
   readonly recoveryStore: RecoveryFileStore;
 }
@@ -96,7 +96,9 @@ export class Restorer {
     }
     // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
     if (carriers.length === 0 && !recoveryStore.save()) return false;
-    return offers.length === 0 || ((await devices.joinGroups(offers)) && recoveryStore.save());
+    return (
+      offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save())
+    );
   }
 
   /** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */

@@ -12,9 +12,11 @@ export class LazyService<Service> {
   /** It was needed, and could not be loaded. */
   isMissing = false;
   readonly #make: () => Promise<Service>;
+  readonly #logger: Logger;
   #loading: Promise<Service> | null = null;
 
-  constructor(make: () => Promise<Service>) {
+  constructor(logger: Logger, make: () => Promise<Service>) {
+    this.#logger = logger;
     this.#make = make;
   }
 
@@ -32,9 +34,9 @@ export class LazyService<Service> {
   }
 
   /** Loads the service for background work that will be retried. Null if its code can't be fetched. */
-  tryLoad(logger: Logger): Promise<Service | null> {
+  tryLoad(): Promise<Service | null> {
     return this.load().catch((error: unknown) => {
-      logger.info('service-not-loaded', { why: String(error) });
+      this.#logger.info('service-not-loaded', { why: String(error) });
       return null;
     });
   }
@@ -43,7 +45,7 @@ export class LazyService<Service> {
 /** Builds a handler for each request in `table` that loads the service and passes the request on. */
 export function forward<Table extends object>(
   table: Table,
-  service: { readonly load: () => Promise<Handlers<Table>> },
+  service: LazyService<Handlers<Table>>,
 ): LazyHandlers<Table> {
   const handlers = Object.keys(table).map((name) => [
     name,

@@ -214,7 +214,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
   async refreshDefaults(): Promise<RequestedProfile> {
     const { accountName, settingsStore, user } = this.#deps;
-    const name = await user.people.profileName();
+    const name = await user.profileName();
     const prefill = { ...(name !== undefined && { name }), ...this.#prefill };
     const proposed = await proposeProfile(settingsStore.groups(), prefill, accountName);
     this.#view = { ...this.#view, proposed };

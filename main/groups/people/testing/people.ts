@@ -33,8 +33,8 @@ export async function appoint(admin: TestApp, other: TestApp, group: string): Pr
   await until(() => expect(selfMemberOf(other.status(group))?.admin).toBe(true));
 }
 
-export function requestsOf(app: TestApp): TestApp['user']['people']['requests'] {
-  return app.user.people.requests;
+export function requestsOf(app: TestApp): TestApp['user']['people'] {
+  return app.user.people;
 }
 
 export function peopleViewOf(app: TestApp): PeopleView {
