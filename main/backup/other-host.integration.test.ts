@@ -32,8 +32,8 @@ test('the device keeps its id and name, and becomes a computer', () => {
     new DeviceStore(settings, createLocalDevice({ kind, site: () => 'site' }, kind), SILENT);
   const phone = openAs('phone');
   phone.save();
-  const { id } = phone.state.self;
-  expect(openAs('computer').state.self).toEqual({
+  const { id } = phone.data.self;
+  expect(openAs('computer').data.self).toEqual({
     id,
     name: 'phone',
     kind: 'computer',

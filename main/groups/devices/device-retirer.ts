@@ -34,11 +34,12 @@ export class DeviceRetirer {
    */
   async retire(ids: readonly InstallationId[]): Promise<readonly SyncedGroup[]> {
     const { deviceStore, syncedGroups } = this.#deps;
-    deviceStore.addRetired(ids);
+    const { retired, self } = deviceStore.data;
+    deviceStore.data.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
     const all = syncedGroups.allIncludingUnshared();
     // Mark the remaining devices as vouched for: the user was asked about each unvouched device, and chose to keep these.
     for (const { device } of all.flatMap(({ siblings }) => siblings)) {
-      const known = deviceStore.state.devices[device];
+      const known = deviceStore.data.devices[device];
       if (known !== undefined && !ids.includes(device))
         deviceStore.putDevice({ ...known, isVouched: true });
     }
@@ -71,7 +72,7 @@ export class DeviceRetirer {
     );
     for (const { key } of toRetire)
       if ((await peer.devices.retire({ device: key, force: true })).ok) this.#handled.add(key);
-    await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.state.retired);
+    await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.data.retired);
     rewindForgedMarks(membership);
     const forkKey = `${ref} ${status.groupId ?? ''}`;
     if (mustFork(membership) && !this.#handled.has(forkKey) && !this.#deps.manager.isShutDown) {

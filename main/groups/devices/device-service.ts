@@ -73,7 +73,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   view(): Omit<DevicesView, 'media'> {
     const { manager, syncedGroups } = this.#deps;
-    const { state } = this.#deviceStore;
+    const state = this.#deviceStore.data;
     const includingUnshared = syncedGroups.allIncludingUnshared();
     const shared = includingUnshared.filter(({ ref }) => syncedGroups.isShared(ref));
     const { retired } = syncedGroups.trust(shared);
@@ -105,13 +105,15 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** See `GroupOffer.offeredBy`. */
   offeredBy(ref: GroupRef): readonly InstallationId[] {
-    return this.#deviceStore.state.groups[ref]?.offeredBy ?? [];
+    return this.#deviceStore.data.groups[ref]?.offeredBy ?? [];
   }
 
   /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
   joinGroups(offers: readonly GroupOffer[]): boolean {
+    const offered = offers.map(({ invite }) => inviteKeyOf(invite));
     // Invites that were used here before are accepted too: a recovery file can be restored twice.
-    this.#deviceStore.allowInvitesAgain(offers.flatMap(({ invite }) => inviteKeyOf(invite) ?? []));
+    const { data } = this.#deviceStore;
+    data.spent = data.spent.filter((key) => !offered.includes(key));
     addOffers(this.#deps, offers);
     this.sync.scheduleReconcile(0);
     return this.#deviceStore.save();
@@ -119,7 +121,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
-    this.#deviceStore.setIdentity(createLocalDevice(this.#deps, this.#deps.defaultName));
+    Object.assign(this.#deviceStore.data, createLocalDevice(this.#deps, this.#deps.defaultName));
     this.#saveAndNotify();
   }
 
@@ -148,15 +150,16 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async shareGroups(): Promise<null> {
-    this.#deviceStore.setWithheld([]);
+    this.#deviceStore.data.withheld = [];
     void this.linking.end();
     this.#saveAndNotify();
     await this.sync.reconcileNow();
     return null;
   }
 
-  renameDevice(args: Args<'renameDevice'>): null {
-    this.#deviceStore.renameSelf(this.#nameFrom(args.name));
+  renameDevice({ name }: Args<'renameDevice'>): null {
+    const { data } = this.#deviceStore;
+    data.self = { ...data.self, name: this.#nameFrom(name), version: (data.self.version ?? 0) + 1 };
     this.#saveAndNotify();
     return null;
   }
@@ -169,7 +172,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {
-    this.#deviceStore.setRetiring(isOn);
+    this.#deviceStore.data.isMoving = isOn;
     this.#retirer.stopRetiringSelf();
     this.#saveAndNotify();
     return null;
@@ -190,7 +193,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
   forget(ref: GroupRef): void {
     this.#deviceStore.forgetGroup(ref);
-    const { state } = this.#deviceStore;
+    const state = this.#deviceStore.data;
     if (state.isMoving && this.#groupsToHandOver().length === 0)
       this.#deviceStore.replace(freshDeviceState(createLocalDevice(this.#deps, state.self.name)));
     this.#saveAndNotify();

@@ -17,7 +17,6 @@ import { DEVICES_FILE } from './device-service-deps.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
-import type { InstallationId } from '../../../shared/ipc/devices.ts';
 
 const knownDeviceSchema = v.object({
   ...vouchedSchema.entries,
@@ -71,8 +70,11 @@ const stateSchema = v.object({
   isMoving: v.boolean(),
 });
 
-export type DeviceState = Inferred<typeof stateSchema>;
-export type GroupSyncState = Inferred<typeof groupStateSchema>;
+/** A field gets a new value, and is never changed in place: the values are shared with notes and snapshots. */
+type Assignable<State> = { -readonly [Field in keyof State]: State[Field] };
+
+export type GroupSyncState = Assignable<Inferred<typeof groupStateSchema>>;
+export type DeviceState = Assignable<Inferred<typeof stateSchema>>;
 type KnownDevice = Inferred<typeof knownDeviceSchema>;
 
 /** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
@@ -96,7 +98,7 @@ export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
   };
 }
 
-/** The only writer of the device state. Changes take effect at once, and are on disk after {@link save}. */
+/** Changes take effect at once, and are on disk after {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
   /**
    * Without a readable file, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again.
@@ -115,105 +117,49 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     const { id, kind, name, version = 0 } = this.data.self;
     // A backup has moved this device between the app and a browser.
     if ((kind === 'computer') !== (self.self.kind === 'computer'))
-      this.#update({ self: { ...self.self, id, name, version: version + 1 } });
-  }
-
-  get state(): DeviceState {
-    return this.data;
-  }
-
-  #update(fields: Partial<DeviceState>): void {
-    Object.assign(this.data, fields);
+      this.data.self = { ...self.self, id, name, version: version + 1 };
   }
 
   /** Replaces the state, and returns the previous one. */
   replace(state: DeviceState): DeviceState {
     const before = { ...this.data };
-    this.#update(state);
+    Object.assign(this.data, state);
     return before;
-  }
-
-  setIdentity({ secret, self }: LocalDevice): void {
-    this.#update({ secret, self });
-  }
-
-  renameSelf(name: string): void {
-    const { self } = this.data;
-    this.#update({ self: { ...self, name, version: (self.version ?? 0) + 1 } });
-  }
-
-  setRetiring(isMoving: boolean): void {
-    this.#update({ isMoving });
-  }
-
-  setWithheld(withheld: readonly GroupRef[]): void {
-    this.#update({ withheld });
   }
 
   /** Adds another of the user's devices, or replaces what is known of it. */
   putDevice(device: KnownDevice): void {
-    this.#update({ devices: { ...this.data.devices, [device.id]: device } });
-  }
-
-  /** Ignores this device's own id. */
-  addRetired(ids: readonly InstallationId[]): void {
-    const { retired, self } = this.data;
-    this.#update({ retired: [...new Set([...retired, ...ids])].filter((id) => id !== self.id) });
-  }
-
-  addLeaving(keys: readonly string[]): void {
-    this.#update({ leaving: [...new Set([...this.data.leaving, ...keys])] });
-  }
-
-  removeLeaving(key: string): void {
-    this.#update({ leaving: this.data.leaving.filter((otherKey) => otherKey !== key) });
+    this.data.devices = { ...this.data.devices, [device.id]: device };
   }
 
   /** A group's newer offer replaces its older one. */
   queueOffer(offer: GroupOffer): void {
-    this.#update({ arrivals: { ...this.data.arrivals, [offer.group]: offer } });
+    this.data.arrivals = { ...this.data.arrivals, [offer.group]: offer };
   }
 
   /** Does nothing if a newer offer has replaced this one. */
   dropOffer(offer: GroupOffer): void {
     const others = Object.entries(this.data.arrivals).filter(([, queued]) => queued !== offer);
-    this.#update({ arrivals: Object.fromEntries(others) });
+    this.data.arrivals = Object.fromEntries(others);
   }
 
   spendInvite(key: string): void {
-    this.#update({ spent: [...new Set([...this.data.spent, key])].slice(-SPENT_MAX) });
+    this.data.spent = [...new Set([...this.data.spent, key])].slice(-SPENT_MAX);
   }
 
-  allowInvitesAgain(keys: readonly string[]): void {
-    this.#update({ spent: this.data.spent.filter((key) => !keys.includes(key)) });
-  }
-
-  /** A group's state, created if missing. The object stays the same, and shows later updates. */
+  /** A group's state, created if missing. The object stays the same, and its changes are stored until the group is forgotten. */
   group(ref: GroupRef): GroupSyncState {
     const known = this.data.groups[ref];
     if (known !== undefined) return known;
     const told = { keys: [], version: 0, choices: NO_MUTES, marks: { readTo: 0 }, activeAt: 0 };
     const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_MUTES, told };
-    this.#update({ groups: { ...this.data.groups, [ref]: fresh } });
+    this.data.groups = { ...this.data.groups, [ref]: fresh };
     return fresh;
-  }
-
-  /** `state` is what {@link group} has returned. If the group was forgotten since, the update is not stored. */
-  updateGroup(state: GroupSyncState, fields: Partial<GroupSyncState>): void {
-    Object.assign(state, fields);
-  }
-
-  /** The first proof of a key wins. */
-  addDeviceProof(
-    state: GroupSyncState,
-    key: string,
-    deviceProof: GroupSyncState['keys'][string],
-  ): void {
-    this.updateGroup(state, { keys: { ...state.keys, [key]: state.keys[key] ?? deviceProof } });
   }
 
   forgetGroup(ref: GroupRef): void {
     const { [ref]: _forgotten, ...groups } = this.data.groups;
-    this.#update({ groups, withheld: this.data.withheld.filter((otherRef) => otherRef !== ref) });
+    this.data.groups = groups;
+    this.data.withheld = this.data.withheld.filter((otherRef) => otherRef !== ref);
   }
 }

@@ -56,7 +56,7 @@ export class DeviceSync {
       onRead: ({ session }, { fork, from }) => {
         // The settings hold the read marks from these notes, and must reach the disk before the advanced cursor does.
         settingsStore.flush();
-        deviceStore.updateGroup(deviceStore.group(session.ref), { fork, notesFrom: from });
+        Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();
       },
       handle: ({ session }, note) => this.#onNote(session.ref, note),
@@ -113,7 +113,7 @@ export class DeviceSync {
     );
     const unsent = syncedGroups.all().filter((membership) => hasUnsentReadMarks(deps, membership));
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
-    if (!deviceStore.state.isMoving) return;
+    if (!deviceStore.data.isMoving) return;
     await this.#retirer.handOver(syncedGroups.all());
     const mayProgress = syncedGroups
       .all()
@@ -132,7 +132,8 @@ export class DeviceSync {
     if (author === undefined)
       return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';
-    if (note.kind === 'state') trackDeviceProof(this.#deps, membership, key, note);
+    if (note.kind === 'state')
+      trackDeviceProof(membership, key, { id: note.device.id, proof: note.proof });
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!syncedGroups.trust().trusts(key)) return 'later';
     if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
@@ -141,7 +142,8 @@ export class DeviceSync {
         this.#deps,
         note.groups.map((offer) => withProvenance(author.device, offer)),
       );
-    else if (note.kind === 'left') deviceStore.addLeaving(note.keys);
+    else if (note.kind === 'left')
+      deviceStore.data.leaving = [...new Set([...deviceStore.data.leaving, ...note.keys])];
     deviceStore.save();
     manager.notifyChanged();
     return 'done';
@@ -156,7 +158,7 @@ export class DeviceSync {
         continue;
       this.#triedKeySets.add(keys.join());
       await this.#notes.catchUp(membership);
-      if (this.#deps.deviceStore.state.leaving.includes(status.key)) continue;
+      if (this.#deps.deviceStore.data.leaving.includes(status.key)) continue;
       for (const device of keys) await peer.devices.retire({ device });
     }
   }
@@ -164,16 +166,16 @@ export class DeviceSync {
   async #leaveGroupsLeftElsewhere(): Promise<void> {
     const { deviceStore, manager, syncedGroups } = this.#deps;
     for (const { session, status } of syncedGroups.all()) {
-      if (!deviceStore.state.leaving.includes(status.key)) continue;
+      if (!deviceStore.data.leaving.includes(status.key)) continue;
       await manager.leavePermanently(session);
-      deviceStore.removeLeaving(status.key);
+      deviceStore.data.leaving = deviceStore.data.leaving.filter((key) => key !== status.key);
     }
   }
 
   /** Makes the groups reachable for the phones that load the web app from this app's page server. */
   async #servePhones(): Promise<void> {
     const { deviceStore, syncedGroups, servePage } = this.#deps;
-    const phones = Object.values(deviceStore.state.devices).filter(
+    const phones = Object.values(deviceStore.data.devices).filter(
       ({ isAtPage }) => isAtPage === true,
     );
     if (servePage === undefined || phones.length === 0) return;

@@ -47,9 +47,7 @@ export async function makeOffers(
         const { peer, settings, syncState, status } = membership;
         const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
         if (!made.ok) return [];
-        deps.deviceStore.updateGroup(syncState, {
-          issued: { ...syncState.issued, [made.value.key]: device.id },
-        });
+        syncState.issued = { ...syncState.issued, [made.value.key]: device.id };
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const [origin, name] = [settings.origin, shortNameOf(settings.name)];
         const { offeredBy } = syncState;
@@ -69,7 +67,7 @@ export async function inviteMissingDevices(
   all: readonly SyncedGroup[],
 ): Promise<void> {
   const { deviceStore, syncedGroups } = deps;
-  const { devices, isMoving, self } = deviceStore.state;
+  const { devices, isMoving, self } = deviceStore.data;
   const { trusts, retired } = syncedGroups.trust(all);
   if (retired.has(self.id)) return;
   for (const device of Object.values(devices)) {

@@ -92,7 +92,7 @@ export class Linking {
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, syncedGroups, sync } = this.#deps;
     const linkTo = async (membership: SyncedGroup | null): Promise<string | null> =>
-      membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
+      membership === null || joinObstacleFor(deviceStore.data.self, membership) !== null
         ? null
         : makeCopiedLink(membership);
     const refs = this.#currentGroups();
@@ -161,7 +161,7 @@ export class Linking {
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
     const withheld = this.#currentGroups();
-    this.#deps.deviceStore.setWithheld(withheld);
+    this.#deps.deviceStore.data.withheld = withheld;
     if (withheld.length > 0) this.#notice = { kind: 'sharing' };
     return true;
   }
@@ -217,7 +217,7 @@ export class Linking {
   #grant(device: DeviceProfile, medium: PairingMedium): ReturnType<PairingInitiatorDeps['grant']> {
     const { deviceStore, syncedGroups, sync } = this.#deps;
     return sync.run(async () => {
-      const { devices, self } = deviceStore.state;
+      const { devices, self } = deviceStore.data;
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = medium === 'wifi';
@@ -246,7 +246,7 @@ export class Linking {
       deviceStore.replace(before);
       return false;
     }
-    if (deviceStore.state.withheld.length > 0) this.#notice = { kind: 'sharing' };
+    if (deviceStore.data.withheld.length > 0) this.#notice = { kind: 'sharing' };
     sync.scheduleReconcile(0);
     return true;
   }

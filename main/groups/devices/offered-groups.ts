@@ -3,18 +3,17 @@ import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { joinTargetOf } from '../opener/join-target.ts';
-import { isValidDeviceProof } from './device-key.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
-import { adoptMarksAndMutes } from './state-notes.ts';
+import { adoptMarksAndMutes, trackDeviceProof } from './state-notes.ts';
 import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
   for (const offer of offers) {
     const key = inviteKeyOf(offer.invite);
-    if (key !== null && !deviceStore.state.spent.includes(key)) deviceStore.queueOffer(offer);
+    if (key !== null && !deviceStore.data.spent.includes(key)) deviceStore.queueOffer(offer);
   }
 }
 
@@ -24,7 +23,7 @@ export async function advanceOffers(
   all: readonly SyncedGroup[],
 ): Promise<void> {
   const { deviceStore } = deps;
-  for (const offer of Object.values(deviceStore.state.arrivals)) {
+  for (const offer of Object.values(deviceStore.data.arrivals)) {
     const parsed = parseDeviceLink(offer.invite);
     const memberships = all.filter(({ settings }) => settings.origin === offer.group);
     if (parsed.ok && !(await advanceOffer(deps, offer, parsed.value, memberships))) continue;
@@ -47,8 +46,7 @@ async function advanceOffer(
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
     for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
-      if (isValidDeviceProof(deviceProof, offer.group, key))
-        deviceStore.addDeviceProof(membership.syncState, key, deviceProof);
+      trackDeviceProof(membership, key, deviceProof);
     if (!isTrusted) return true;
     adoptMarksAndMutes(deps, membership, offer);
     for (const earlier of memberships)
@@ -69,7 +67,7 @@ async function advanceOffer(
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: SyncedGroup): boolean =>
     firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
-  if (memberships.some(isEarlier) || deviceStore.state.spent.includes(link.bearerInvite.invite.key))
+  if (memberships.some(isEarlier) || deviceStore.data.spent.includes(link.bearerInvite.invite.key))
     return true;
   await join(deps, offer, link);
   return false;
@@ -85,7 +83,7 @@ async function join(
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
   const start = storeJoin(deps, { ref, requested, target, stayedOutAt: choices?.stayedOutAt });
-  deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
+  deviceStore.group(ref).offeredBy = offeredBy;
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();
   await cancelRefusedJoins(deps, { ref, target });

@@ -19,7 +19,7 @@ export function ownDeviceProofIn(
   deps: DeviceContext,
   { settings, status }: SyncedGroup,
 ): DeviceProof {
-  return signDeviceProof(deps.deviceStore.state.secret, settings.origin, status.key);
+  return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
 }
 
 /** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
@@ -31,9 +31,7 @@ export function marksAndMutesIn(
   const { readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  deps.deviceStore.updateGroup(syncState, {
-    choices: withLocalMutes(syncState.choices, settings, wallNow()),
-  });
+  syncState.choices = withLocalMutes(syncState.choices, settings, wallNow());
   const marks = {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
@@ -53,9 +51,7 @@ export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup)
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
-    deps.deviceStore.updateGroup(syncState, {
-      told: { ...syncState.told, marks, activeAt: settings.activeAt },
-    });
+    syncState.told = { ...syncState.told, marks, activeAt: settings.activeAt };
   return !isDeepEqual(marks, syncState.told.marks);
 }
 
@@ -70,7 +66,7 @@ export async function sendStateIfDue(
 ): Promise<boolean> {
   const { session, peer, settings, siblings, syncState } = membership;
   if (siblings.length === 0) return false;
-  const device = deps.deviceStore.state.self;
+  const device = deps.deviceStore.data.self;
   const { version = 0 } = device;
   const { choices, marks } = marksAndMutesIn(deps, membership);
   const { told } = syncState;
@@ -85,21 +81,19 @@ export async function sendStateIfDue(
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);
   if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
-  deps.deviceStore.updateGroup(syncState, { told: { keys, version, choices, marks, activeAt } });
+  syncState.told = { keys, version, choices, marks, activeAt };
   deps.deviceStore.save();
   return true;
 }
 
-/** Records which device owns the key that wrote a note. The first proof of a key with a valid signature wins. */
+/** Records which device owns a key. The first proof of a key with a valid signature wins. */
 export function trackDeviceProof(
-  { deviceStore }: DeviceContext,
   { settings, syncState }: SyncedGroup,
   key: PeerKey,
-  { device, proof }: StateNote,
+  proof: DeviceProof,
 ): void {
-  const deviceProof = { id: device.id, proof };
-  if (!(key in syncState.keys) && isValidDeviceProof(deviceProof, settings.origin, key))
-    deviceStore.addDeviceProof(syncState, key, deviceProof);
+  if (!(key in syncState.keys) && isValidDeviceProof(proof, settings.origin, key))
+    syncState.keys = { ...syncState.keys, [key]: proof };
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */
@@ -108,7 +102,7 @@ export function applyStateNote(
   membership: SyncedGroup,
   { author: key, content: note, seq }: ParsedNote<StateNote>,
 ): void {
-  const { devices, self } = deps.deviceStore.state;
+  const { devices, self } = deps.deviceStore.data;
   const { id, version = 0 } = note.device;
   const isAuthorsProfile = membership.syncState.keys[key]?.id === id && id !== self.id;
   const isIdTaken = membership.siblings.some(
@@ -136,10 +130,8 @@ export function adoptMarksAndMutes(
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndMutesIn(deps, membership).choices;
-  deps.deviceStore.updateGroup(syncState, {
-    choices: mergeMutes(before, choices),
-    told: { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) },
-  });
+  syncState.choices = mergeMutes(before, choices);
+  syncState.told = { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) };
   if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);
   const { mute, topics } = syncState.choices;
   if (mute !== undefined && mute !== before.mute)

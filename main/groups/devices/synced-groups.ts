@@ -59,7 +59,7 @@ export class SyncedGroups {
   }
 
   isShared(ref: GroupRef): boolean {
-    return !this.#deps.deviceStore.state.withheld.includes(ref);
+    return !this.#deps.deviceStore.data.withheld.includes(ref);
   }
 
   #find(ref: GroupRef): SyncedGroup | null {
@@ -70,7 +70,7 @@ export class SyncedGroups {
     if (running === null || settings === null) return null;
     const { status } = running;
     const syncState = deviceStore.group(ref);
-    const ownDevices = identifyDevices(status, syncState, deviceStore.state.self.id);
+    const ownDevices = identifyDevices(status, syncState, deviceStore.data.self.id);
     const siblings = ownDevices.filter(
       (member) => member.key !== status.key && !isFormerMember(member),
     );
@@ -78,7 +78,7 @@ export class SyncedGroups {
   }
 
   trust(all: readonly SyncedGroup[] = this.all()): Trust {
-    return trustOf(this.#deps.deviceStore.state, all);
+    return trustOf(this.#deps.deviceStore.data, all);
   }
 }
 
