@@ -18,6 +18,7 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -41,7 +42,7 @@ import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
 import { followReach, hasReachChoice } from './chat-reach.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
-import { DirectPushes } from './direct-pushes.ts';
+import { notifyInvited, notifyInviters } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf, titleSuffixesOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
@@ -73,7 +74,8 @@ export class DirectService {
   readonly #deps: DirectServiceDeps;
   readonly #directStore: DirectStore;
   readonly #inbox: DirectInbox;
-  readonly #pushes: DirectPushes;
+  /** Throttles the push notifications to each device. */
+  readonly #pushes = new InvitationThrottle();
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   readonly #reconciler: Reconciler;
   #isMerging = false;
@@ -87,7 +89,6 @@ export class DirectService {
       () => this.reconcile(),
       deps.logger,
     );
-    this.#pushes = new DirectPushes(deps.settingsStore);
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => this.#directStore.save(),
@@ -296,7 +297,7 @@ export class DirectService {
     await this.#followReach(finder);
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);
-    this.#pushes.notifyInviters(finder);
+    notifyInviters(finder, this.#deps.settingsStore);
     for (const carrier of finder.groups) await this.#inbox.notifyOwnDevices(carrier);
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
@@ -369,11 +370,11 @@ export class DirectService {
       const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
       if (note !== null) {
         sent.told.push(...to);
-        const rings = to.filter((device) => this.#pushes.mayRing(device));
+        const rings = to.filter((device) => this.#pushes.tryTake(device));
         sent.rings = [...(sent.rings ?? []), ...rings.map((device) => ({ device, note }))];
       }
     }
-    this.#pushes.notifyInvited(chat, carrier, sent);
+    notifyInvited(chat, carrier, sent);
     await sendFirstTexts(chat, carrier, sent);
     const aheadIds = sent.unsent;
     if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;
