@@ -2,6 +2,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from '../direct/direct-service.ts';
+import type { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { LazyService } from '../user/lazy-service.ts';
@@ -26,6 +27,8 @@ export interface PeopleServiceDeps extends Pick<
 export interface PeopleContext extends PeopleServiceDeps {
   readonly store: PeopleStore;
   readonly book: AddressBook;
+  /** Throttles the push notifications to each device. */
+  readonly pushes: InvitationThrottle;
   /** The groups and the direct chats that are open. */
   readonly memberships: readonly ActiveMembership[];
 }

@@ -145,11 +145,15 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   addPeople({ group, people }: Args<'addPeople'>): Promise<Outcome> {
-    return this.#command((context) => {
+    return this.#command(async (context) => {
       const target = context.book.groups.find(({ session }) => session.ref === group);
       if (target === undefined) return notReady(t.errors.notOpen);
       const contacts = addressees(context, people, target);
-      return contacts.ok ? this.#invite(target, contacts.value) : contacts;
+      if (!contacts.ok) return contacts;
+      for (const contact of contacts.value) addInvitation(context, target, contact);
+      if (!(await this.#store.saveDurably())) return notReady(t.contacts.notSaved);
+      await advanceInvitations(context);
+      return ok(null);
     });
   }
 
@@ -174,17 +178,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       const refused = await beginTasks(context, [{ kind: 'founding', ...founding }]);
       if (refused.length > 0) return notReady(t.errors.notOpen);
       context.windows.show(ref);
-      await advanceInvitations(this.#context(), this.#pushes);
+      await advanceInvitations(this.#context());
       return ok(null);
     });
-  }
-
-  async #invite(target: ActiveMembership, contacts: readonly Contact[]): Promise<Outcome> {
-    const context = this.#context();
-    for (const contact of contacts) addInvitation(context, target, contact);
-    if (!(await this.#store.saveDurably())) return notReady(t.contacts.notSaved);
-    await advanceInvitations(context, this.#pushes);
-    return ok(null);
   }
 
   withdrawInvitation({ id }: Args<'withdrawInvitation'>): Promise<Outcome> {
@@ -193,7 +189,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (sent === undefined) return notReady(t.direct.isGone);
       sent.isWithdrawn = true;
       await this.#store.saveDurably();
-      await advanceInvitations(context, this.#pushes);
+      await advanceInvitations(context);
       return ok(null);
     });
   }
@@ -231,17 +227,14 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   async dismissLostWarning({ id }: Args<'dismissLostWarning'>): Promise<null> {
-    await this.#command((context) => {
-      dismissWarning(context, id);
-      return ok(null);
-    });
+    await this.#command((context) => dismissWarning(context, id));
     return null;
   }
 
   #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
     const known = { blocks: this.#deps.direct.loaded?.blocks, joined: this.#store.data.joined };
     const book = new AddressBook(memberships, known);
-    return { ...this.#deps, store: this.#store, book, memberships };
+    return { ...this.#deps, store: this.#store, pushes: this.#pushes, book, memberships };
   }
 
   async #contextAfterRestarts(): Promise<PeopleContext> {
@@ -249,7 +242,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#context();
   }
 
-  #command(work: (context: PeopleContext) => Outcome | Promise<Outcome>): Promise<Outcome> {
+  #command<Value>(work: (context: PeopleContext) => Value | Promise<Value>): Promise<Value> {
     return this.#reconciler.command(async () => {
       const outcome = await work(await this.#contextAfterRestarts());
       this.#updateView();
@@ -295,7 +288,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     await Promise.all([
       publishDeviceProofs(context).then(() => writeClaims(context)),
       this.profile.reconcile(context),
-      enforceLockOuts(context).then(() => advanceInvitations(context, this.#pushes)),
+      enforceLockOuts(context).then(() => advanceInvitations(context)),
       ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
     ]);
     this.#forgetLeftGroups(context);

@@ -17,7 +17,6 @@ import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { InvitationThrottle } from '../invitation-throttle.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import {
   type Contact,
@@ -25,7 +24,7 @@ import {
   recordedNameOf,
   type StoredContact,
 } from '../user/through-carrier.ts';
-import { markOf, personViewOf } from '../user/address-book.ts';
+import { isSameContact, markOf, personViewOf } from '../user/address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
@@ -58,15 +57,22 @@ export function addInvitation(
   return sent;
 }
 
-export function isSentToAny(sent: SentInvitation, contacts: readonly Contact[]): boolean {
-  return contacts.some(
-    ({ carrier, person }) => carrier.origin === sent.carrier && person === sent.person,
-  );
+export function isSentToAny(
+  { carrier: origin, person }: SentInvitation,
+  contacts: readonly Contact[],
+): boolean {
+  return contacts.some((contact) => isSameContact(contact, { carrier: { origin }, person }));
 }
 
-export function sentViewsOf({ book, store }: PeopleContext): readonly SentInvitationView[] {
-  return store.data.sent.flatMap(({ earlier, id, inviteKey, isWithdrawn, person, ...sent }) => {
-    const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
+/** The group that an invitation leads to, and the one that carries it; undefined unless it is open. */
+function groupsOf({ book }: PeopleContext, { carrier, group }: SentInvitation) {
+  return { target: book.groupWith(group), carrier: book.groupWith(carrier) };
+}
+
+export function sentViewsOf(context: PeopleContext): readonly SentInvitationView[] {
+  return context.store.data.sent.flatMap((sent) => {
+    const { earlier, id, inviteKey, isWithdrawn, person } = sent;
+    const { carrier, target } = groupsOf(context, sent);
     if (isWithdrawn === true || target === undefined || carrier === undefined) return [];
     return {
       id,
@@ -78,25 +84,19 @@ export function sentViewsOf({ book, store }: PeopleContext): readonly SentInvita
   });
 }
 
-/** `pushes` throttles the push notifications to each device. */
-export async function advanceInvitations(
-  context: PeopleContext,
-  pushes: InvitationThrottle,
-): Promise<void> {
+export async function advanceInvitations(context: PeopleContext): Promise<void> {
   const { data } = context.store;
   for (const sent of data.sent.filter(({ isWithdrawn }) => isWithdrawn !== true))
     renewIfRenamed(context, sent);
   const advanced = [...data.sent];
-  const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent, pushes)));
+  const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent)));
   data.sent = data.sent.filter((sent) => haveEnded[advanced.indexOf(sent)] !== true);
 }
 
 /** An heir accepts only the name that the log has, and the lost device may have changed it before this one heard of that. */
 function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
   const { earlier, person } = sent;
-  const [target, carrier] = [sent.group, sent.carrier].map((origin) =>
-    context.book.groupWith(origin),
-  );
+  const { carrier, target } = groupsOf(context, sent);
   if (earlier === undefined || target === undefined || carrier === undefined) return;
   const name = recordedNameOf({ carrier: target, person: earlier.person }) ?? earlier.name;
   if (name !== earlier.name)
@@ -104,13 +104,8 @@ function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
 }
 
 /** Takes the steps that are possible now. Resolves with whether the invitation has ended. */
-async function advance(
-  context: PeopleContext,
-  sent: SentInvitation,
-  pushes: InvitationThrottle,
-): Promise<boolean> {
-  const { book } = context;
-  const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
+async function advance(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+  const { carrier, target } = groupsOf(context, sent);
   if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
     sent.isWithdrawn = true;
   sent.inviteKey ??= target && unrecordedInviteOf(context, sent, target);
@@ -138,7 +133,7 @@ async function advance(
     (sent.earlier === undefined || (target.status.established && target.status.pendingCount === 0));
   const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
   if (!isVoid && !isDone && !isOverdue) {
-    await tell(context, sent, { target, addressee, member }, pushes);
+    await tell(context, sent, { target, addressee, member });
     ring(context, sent, carrier);
     return false;
   }
@@ -223,10 +218,9 @@ interface Parties {
 
 /** Sends the note to each of the addressee's devices once. */
 async function tell(
-  { pages, store }: PeopleContext,
+  { pages, pushes, store }: PeopleContext,
   sent: SentInvitation,
   { addressee, member, target }: Parties,
-  pushes: InvitationThrottle,
 ): Promise<void> {
   const { carrier, person } = addressee;
   const { earlier, group, id, until } = sent;
@@ -281,9 +275,7 @@ async function linkFor(sent: SentInvitation, { peer }: ActiveMembership): Promis
 
 /** Revokes the invite, and tells the addressee. Resolves with false if a group that is needed for that is not open. */
 async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
-  const [target, carrier] = [sent.group, sent.carrier].map((origin) =>
-    context.book.groupWith(origin),
-  );
+  const { carrier, target } = groupsOf(context, sent);
   const invite = target?.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
   const isRevoked =
     target === undefined
