@@ -65,7 +65,7 @@ export class ClubMover {
       const club = activeMembershipOf(this.#deps.manager.get(ref));
       if (club?.session.card().clubMove === undefined) return notReady(t.club.move.notPossible);
       if (server === undefined) return notReady(t.club.move.refused);
-      const earlier = this.#deps.settingsStore.group(ref)?.clubMove;
+      const earlier = club.session.settings?.clubMove;
       if (earlier?.stage === 'running' && earlier.adminLink === adminLink) return ok(null);
       const answer = await this.#ask(server, { adminLink });
       if (answer !== 'accepted') return notReady(t.club.move[answer]);

@@ -111,7 +111,7 @@ export class DeviceSync {
     await Promise.all(
       syncedGroups.all().map((membership) => sendStateIfDue(deps, membership, false)),
     );
-    const unsent = syncedGroups.all().filter((membership) => hasUnsentReadMarks(deps, membership));
+    const unsent = syncedGroups.all().filter(hasUnsentReadMarks);
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.data.isMoving) return;
     await this.#retirer.handOver(syncedGroups.all());

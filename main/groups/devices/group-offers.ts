@@ -51,7 +51,7 @@ export async function makeOffers(
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const [origin, name] = [settings.origin, shortNameOf(settings.name)];
         const { offeredBy } = syncState;
-        const current = marksAndMutesIn(deps, membership);
+        const current = marksAndMutesIn(membership);
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );

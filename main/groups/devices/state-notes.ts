@@ -23,11 +23,11 @@ export function ownDeviceProofIn(
 }
 
 /** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
-export function marksAndMutesIn(
-  deps: DeviceContext,
-  { settings: stored, ref, syncState }: SyncedGroup,
-): { marks: ReadMarks; choices: SyncedMutes } {
-  const settings = deps.settingsStore.group(ref) ?? stored;
+export function marksAndMutesIn({ session, settings: stored, syncState }: SyncedGroup): {
+  marks: ReadMarks;
+  choices: SyncedMutes;
+} {
+  const settings = session.settings ?? stored;
   const { readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
@@ -44,10 +44,10 @@ export function marksAndMutesIn(
  * Whether this device has read marks that another device may lack. Updates `syncState.told` if the others are known to be in sync. Ignores a
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
-export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup): boolean {
+export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
   const { session, settings, siblings, syncState, status } = membership;
   if (siblings.length === 0 || settings.activeAt === syncState.told.activeAt) return false;
-  const { marks } = marksAndMutesIn(deps, membership);
+  const { marks } = marksAndMutesIn(membership);
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
@@ -68,13 +68,13 @@ export async function sendStateIfDue(
   if (siblings.length === 0) return false;
   const device = deps.deviceStore.data.self;
   const { version = 0 } = device;
-  const { choices, marks } = marksAndMutesIn(deps, membership);
+  const { choices, marks } = marksAndMutesIn(membership);
   const { told } = syncState;
   const isDue =
     siblings.some(({ key }) => !told.keys.includes(key)) ||
     version !== told.version ||
     !isDeepEqual(choices, told.choices) ||
-    (includesReadMarks && hasUnsentReadMarks(deps, membership));
+    (includesReadMarks && hasUnsentReadMarks(membership));
   if (!isDue) return false;
   const activeAt = session.isAllRead ? settings.activeAt : told.activeAt;
   const { proof } = ownDeviceProofIn(deps, membership);
@@ -129,7 +129,7 @@ export function adoptMarksAndMutes(
   const { settingsStore } = deps;
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
-  const before = marksAndMutesIn(deps, membership).choices;
+  const before = marksAndMutesIn(membership).choices;
   syncState.choices = mergeMutes(before, choices);
   syncState.told = { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) };
   if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);

@@ -46,7 +46,7 @@ const STAGES_BEST_FIRST: readonly DirectChatStage[] = ['joined', 'inviting', 'jo
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
-  readonly settingsStore: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
+  readonly settingsStore: Pick<SettingsStore, 'groups' | 'joins'>;
   readonly directStore: DirectStore;
   readonly devices: Pick<LazyDeviceService, 'isUntrusted'>;
 }
@@ -76,10 +76,6 @@ export class ChatFinder {
     );
   }
 
-  get settingsStore(): ChatFinderDeps['settingsStore'] {
-    return this.#deps.settingsStore;
-  }
-
   /** The chats with a contact, the best one first: by stage, then the newest. */
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
@@ -96,8 +92,7 @@ export class ChatFinder {
       if (stage !== null && !isOrphan(chat) && this.#isWith(chat, contact))
         found.set(chat.origin, { ...chat, stage });
     }
-    const joinedAt = ({ session }: FoundChat): number =>
-      this.#deps.settingsStore.group(session.ref)?.joinedAt ?? 0;
+    const joinedAt = ({ session }: FoundChat): number => session.settings?.joinedAt ?? 0;
     const rank = ({ stage }: FoundChat): number => STAGES_BEST_FIRST.indexOf(stage);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
   }

@@ -12,13 +12,11 @@ test.each([
   { chatHasLeft: [NEW], oldServer: 'ok', moves: 0 },
   { chatHasLeft: [NEW], oldServer: 'unreachable', moves: 1 },
 ])('a chat follows its club, unless it was taken back: %j', async (given) => {
-  const former = { club: [OLD], chat: given.chatHasLeft };
+  const havingLeft = (formerClubRelays) => ({ settings: { formerClubRelays } });
   const chooseRelays = vi.fn();
   const peer = { status: () => on(OLD, given.oldServer), mailbox: { servers: { chooseRelays } } };
-  await followClub(
-    { group: (ref) => ({ formerClubRelays: former[ref] }) },
-    { session: { ref: 'chat' }, peer },
-    [{ carrier: { session: { ref: 'club' }, status: on(NEW, 'ok') } }],
-  );
+  await followClub({ session: havingLeft(given.chatHasLeft), peer }, [
+    { carrier: { session: havingLeft([OLD]), status: on(NEW, 'ok') } },
+  ]);
   expect(chooseRelays).toHaveBeenCalledTimes(given.moves);
 });

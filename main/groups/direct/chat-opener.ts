@@ -9,7 +9,6 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { notReady } from '../error-text.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import {
   type CarrierDeps,
@@ -50,7 +49,6 @@ export async function joinChat(
 
 /** Moves a chat from a club server that a group of both its people has left to that group's new one. */
 export async function followClub(
-  settingsStore: SettingsStore,
   chat: ActiveMembership,
   partners: readonly Contact[],
 ): Promise<void> {
@@ -61,7 +59,7 @@ export async function followClub(
   );
   if (relays.length === 0 || isStillUsed) return;
   const hasLeft = ({ session }: ActiveMembership, urls: readonly string[]): boolean =>
-    urls.every((url) => settingsStore.group(session.ref)?.formerClubRelays?.includes(url) === true);
+    urls.every((url) => session.settings?.formerClubRelays?.includes(url) === true);
   const moved = partners.find(({ carrier }) => {
     const next = relayUrlsOf(carrier.status);
     // A chat that has been on the new server was taken back by its people. It stays until only the new one answers.

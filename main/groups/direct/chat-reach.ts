@@ -8,22 +8,19 @@ import { writeNote } from '../user/note-bus.ts';
 import { type Contact, copyServers, deviceKeysOf } from '../user/through-carrier.ts';
 import type { DirectNote } from './direct-note.ts';
 
-type Settings = Pick<SettingsStore, 'group' | 'updateGroupNow'>;
-
 /** Whether a chat has anything to follow in this group. */
-export function hasReachChoice({ session, status }: ActiveMembership, settings: Settings): boolean {
-  const hasStayedOut = settings.group(session.ref)?.stayedOutAt !== undefined;
-  return status.reach !== undefined || hasStayedOut;
+export function hasReachChoice({ session, status }: ActiveMembership): boolean {
+  return status.reach !== undefined || session.settings?.stayedOutAt !== undefined;
 }
 
 /** `partners`: the other person in each of the shared groups. */
 export async function followReach(
-  settings: Settings,
+  settingsStore: SettingsStore,
   chat: ActiveMembership,
   partners: readonly Contact[],
 ): Promise<void> {
   const carriers = partners.map(({ carrier }) => carrier);
-  if (await followStayingOut(settings, chat, carriers)) return;
+  if (await followStayingOut(chat, carriers)) return;
   const decided = carriers.filter(({ status }) => status.reach !== undefined);
   if (decided.length === 0) return;
   const anywhere = decided.filter(({ status }) => status.reach?.isAnywhere === true);
@@ -41,7 +38,7 @@ export async function followReach(
   else if (servers.relays.length > 0 && anywhere.length === 0 && hasNoMail && decided.some(isNewer))
     await servers.chooseRelays({ relays: [] });
   else await followFileServers(chat, anywhere);
-  await sendMailKeys(settings, chat, partners);
+  await sendMailKeys(settingsStore, chat, partners);
 }
 
 /** A group finds its file servers later than its relays, so the chat may have copied only those. */
@@ -63,25 +60,24 @@ function isOnDht({ status }: ActiveMembership): boolean {
 
 /** A no in one shared group holds for the chat, until it is taken back there. Resolves with whether the chat stays out. */
 async function followStayingOut(
-  settings: Settings,
   { session }: ActiveMembership,
   carriers: readonly ActiveMembership[],
 ): Promise<boolean> {
-  const stored = carriers.flatMap((carrier) => settings.group(carrier.session.ref) ?? []);
+  const stored = carriers.flatMap((carrier) => carrier.session.settings ?? []);
   const refusals = stored.flatMap(({ stayedOutAt = 0, staysOut }) => (staysOut ? stayedOutAt : []));
-  const own = settings.group(session.ref);
+  const own = session.settings;
   if (refusals.length > 0) await session.reach.adoptStayingOut(Math.max(...refusals));
   else if (
     own?.staysOut === true &&
     stored.some(({ stayedOutAt }) => stayedOutAt === own.stayedOutAt)
   )
     await session.reach.setStaysOut({ isOut: false });
-  return settings.group(session.ref)?.staysOut === true;
+  return session.settings?.staysOut === true;
 }
 
 /** Two people who are apart when their chat gets its mailbox lack each other's keys. A shared group brings them, once. */
 async function sendMailKeys(
-  settings: Settings,
+  settingsStore: SettingsStore,
   { origin, peer, session }: ActiveMembership,
   partners: readonly Contact[],
 ): Promise<void> {
@@ -90,21 +86,17 @@ async function sendMailKeys(
   if (mailbox?.state !== 'on' || via === undefined) return;
   const isApart = (key: PeerKey): boolean =>
     !peers.some((other) => other.key === key && other.connected);
-  if (!mailbox.unreachable.some(isApart) || settings.group(session.ref)?.hasSentMailKeys) return;
+  if (!mailbox.unreachable.some(isApart) || session.settings?.hasSentMailKeys) return;
   const keys = base64UrlOf(await peer.mailbox.ownKeys());
   const note: DirectNote = { kind: 'mail-keys', chat: origin, keys };
   if ((await writeNote(via.carrier.peer, 'direct', note, deviceKeysOf(via))) !== null)
-    settings.updateGroupNow(session.ref, { hasSentMailKeys: true });
+    settingsStore.updateGroupNow(session.ref, { hasSentMailKeys: true });
 }
 
 /** Publishes the partner's keys, which the partner has signed. This device's own go first, since it then sees no need to send them. */
-export function applyMailKeys(
-  settings: Pick<SettingsStore, 'group'>,
-  { peer, session }: ActiveMembership,
-  keys: string,
-): 'done' | 'later' {
+export function applyMailKeys({ peer, session }: ActiveMembership, keys: string): 'done' | 'later' {
   const encoded = bytesOfBase64Url(keys);
   if (!peer.mailbox.areNewKeys(encoded)) return 'done';
-  if (settings.group(session.ref)?.hasSentMailKeys === true) void peer.mailbox.introduce(encoded);
+  if (session.settings?.hasSentMailKeys === true) void peer.mailbox.introduce(encoded);
   return 'later';
 }

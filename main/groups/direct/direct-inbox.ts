@@ -128,7 +128,7 @@ export class DirectInbox {
   }: Extract<DirectNote, { kind: 'mail-keys' }>): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((candidate) => candidate.origin === origin);
-    if (chat !== undefined) return applyMailKeys(finder.settingsStore, chat, keys);
+    if (chat !== undefined) return applyMailKeys(chat, keys);
     return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
   }
 

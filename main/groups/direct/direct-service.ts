@@ -291,8 +291,8 @@ export class DirectService {
       if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
       else await this.#forgetSentInvitation(chat.origin, finder);
       if (stage === 'joined') await this.#addAliases(chat, finder);
-      if (this.#deps.settingsStore.group(chat.session.ref)?.clubRelays !== undefined)
-        await followClub(this.#deps.settingsStore, chat, finder.partnersIn(chat));
+      if (chat.session.settings?.clubRelays !== undefined)
+        await followClub(chat, finder.partnersIn(chat));
     }
     await this.#followReach(finder);
     await this.#withdrawAbandonedInvitations(finder);
@@ -306,7 +306,7 @@ export class DirectService {
 
   async #followReach(finder: ChatFinder): Promise<void> {
     const { manager, settingsStore } = this.#deps;
-    if (!finder.groups.some((carrier) => hasReachChoice(carrier, settingsStore))) return;
+    if (!finder.groups.some(hasReachChoice)) return;
     // A group that is still opening may be the one that counts.
     if (manager.list().some(({ phase }) => phase.kind === 'opening')) return;
     for (const chat of finder.chats)

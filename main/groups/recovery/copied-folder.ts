@@ -11,10 +11,9 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 
 export async function rekeyCopy(
   session: GroupSession,
-  settingsStore: Pick<SettingsStore, 'folderOf' | 'group' | 'saveGroup'>,
+  settingsStore: Pick<SettingsStore, 'folderOf' | 'saveGroup'>,
 ): Promise<Result<null, PeerError>> {
-  const { lastStatus: last, phase, ref } = session;
-  const stored = settingsStore.group(ref);
+  const { lastStatus: last, phase, ref, settings: stored } = session;
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);

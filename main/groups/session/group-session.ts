@@ -126,6 +126,10 @@ export class GroupSession {
     return this.#context.phase;
   }
 
+  get settings(): SessionContext['groupSettings'] {
+    return this.#context.groupSettings;
+  }
+
   get openGroup(): OpenGroup | null {
     return this.#context.openGroup;
   }

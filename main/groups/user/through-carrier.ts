@@ -59,14 +59,14 @@ interface Founding {
 
 /** Takes the steps that an earlier call with this `ref` has left, if the app was closed in between. */
 export async function foundThrough(
-  { manager, settingsStore }: CarrierDeps,
+  { manager }: CarrierDeps,
   carrier: ActiveMembership,
   { begin, groupName, name, ref }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
-  const requested = identityIn(carrier, settingsStore, name);
+  const requested = identityIn(carrier, name);
   const opening = foundParams({ ...requested, groupName: groupName ?? '' });
   const usesNatTraversal = carrier.status.natTraversal !== 'off' || null;
-  const stayedOutAt = stayedOutAtIn(carrier, settingsStore);
+  const stayedOutAt = stayedOutAtIn(carrier);
   const options = {
     ...(groupName === null ? { isDirect: true } : opening.options),
     usesNatTraversal,
@@ -133,8 +133,8 @@ export async function joinThrough(
     ...(hasOptedOut && { relays: [] }),
   });
   const ref = settingsStore.newRef();
-  const requested = identityIn(carrier, settingsStore, name);
-  const stayedOutAt = stayedOutAtIn(carrier, settingsStore);
+  const requested = identityIn(carrier, name);
+  const stayedOutAt = stayedOutAtIn(carrier);
   const join = { ref, requested, stayedOutAt, target: joinTargetOf({ inviteLink }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
@@ -143,19 +143,15 @@ export async function joinThrough(
 }
 
 /** When the user chose to stay out of this group's mailbox and DHT; undefined if they take part. */
-export function stayedOutAtIn(
-  { session, status }: ActiveMembership,
-  settingsStore: Pick<SettingsStore, 'group'>,
-): number | undefined {
+function stayedOutAtIn({ session, status }: ActiveMembership): number | undefined {
   // An opt-out that an earlier version has stored has no time.
-  return status.staysOut ? (settingsStore.group(session.ref)?.stayedOutAt ?? 1) : undefined;
+  return status.staysOut ? (session.settings?.stayedOutAt ?? 1) : undefined;
 }
 
 function identityIn(
   { session, status }: ActiveMembership,
-  settingsStore: SettingsStore,
   name = selfMemberOf(status)?.name ?? t.common.somebody,
 ): RequestedProfile {
-  const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
+  const host = must(session.settings, 'an open group is stored').host;
   return { id: null, name, host, port: 0 };
 }

@@ -290,7 +290,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.#window.select(session.ref);
     const { settingsStore } = this.#deps;
     const { relays = [], seeds = [] } = parsedLink ?? {};
-    const known = settingsStore.group(session.ref)?.clubRelays ?? [];
+    const known = session.settings?.clubRelays ?? [];
     const mayHaveMoved =
       known.length > 0 && areClubRelays(relays) && relays.join() !== known.join();
     if (mayHaveMoved) settingsStore.updateGroupNow(session.ref, { linkRelays: [...relays] });
