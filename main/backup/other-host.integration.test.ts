@@ -27,9 +27,9 @@ test('the placeholder port gives way to a free one', async () => {
 });
 
 test('the device keeps its id and name, and becomes a computer', () => {
-  const settings = openSettingsStore(temporaryFolder(), SILENT);
+  const deps = { settingsStore: openSettingsStore(temporaryFolder(), SILENT), logger: SILENT };
   const openAs = (kind: 'computer' | 'phone') =>
-    new DeviceStore(settings, createLocalDevice({ kind, site: () => 'site' }, kind), SILENT);
+    new DeviceStore(deps, createLocalDevice({ kind, site: () => 'site' }, kind));
   const phone = openAs('phone');
   phone.save();
   const { id } = phone.data.self;

@@ -22,9 +22,10 @@ import { ok } from '../../shared/util/result.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { monotonicNow, wallNow } from '../util/clock.ts';
 import { notReady } from './error-text.ts';
-import type { GroupManager, GroupManagerDeps } from './group-manager.ts';
+import type { GroupManagerDeps } from './group-manager.ts';
 import type { GroupSettings } from './settings/settings-schema.ts';
 import { type ActiveMembership, activeMembershipOf } from './user/active-membership.ts';
+import type { ServiceDeps } from './user/lazy-service.ts';
 import { Reconciler } from './user/reconciler.ts';
 
 /** The pause between two steps is a tenth of the time without progress, within these bounds. */
@@ -38,12 +39,7 @@ const RESPONSE_BYTES_MAX = 65_536;
 
 type ClubMove = NonNullable<GroupSettings['clubMove']>;
 
-export interface ClubMoverDeps extends Pick<
-  GroupManagerDeps,
-  'logger' | 'mailServerProvider' | 'settingsStore'
-> {
-  readonly manager: GroupManager;
-}
+export type ClubMoverDeps = ServiceDeps & Pick<GroupManagerDeps, 'mailServerProvider'>;
 
 export class ClubMover {
   readonly #deps: ClubMoverDeps;

@@ -3,10 +3,8 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceKind } from '../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { GroupManager } from '../group-manager.ts';
 import type { PeerHandleOpener } from '../peer-handle/peer-handle.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 
 /** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
@@ -14,11 +12,8 @@ export const PAIRING_REF: GroupRef = 'pairing.tmp';
 /** The file of the `DeviceStore`, beside the groups' folders. */
 export const DEVICES_FILE = 'devices.json';
 
-export interface DeviceServiceDeps {
-  readonly manager: GroupManager;
-  readonly settingsStore: SettingsStore;
+export interface DeviceServiceDeps extends ServiceDeps {
   readonly openPeerHandle: PeerHandleOpener;
-  readonly logger: Logger;
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */
   readonly defaultName: string;

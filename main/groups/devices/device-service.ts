@@ -50,12 +50,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly #pairing: Pairing;
 
   constructor(options: DeviceServiceDeps) {
-    const { defaultName, host = ALL_INTERFACES, logger, settingsStore } = options;
-    this.#deviceStore = new DeviceStore(
-      settingsStore,
-      createLocalDevice(options, defaultName),
-      logger,
-    );
+    const { defaultName, host = ALL_INTERFACES } = options;
+    this.#deviceStore = new DeviceStore(options, createLocalDevice(options, defaultName));
     const base = { ...options, host, deviceStore: this.#deviceStore };
     this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
     this.#retirer = new DeviceRetirer(this.#deps);

@@ -2,8 +2,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import {
   deviceProofSchema,
   installationId,
@@ -104,11 +103,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
    * Without a readable file, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again.
    * If the file is damaged, all groups are withheld, because the lost file may have withheld any of them.
    */
-  constructor(
-    settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
-    self: LocalDevice,
-    logger: Logger,
-  ) {
+  constructor({ logger, settingsStore }: ServiceDeps, self: LocalDevice) {
     const { damage, folder } = settingsStore;
     const empty = freshDeviceState(self);
     const failSafe = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });

@@ -10,8 +10,8 @@ import { parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import {
-  type CarrierDeps,
   type Contact,
   copyServers,
   foundThrough,
@@ -22,7 +22,7 @@ import type { ReceivedInvitation } from './chat-finder.ts';
 
 /** Idempotent: see {@link foundThrough}. */
 export async function createDirectChat(
-  deps: CarrierDeps,
+  deps: ServiceDeps,
   { carrier, person }: Contact,
   ref: GroupRef,
 ): Promise<Result<GroupRef, PeerError>> {
@@ -38,7 +38,7 @@ export async function createDirectChat(
 }
 
 export async function joinChat(
-  deps: CarrierDeps,
+  deps: ServiceDeps,
   received: ReceivedInvitation,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(received.invitation.link);

@@ -15,14 +15,12 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
-import type { GroupManager } from '../group-manager.ts';
 import { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { nameOf, type OwnKnowledge } from '../user/address-book.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
   type ActiveMembership,
@@ -52,9 +50,7 @@ import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { OpenWindows } from '../user/windows.ts';
 
-export interface DirectServiceDeps {
-  readonly manager: GroupManager;
-  readonly settingsStore: SettingsStore;
+export interface DirectServiceDeps extends ServiceDeps {
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly windows: Pick<OpenWindows, 'isShown' | 'replace' | 'show'>;
@@ -65,7 +61,6 @@ export interface DirectServiceDeps {
     readonly isServing: (ref: GroupRef) => boolean;
     readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
-  readonly logger: Logger;
 }
 
 type Outcome = Result<null, PeerError>;
@@ -82,7 +77,7 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#directStore = new DirectStore(deps.settingsStore, deps.logger);
+    this.#directStore = new DirectStore(deps);
     this.#inbox = new DirectInbox(
       this.#directStore,
       () => this.#finder(),

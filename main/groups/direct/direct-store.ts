@@ -1,9 +1,8 @@
 /** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { type BlockChoice, markOf } from '../user/address-book.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import { DIRECT_FILE } from './direct-file.ts';
 import { alias, block, chatId } from './direct-note.ts';
 import * as v from 'valibot';
@@ -75,7 +74,7 @@ type DirectState = v.InferOutput<typeof schema>;
 
 /** If the file is lost, the invitations are read from the groups' logs again. */
 export class DirectStore extends JsonDocument<DirectState> {
-  constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
+  constructor({ logger, settingsStore }: ServiceDeps) {
     const { damage, folder } = settingsStore;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (): DirectState => {

@@ -5,16 +5,14 @@ import type { DirectService, DirectServiceDeps } from '../direct/direct-service.
 import type { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
-import type { LazyService } from '../user/lazy-service.ts';
+import type { LazyService, ServiceDeps } from '../user/lazy-service.ts';
 import { writeNote } from '../user/note-bus.ts';
 import type { AddressBook } from '../user/address-book.ts';
 import type { PeopleNote } from './people-note.ts';
 import type { PeopleStore } from './people-store.ts';
 
-export interface PeopleServiceDeps extends Pick<
-  DirectServiceDeps,
-  'capabilities' | 'logger' | 'manager' | 'pages' | 'settingsStore' | 'windows'
-> {
+export interface PeopleServiceDeps
+  extends ServiceDeps, Pick<DirectServiceDeps, 'capabilities' | 'pages' | 'windows'> {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
   readonly direct: LazyService<DirectService>;

@@ -69,8 +69,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   #view: PeopleView = { invitations: [], sent: [], warnings: [] };
 
   constructor(deps: PeopleServiceDeps) {
-    const { logger, settingsStore } = deps;
-    const store = (this.#store = new PeopleStore(settingsStore, logger));
+    const { logger } = deps;
+    const store = (this.#store = new PeopleStore(deps));
     this.#deps = deps;
     this.profile = new ProfileKeeper(deps);
     this.#reconciler = new Reconciler({

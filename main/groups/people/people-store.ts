@@ -1,8 +1,7 @@
 /** `people.json`: this device's key across groups, and the invitations to groups that it has sent and received. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import { PEOPLE_FILE } from './people-files.ts';
 import { hexId, invitationSchema } from './people-note.ts';
 import * as v from 'valibot';
@@ -104,7 +103,7 @@ export type Task = v.InferOutput<typeof task>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends JsonDocument<PeopleState> {
-  constructor({ damage, folder }: Pick<SettingsStore, 'damage' | 'folder'>, logger: Logger) {
+  constructor({ logger, settingsStore: { damage, folder } }: ServiceDeps) {
     const empty = (): PeopleState => ({
       inboxes: {},
       sent: [],

@@ -1,7 +1,6 @@
 /** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
 import { JsonDocument } from '../../util/json-document.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import * as v from 'valibot';
 
 const covered = v.object({
@@ -55,7 +54,7 @@ type RecoveryState = v.InferOutput<typeof schema>;
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export class RecoveryFileStore extends JsonDocument<RecoveryState> {
-  constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>, logger: Logger) {
+  constructor({ logger, settingsStore }: ServiceDeps) {
     const { damage, folder } = settingsStore;
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
     const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });

@@ -5,12 +5,10 @@ import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { Logger } from '../../util/logger.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
-import type { GroupManager } from '../group-manager.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { allActiveMemberships, type ActiveMembership } from '../user/active-membership.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -24,11 +22,8 @@ import type { RecoveryFileMaker } from './recovery-file-maker.ts';
 import { RecoveryFileStore } from './recovery-file-store.ts';
 import type { Restorer } from './restorer.ts';
 
-export interface RecoveryDeps {
-  readonly manager: GroupManager;
-  readonly settingsStore: SettingsStore;
+export interface RecoveryDeps extends ServiceDeps {
   readonly devices: Pick<LazyDeviceService, 'load' | 'loaded'>;
-  readonly logger: Logger;
 }
 
 export class RecoveryService {
@@ -43,7 +38,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = new RecoveryFileStore(deps.settingsStore, deps.logger);
+    const store = new RecoveryFileStore(deps);
     this.#deps = deps;
     this.#recoveryStore = store;
     this.#reconciler = new Reconciler({

@@ -1,6 +1,15 @@
 /** A service whose code is loaded when it is first needed, so that it does not delay the start. */
 import type { ResponseTo, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+
+/** What each of the user's services gets. */
+export interface ServiceDeps {
+  readonly manager: GroupManager;
+  readonly settingsStore: SettingsStore;
+  readonly logger: Logger;
+}
 
 /** The handlers of a request table, each of which loads the service first. */
 export type LazyHandlers<Table> = {

@@ -12,17 +12,11 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { notReady } from '../error-text.ts';
-import type { GroupManager } from '../group-manager.ts';
-import { beginJoin, type JoinsDeps } from '../joins.ts';
+import { beginJoin } from '../joins.ts';
 import { joinTargetOf } from '../opener/join-target.ts';
 import { foundParams } from '../opener/open-params.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
-
-export interface CarrierDeps {
-  readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'isShutDown' | 'leavePermanently'>;
-  readonly settingsStore: SettingsStore;
-}
+import type { ServiceDeps } from './lazy-service.ts';
 
 /** A person in a group that the user is also in. That group is the `carrier`: it carries the notes between the two. */
 export interface Contact {
@@ -59,7 +53,7 @@ interface Founding {
 
 /** Takes the steps that an earlier call with this `ref` has left, if the app was closed in between. */
 export async function foundThrough(
-  { manager }: CarrierDeps,
+  { manager }: ServiceDeps,
   carrier: ActiveMembership,
   { begin, groupName, name, ref }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
@@ -115,7 +109,7 @@ export async function copyServers(
  * continues in the background, also after a restart.
  */
 export async function joinThrough(
-  { manager, settingsStore }: CarrierDeps,
+  { manager, settingsStore }: ServiceDeps,
   { carrier, person }: Contact,
   link: ParsedInviteLink,
   name?: string,
