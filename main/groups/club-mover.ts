@@ -49,7 +49,7 @@ export class ClubMover {
 
   constructor(deps: ClubMoverDeps) {
     this.#deps = deps;
-    this.#reconciler = new Reconciler({ reconcile: () => this.#advanceAll(), logger: deps.logger });
+    this.#reconciler = new Reconciler({ ...deps, reconcile: () => this.#advanceAll() });
     this.#reconciler.reconcile();
   }
 

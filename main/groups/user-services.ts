@@ -101,7 +101,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   /** See `AppView.owed`. */
   get owed(): Debt | null {
-    const isBusy = [this.#direct.loaded, this.#people.loaded].some((service) => service?.isBusy);
+    const isBusy = [this.#direct, this.#people].some(({ loaded }) => loaded?.reconciler.isBusy);
     return isBusy ? 'actions' : this.#deps.manager.debt;
   }
 
@@ -157,7 +157,7 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   onEarlyMessagesChanged(): void {
-    this.#direct.loaded?.reconcile();
+    this.#direct.loaded?.reconciler.reconcile();
   }
 
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
@@ -189,7 +189,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   async #reconcileRecovery(): Promise<void> {
     if (this.#recovery.loaded === null) await this.#afterFirstScreen();
-    if (!this.#deps.manager.isShutDown) (await this.#recovery.tryLoad())?.reconcile();
+    if (!this.#deps.manager.isShutDown) (await this.#recovery.tryLoad())?.reconciler.reconcile();
   }
 
   /** Loads the service only once the user has a direct chat or a note has arrived. `isFirst`: this is the peer's first status. */
@@ -205,7 +205,7 @@ export class UserServices implements GroupListener, DraftListener {
     if (loaded === null && !isJoining) await this.#afterFirstScreen();
     if (!isNeeded && !manager.isShutDown && !documentExists(settingsStore, DIRECT_FILE))
       await peer.notes.whenAnyStored();
-    if (!manager.isShutDown) (await this.#direct.tryLoad())?.reconcile();
+    if (!manager.isShutDown) (await this.#direct.tryLoad())?.reconciler.reconcile();
   }
 
   /** Loads the service only once the user has a second group or a note has arrived. */
@@ -219,17 +219,17 @@ export class UserServices implements GroupListener, DraftListener {
         [PEOPLE_FILE, PROFILE_FILE].some((name) => documentExists(settingsStore, name));
       if (!isNeeded && !manager.isShutDown) await peer.notes.whenAnyStored();
     }
-    if (!manager.isShutDown) (await this.#people.tryLoad())?.reconcile();
+    if (!manager.isShutDown) (await this.#people.tryLoad())?.reconciler.reconcile();
   }
 
   /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
   onStateChanged(): void {
     this.devices.scheduleReconcile();
     const blockedCount = this.#direct.loaded?.view.blocked.length ?? 0;
-    if (blockedCount !== this.#blockedCount) this.#people.loaded?.reconcile();
+    if (blockedCount !== this.#blockedCount) this.#people.loaded?.reconciler.reconcile();
     this.#blockedCount = blockedCount;
     for (const { loaded } of [this.#direct, this.#recovery])
-      if (loaded?.needsReconcile) loaded.reconcile();
+      if (loaded?.needsReconcile) loaded.reconciler.reconcile();
   }
 
   /** Removes the card of a group that has refused a device link. */
@@ -244,7 +244,8 @@ export class UserServices implements GroupListener, DraftListener {
 
   onRemoved(ref: GroupRef): void {
     this.devices.loaded?.forget(ref);
-    for (const { loaded } of [this.#direct, this.#people, this.#recovery]) loaded?.reconcile();
+    for (const { loaded } of [this.#direct, this.#people, this.#recovery])
+      loaded?.reconciler.reconcile();
   }
 
   beforeShutdown(): Promise<void> | undefined {

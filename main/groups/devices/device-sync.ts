@@ -23,9 +23,6 @@ const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 /** Interval at which a retiring device polls whether another device has caught up. */
 const HAND_OVER_POLL_MS = 500;
 
-/** Timeout after which the queue starts the next task, because a group's disk may hang; milliseconds. */
-const TASK_TIMEOUT_MS = 10_000;
-
 export class DeviceSync {
   readonly #deps: DeviceContext;
   readonly #retirer: DeviceRetirer;
@@ -42,9 +39,9 @@ export class DeviceSync {
     this.#deps = deps;
     this.#retirer = retirer;
     this.#reconciler = new Reconciler({
+      ...deps,
       reconcile: () => this.#reconcile(),
-      taskTimeoutMs: TASK_TIMEOUT_MS,
-      logger,
+      hasTaskTimeout: true,
     });
     this.#notes = new NoteBus<DeviceNote>({
       channel: 'devices',
@@ -99,7 +96,6 @@ export class DeviceSync {
   async #reconcile(): Promise<void> {
     const deps = this.#deps;
     const { deviceStore, manager, syncedGroups } = deps;
-    if (manager.isShutDown) return;
     await this.#notes.listen(syncedGroups.all().filter(({ ownDevices }) => ownDevices.length > 1));
     await this.#retireAbandoned(syncedGroups.all());
     await this.#leaveGroupsLeftElsewhere();

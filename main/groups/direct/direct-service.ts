@@ -66,13 +66,14 @@ export interface DirectServiceDeps extends ServiceDeps {
 type Outcome = Result<null, PeerError>;
 
 export class DirectService {
+  /** Reconcile when a group has been opened or removed, or its members have changed. */
+  readonly reconciler: Reconciler;
   readonly #deps: DirectServiceDeps;
   readonly #directStore: DirectStore;
   readonly #inbox: DirectInbox;
   /** Throttles the push notifications to each device. */
   readonly #pushes = new InvitationThrottle();
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
-  readonly #reconciler: Reconciler;
   #isMerging = false;
 
   constructor(deps: DirectServiceDeps) {
@@ -81,14 +82,14 @@ export class DirectService {
     this.#inbox = new DirectInbox(
       this.#directStore,
       () => this.#finder(),
-      () => this.reconcile(),
+      () => this.reconciler.reconcile(),
       deps.logger,
     );
-    this.#reconciler = new Reconciler({
+    this.reconciler = new Reconciler({
+      ...deps,
       reconcile: () => this.#reconcileNow(),
       save: () => this.#directStore.save(),
       onBusyChanged: () => deps.manager.notifyChanged(),
-      logger: deps.logger,
     });
     for (const { invitations } of Object.values(this.#directStore.data.inboxes))
       for (const { chat } of invitations) deps.notifier.knownInvitations.add(chat);
@@ -96,11 +97,6 @@ export class DirectService {
 
   get view(): DirectView {
     return this.#view;
-  }
-
-  /** See `Reconciler.isBusy`. */
-  get isBusy(): boolean {
-    return this.#reconciler.isBusy;
   }
 
   /** Whether a merge of two chats is unfinished, for example because the user has a draft in the losing chat. */
@@ -172,22 +168,17 @@ export class DirectService {
     });
   }
 
-  /** Call when a group has been opened or removed, or its members have changed. */
-  reconcile(): void {
-    this.#reconciler.reconcile();
-  }
-
   /** Reconciles if the event concerns the first texts of a chat whose addressee has not joined. */
   onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
     for (const [chat, { group, unsent }] of Object.entries(this.#directStore.sentInvitations)) {
       // The chat's messages have changed, and its first-texts note must follow.
       if (chat === origin && (kind === 'message-durable' || kind === 'rows-changed'))
-        this.reconcile();
+        this.reconciler.reconcile();
       // The carrier's deliveries or connections have changed, and that note awaits its handoff.
       const awaitsHandoff = group === origin && unsent !== undefined;
       if (awaitsHandoff && (kind === 'deliveries-changed' || kind === 'status-changed'))
-        this.reconcile();
+        this.reconciler.reconcile();
     }
   }
 
@@ -208,7 +199,7 @@ export class DirectService {
   }
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       await afterRestarts(this.#deps.manager);
       const outcome = await work(this.#finder());
       this.#updateView();
@@ -271,7 +262,6 @@ export class DirectService {
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.#deps.manager.isShutDown) return;
     closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
     this.#inbox.spreadBlocks();

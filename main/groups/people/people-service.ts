@@ -54,31 +54,28 @@ import {
 import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
 import { beginTasks, finishTasks } from './tasks.ts';
 
-/** The queue starts the next task after this long, because a group's disk may hang. */
-const TASK_TIMEOUT_MS = 10_000;
-
 type Outcome = Result<null, PeerError>;
 
 export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   readonly profile: ProfileKeeper;
+  /** Reconcile when a group has been opened or removed, or its members or the blocks have changed. */
+  readonly reconciler: Reconciler;
   readonly #deps: PeopleServiceDeps;
   readonly #store: PeopleStore;
   readonly #notes: NoteBus<PeopleNote>;
-  readonly #reconciler: Reconciler;
   readonly #pushes = new InvitationThrottle();
   #view: PeopleView = { invitations: [], sent: [], warnings: [] };
 
   constructor(deps: PeopleServiceDeps) {
-    const { logger } = deps;
     const store = (this.#store = new PeopleStore(deps));
     this.#deps = deps;
     this.profile = new ProfileKeeper(deps);
-    this.#reconciler = new Reconciler({
+    this.reconciler = new Reconciler({
+      ...deps,
       reconcile: () => this.#reconcileNow(),
       save: () => store.save(),
-      taskTimeoutMs: TASK_TIMEOUT_MS,
+      hasTaskTimeout: true,
       onBusyChanged: () => deps.manager.notifyChanged(),
-      logger,
     });
     this.#notes = new NoteBus({
       channel: 'people',
@@ -86,8 +83,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       cursorOf: ({ origin }) => store.inboxOf(origin),
       onRead: ({ origin }, cursor) => Object.assign(store.inboxOf(origin), cursor),
       handle: (carrier, note) => this.#onNote(carrier, note),
-      onLiveNote: () => this.reconcile(),
-      logger,
+      onLiveNote: () => this.reconciler.reconcile(),
+      logger: deps.logger,
     });
     for (const { invitations } of Object.values(store.data.inboxes))
       for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
@@ -97,19 +94,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#view;
   }
 
-  /** See `Reconciler.isBusy`. */
-  get isBusy(): boolean {
-    return this.#reconciler.isBusy;
-  }
-
   /** The name that the settings show; undefined if there is none. */
   get ownName(): string | undefined {
     return this.profile.shownName(this.#context()) || undefined;
-  }
-
-  /** Call when a group has been opened or removed, or its members or the blocks have changed. */
-  reconcile(): void {
-    this.#reconciler.reconcile();
   }
 
   getProfile(): Promise<ResponseTo<'getProfile'>> {
@@ -243,7 +230,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   #command<Value>(work: (context: PeopleContext) => Value | Promise<Value>): Promise<Value> {
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       const outcome = await work(await this.#contextAfterRestarts());
       this.#updateView();
       return outcome;
@@ -275,12 +262,10 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   async #reconcileNow(): Promise<void> {
-    const { direct, manager } = this.#deps;
-    if (manager.isShutDown) return;
     await this.#notes.listen(this.#context().book.groups);
     const inboxes = Object.values(this.#store.data.inboxes);
     if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
-      await direct.tryLoad();
+      await this.#deps.direct.tryLoad();
     await finishTasks(this.#context());
     await finishAcceptances(this.#context(), this.ownName);
     const context = this.#context();

@@ -27,9 +27,9 @@ export interface RecoveryDeps extends ServiceDeps {
 }
 
 export class RecoveryService {
+  readonly reconciler: Reconciler;
   readonly #deps: RecoveryDeps;
   readonly #recoveryStore: RecoveryFileStore;
-  readonly #reconciler: Reconciler;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
   readonly #restorer: () => Promise<Restorer>;
@@ -41,13 +41,13 @@ export class RecoveryService {
     const store = new RecoveryFileStore(deps);
     this.#deps = deps;
     this.#recoveryStore = store;
-    this.#reconciler = new Reconciler({
+    this.reconciler = new Reconciler({
+      ...deps,
       reconcile: () => this.#reconcileNow(),
       save: () => {
         store.save();
         this.#updateView();
       },
-      logger: deps.logger,
     });
     this.#maker = lazy(
       async () =>
@@ -67,22 +67,18 @@ export class RecoveryService {
     return this.#recoveryStore.data.restoring !== null;
   }
 
-  reconcile(): void {
-    this.#reconciler.reconcile();
-  }
-
   checkRecovery(): null {
-    this.reconcile();
+    this.reconciler.reconcile();
     return null;
   }
 
   onOpenFailed(link: string): void {
     if (this.needsReconcile)
-      void this.#reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
+      void this.reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
   }
 
   makeRecoveryFile(): Promise<ResponseTo<'makeRecoveryFile'>> {
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       const made = await (await this.#maker()).make(this.#joinedGroups());
       this.#isMaking = made.ok;
       return made;
@@ -90,7 +86,7 @@ export class RecoveryService {
   }
 
   async finishRecoveryFile({ wasSaved }: Args<'finishRecoveryFile'>): Promise<null> {
-    await this.#reconciler.command(async () => {
+    await this.reconciler.command(async () => {
       const maker = await this.#maker();
       await (wasSaved
         ? maker.confirmSaved(this.#joinedGroups())
@@ -101,7 +97,7 @@ export class RecoveryService {
   }
 
   async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
-    await this.#reconciler.command(async () => {
+    await this.reconciler.command(async () => {
       const { data } = this.#recoveryStore;
       if (!keepsOwn) data.file = null;
       for (const group of this.#joinedGroups()) {
@@ -115,7 +111,7 @@ export class RecoveryService {
     group = '',
     notice,
   }: Args<'dismissRecoveryNotice'>): Promise<null> {
-    await this.#reconciler.command(() => {
+    await this.reconciler.command(() => {
       const { data } = this.#recoveryStore;
       if (notice === 'sole-admin') data.staysSoleAdmin = [...(data.staysSoleAdmin ?? []), group];
       // The question to a sole admin includes the offer, which would otherwise take its place.
@@ -135,7 +131,7 @@ export class RecoveryService {
     const { unlockRecoveryFile } = await import('./file-preview.ts');
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       const joinedIds = new Set(this.#joinedGroups().map(({ origin }) => origin));
       if (content.value.groups.every(({ group }) => joinedIds.has(group)))
         return notReady(t.recovery.restore.isIn);
@@ -155,7 +151,7 @@ export class RecoveryService {
   reopenAsNewDevice({
     group,
   }: Args<'reopenAsNewDevice'>): Promise<ResponseTo<'reopenAsNewDevice'>> {
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       const session = this.#deps.manager.get(group);
       if (session === null) return notReady(t.errors.notOpen);
       const { rekeyCopy } = await import('./copied-folder.ts');
@@ -191,7 +187,6 @@ export class RecoveryService {
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.#deps.manager.isShutDown) return;
     if (this.needsReconcile && !this.#isMaking)
       await (await this.#restorer()).advance(this.#joinedGroups());
     const { file, restoring } = this.#recoveryStore.data;

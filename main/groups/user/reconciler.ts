@@ -1,16 +1,18 @@
 /** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
-import type { Logger } from '../../util/logger.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
+import type { ServiceDeps } from './lazy-service.ts';
 
-export interface ReconcilerDeps {
-  /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
+/** With `hasTaskTimeout`, the queue starts the next task after this long, without cancelling the current one. */
+const TASK_TIMEOUT_MS = 10_000;
+
+export interface ReconcilerDeps extends ServiceDeps {
+  /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. Not called after the shutdown. */
   readonly reconcile: () => Promise<void>;
   /** Called after each command and each reconciliation. */
   readonly save?: () => void;
   readonly onBusyChanged?: () => void;
-  /** Timeout after which the queue starts the next task without cancelling the current one, milliseconds; unlimited by default. */
-  readonly taskTimeoutMs?: number;
-  readonly logger: Logger;
+  /** For tasks that wait for a group's disk, which may hang. */
+  readonly hasTaskTimeout?: boolean;
 }
 
 export class Reconciler {
@@ -32,9 +34,9 @@ export class Reconciler {
   reconcile(): void {
     if (this.#isQueued) return;
     this.#isQueued = true;
-    this.#enqueue(() => {
+    this.#enqueue(async () => {
       this.#isQueued = false;
-      return this.#deps.reconcile();
+      if (!this.#deps.manager.isShutDown) await this.#deps.reconcile();
     }).catch((error: unknown) =>
       this.#deps.logger.error('reconcile-failed', { why: String(error) }),
     );
@@ -54,13 +56,12 @@ export class Reconciler {
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    const { save, taskTimeoutMs } = this.#deps;
+    const { save, hasTaskTimeout } = this.#deps;
     const done = this.#queue.then(work).finally(save);
     const ended = done.catch(() => null);
-    this.#queue =
-      taskTimeoutMs === undefined
-        ? ended
-        : this.#queue.then(() => waitAtMost(ended, taskTimeoutMs));
+    this.#queue = hasTaskTimeout
+      ? this.#queue.then(() => waitAtMost(ended, TASK_TIMEOUT_MS))
+      : ended;
     return done;
   }
 }
