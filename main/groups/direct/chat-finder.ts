@@ -17,7 +17,6 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   allActiveMemberships,
   openMembershipOf,
-  rankedForDelivery,
   type ActiveMembership,
 } from '../user/active-membership.ts';
 import { AddressBook } from '../user/address-book.ts';
@@ -221,9 +220,7 @@ export class ChatFinder {
    */
   partnersIn(chat: ActiveMembership): readonly Contact[] {
     const initial = this.initialContactOf(chat);
-    const best = contactsIn(rankedForDelivery(this.groups)).find((contact) =>
-      this.#isWith(chat, contact),
-    );
+    const best = contactsIn(this.book.groups).find((contact) => this.#isWith(chat, contact));
     const partners = initial === null ? [] : [initial];
     return best === undefined || best.carrier === initial?.carrier ? partners : [...partners, best];
   }
@@ -259,7 +256,7 @@ export function isOrphan(chat: ActiveMembership): boolean {
   return chatStageOf(chat) === 'inviting' && !hasFounderDevice;
 }
 
-function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {
+export function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {
   return groups.flatMap((carrier) =>
     personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
   );

@@ -19,7 +19,7 @@ import { notReady } from '../error-text.ts';
 import { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { nameOf, type OwnKnowledge } from '../user/address-book.ts';
+import { nameOf, type OwnKnowledge, personViewOf } from '../user/address-book.ts';
 import type { ServiceDeps } from '../user/lazy-service.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
@@ -467,10 +467,9 @@ export class DirectService {
     const finder = this.#finder();
     const before = this.#view;
     const view = (this.#view = directViewOf(finder));
-    const open = finder.unanswered().map(({ carrier, invitation, person: who }) => {
-      const name = nameOf({ carrier, person: who });
-      return { group: carrier.session.ref, id: invitation.chat, name, who };
-    });
+    const open = finder
+      .unanswered()
+      .map((one) => ({ ...personViewOf(one), id: one.invitation.chat }));
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });

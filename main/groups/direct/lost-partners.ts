@@ -1,10 +1,10 @@
 /** Closes the chats with each person whom an admin has locked out or replaced. Nothing moves to the new person, whom only the admin vouches for. */
 import type { PersonKey } from '../../../shared/model.ts';
-import { devicesOf, personsOf } from '../../../shared/persons.ts';
+import { devicesOf } from '../../../shared/persons.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { type AddressBook, lockerOf, nameOf } from '../user/address-book.ts';
 import type { Contact } from '../user/through-carrier.ts';
-import type { ChatFinder } from './chat-finder.ts';
+import { type ChatFinder, contactsIn } from './chat-finder.ts';
 
 export function closeLostChats(finder: ChatFinder, sessions: readonly GroupSession[]): void {
   for (const lost of lockedOutIn(finder)) {
@@ -29,15 +29,11 @@ export function closeLostChats(finder: ChatFinder, sessions: readonly GroupSessi
   }
 }
 
-export function lockedOutIn({
-  groups,
-}: ChatFinder): readonly (Contact & { readonly locker: PersonKey })[] {
-  return groups.flatMap((carrier) =>
-    personsOf(carrier.status.members).flatMap(({ key: person }) => {
-      const locker = lockerOf({ carrier, person });
-      return locker === undefined ? [] : { carrier, person, locker };
-    }),
-  );
+export function lockedOutIn(finder: ChatFinder): readonly (Contact & { locker: PersonKey })[] {
+  return contactsIn(finder.groups).flatMap((contact) => {
+    const locker = lockerOf(contact);
+    return locker === undefined ? [] : { ...contact, locker };
+  });
 }
 
 /** The lost devices in the groups that have not locked them out. None if an admin has confirmed that one was found again. */
