@@ -95,10 +95,11 @@ export function renewMailJoin(
  */
 export async function beginJoin(
   { manager, settingsStore }: JoinsDeps,
-  { ref, requested, stayedOutAt, target }: NewJoin,
+  join: NewJoin,
   mayUseOtherPort: boolean,
 ): JoinOutcome {
-  const opening = { ...joinParams(requested, target), stayedOutAt };
+  const { ref, target } = join;
+  const opening = { ...joinParams(join.requested, target), stayedOutAt: join.stayedOutAt };
   const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
   for (const older of joinsTo(settingsStore, target)) {
@@ -108,13 +109,7 @@ export async function beginJoin(
   // A join request in the mailbox names the id, so a resumed join must keep it.
   const picked = isByMail(target) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
-    settingsStore.saveJoin({
-      ref,
-      ...requested,
-      ...storedTargetOf(target),
-      ...picked,
-      stayedOutAt,
-    });
+    settingsStore.saveJoin({ ...storedJoinOf(join), ...picked });
   return opened;
 }
 
@@ -122,17 +117,12 @@ export async function beginJoin(
  * Stores a background join, and returns the function that starts its peer. The join is stored first, because its invite arrives
  * only once, and a crash must not lose it.
  */
-export function storeJoin(
-  { manager, settingsStore }: JoinsDeps,
-  { ref, requested, stayedOutAt, target }: NewJoin,
-): () => JoinOutcome {
-  const opening = { ...joinParams(requested, target), stayedOutAt };
-  settingsStore.saveJoin({
-    ref,
-    ...requested,
-    ...storedTargetOf(target),
-    pickedId: opening.profile.id,
-    stayedOutAt,
-  });
-  return () => manager.addAndOpen(ref, opening, true);
+export function storeJoin({ manager, settingsStore }: JoinsDeps, join: NewJoin): () => JoinOutcome {
+  const opening = { ...joinParams(join.requested, join.target), stayedOutAt: join.stayedOutAt };
+  settingsStore.saveJoin({ ...storedJoinOf(join), pickedId: opening.profile.id });
+  return () => manager.addAndOpen(join.ref, opening, true);
+}
+
+function storedJoinOf({ ref, requested, stayedOutAt, target }: NewJoin): StoredJoin {
+  return { ref, ...requested, ...storedTargetOf(target), stayedOutAt };
 }
