@@ -5,7 +5,7 @@ import { PresenceTracker } from './presence.ts';
 import { beforeEach, expect, test, vi } from 'vitest';
 
 function trackerOf(session, onViewChanged = () => {}) {
-  return new PresenceTracker(fakeSession(session), { clockOffsetOf: () => 0, onViewChanged });
+  return new PresenceTracker(fakeSession(session), onViewChanged);
 }
 
 beforeEach(() => {
@@ -86,7 +86,7 @@ test('what a leader has committed stays known if it goes before its next heartbe
   const status = () => ({ id: 1, key: 'ann', established: true, leader: 2, members, peers: [] });
   const session = fakeSession({ stored, peer: { status } });
   session.setStatus(status());
-  const presence = new PresenceTracker(session, { clockOffsetOf: () => 0, onViewChanged() {} });
+  const presence = new PresenceTracker(session, () => {});
   presence.trackFinal([{ kind: 'message', author: 'ann', seq: 7 }]);
   presence.trackStopping([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(stored).toMatchObject({ people: { ben: { storedTo: 7, confirmedTo: 0 } } });
@@ -102,7 +102,7 @@ test('messages keep the ticks that an older app has stored, up to a fork', () =>
 test('a confirmed id is kept until its message has a row that the confirmed seq covers', () => {
   const session = fakeSession({ peer: {} });
   session.openGroup.conversation = { allTopics: { seq: 8 }, pending: [{ id: 'b' }] };
-  const presence = new PresenceTracker(session, { clockOffsetOf: () => 0, onViewChanged() {} });
+  const presence = new PresenceTracker(session, () => {});
   presence.trackConfirmed('ben', { ids: ['a', 'b'] });
   presence.trackConfirmed('ben', { seq: 7 });
   expect(presence.view.lastSeen['ben'].holds).toEqual(['a', 'b']);

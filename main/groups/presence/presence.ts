@@ -37,15 +37,9 @@ type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
 
 const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, confirmedTo: 0, readTo: 0 };
 
-export interface PresenceTrackerDeps {
-  readonly clockOffsetOf: (device: PeerKey) => number;
-  /** {@link PresenceTracker.view} has changed. */
-  readonly onViewChanged: () => void;
-}
-
 export class PresenceTracker {
   readonly #context: SessionContext;
-  readonly #deps: PresenceTrackerDeps;
+  readonly #onViewChanged: () => void;
   /** Members who are typing, each with its expiry timer. */
   readonly #typing = new Map<PeerKey, Timer>();
   readonly #lastKnownByDevice: Map<PeerKey, LastKnownMember>;
@@ -55,9 +49,10 @@ export class PresenceTracker {
   /** When the typing indicator was last sent; null while the user is not typing. */
   #typingSentAt: number | null = null;
 
-  constructor(context: SessionContext, deps: PresenceTrackerDeps) {
+  /** `onViewChanged` is called when {@link view} has changed. */
+  constructor(context: SessionContext, onViewChanged: () => void) {
     this.#context = context;
-    this.#deps = deps;
+    this.#onViewChanged = onViewChanged;
     this.#lastKnownByDevice = new Map(Object.entries(context.groupSettings?.people ?? {}));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
@@ -97,7 +92,7 @@ export class PresenceTracker {
       this.#update(device, { readTo: frame.seq });
       this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();
-      this.#deps.onViewChanged();
+      this.#onViewChanged();
       return;
     }
     if (frame.kind !== 'typing') return;
@@ -109,7 +104,7 @@ export class PresenceTracker {
     } else {
       this.#typing.delete(device);
     }
-    if ((timer === undefined) === frame.isTyping) this.#deps.onViewChanged();
+    if ((timer === undefined) === frame.isTyping) this.#onViewChanged();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
@@ -132,7 +127,7 @@ export class PresenceTracker {
     this.trackHeardNow([...this.#online, ...heard]);
     this.#online = heard;
     this.#persist();
-    if (gone.length > 0) this.#deps.onViewChanged();
+    if (gone.length > 0) this.#onViewChanged();
   }
 
   /** Records the last-seen times of the connected peers when this peer stops. */
@@ -191,7 +186,8 @@ export class PresenceTracker {
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
   #trackActivityAt(device: PeerKey, at: number): void {
-    const activeAt = Math.min(at - this.#deps.clockOffsetOf(device), wallNow());
+    const clockOffset = this.#context.groupSettings?.clocks?.[device] ?? 0;
+    const activeAt = Math.min(at - clockOffset, wallNow());
     // A connected member's last-seen time is set when it disconnects.
     if (
       this.#connected.has(device) ||
@@ -200,7 +196,7 @@ export class PresenceTracker {
       return;
     this.#update(device, { activeAt });
     this.#persist();
-    this.#deps.onViewChanged();
+    this.#onViewChanged();
   }
 
   /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
@@ -239,7 +235,7 @@ export class PresenceTracker {
       holds: [...new Set([...kept, ...ids])].slice(-CONFIRMED_PENDING_MAX),
     });
     this.#persist();
-    this.#deps.onViewChanged();
+    this.#onViewChanged();
   }
 
   /**
@@ -284,6 +280,6 @@ export class PresenceTracker {
   }
 
   applySettings(): void {
-    this.#deps.onViewChanged();
+    this.#onViewChanged();
   }
 }

@@ -21,7 +21,6 @@ import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opener/group-opener.ts';
 import { ReachSetup } from '../opener/reach-setup.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
-import { ClockOffsets } from './clock-offsets.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
@@ -69,7 +68,6 @@ export class GroupSession {
   readonly reach: ReachSetup;
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
-  readonly clockOffsets: ClockOffsets;
   readonly #context: SessionContext;
   readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
@@ -86,16 +84,12 @@ export class GroupSession {
       settingsStore,
     } = deps;
     this.#deps = deps;
-    this.clockOffsets = new ClockOffsets(context);
     this.bookmarks = new Bookmarks(context);
     this.turnedAway = new TurnedAwayList(context);
     this.directChat = new DirectChatState(context, (status) => this.#events.onStatus(status));
     this.earlyMessages = new EarlyMessages(context);
     this.mailboxSetup = new MailboxSetup(context, { logger, provider: mailServerProvider });
-    this.presence = new PresenceTracker(context, {
-      clockOffsetOf: (device) => this.clockOffsets.of(device),
-      onViewChanged: () => this.#emitPresence(),
-    });
+    this.presence = new PresenceTracker(context, () => this.#emitPresence());
     this.traceSharing = new TraceSharing({
       isAllowed: () => settingsStore.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),

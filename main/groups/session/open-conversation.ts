@@ -2,19 +2,16 @@
 import { selfMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
+import type { Clocks } from '../../../shared/view/written-at.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
 import type { PeerWithGroup } from '../opener/group-opener.ts';
-import type { ClockOffsets } from './clock-offsets.ts';
-import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { SessionParts } from './peer-event-handler.ts';
 
 export function openConversation(
   context: SessionContext,
-  {
-    clockOffsets,
-    readTracker,
-  }: { readonly clockOffsets: ClockOffsets; readonly readTracker: ReadTracker },
+  { readTracker }: SessionParts,
   { onFailed, origin, peerHandle, selfPerson, wasTruncated }: PeerWithGroup,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
@@ -34,14 +31,22 @@ export function openConversation(
     personOf: (device) => personOf(device, status().members),
     isPermitted: (message) => peerHandle.memory.history.isPermitted(message),
     isBehind: () => context.mayBeBehind,
-    clocks: () => clockOffsets.update(peerHandle.memory.clocks),
+    clocks: () => rememberClocks(context, peerHandle.memory.clocks),
     read: async (from) => {
       const instance = await peerHandle.whenRunning();
       return {
         packed: await instance.history.packedEntries(from),
         rulings: instance.rulingsFrom(from),
-        clocks: clockOffsets.update(instance.clocks),
+        clocks: rememberClocks(context, instance.clocks),
       };
     },
   });
+}
+
+/** Saves the peer's current measurements, and returns them together with the earlier ones: the author of an old message may be offline now. */
+function rememberClocks(context: SessionContext, { ahead, now }: Clocks): Clocks {
+  const known = { ...context.groupSettings?.clocks, ...ahead };
+  const clocks = Object.fromEntries(Object.entries(known).filter(([, offset]) => offset !== 0));
+  context.updateSettingsLater({ clocks });
+  return { now, ahead: known };
 }
