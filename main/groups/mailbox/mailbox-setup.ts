@@ -22,11 +22,6 @@ import type { SessionContext } from '../session-context.ts';
 import { probeCustomServers, FILE_SERVER_RULES, RELAY_RULES } from './custom-servers.ts';
 import type { MailServerProvider } from './mail-server-provider.ts';
 
-type Context = Pick<
-  SessionContext,
-  'groupSettings' | 'openGroup' | 'peerHandle' | 'updateSettingsLater' | 'updateSettingsNow'
->;
-
 /** Minimum interval between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
@@ -40,7 +35,7 @@ export interface MailboxSetupDeps {
 }
 
 export class MailboxSetup {
-  readonly #context: Context;
+  readonly #context: SessionContext;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #fileServerSearch: Promise<readonly string[]> | null = null;
@@ -50,7 +45,7 @@ export class MailboxSetup {
   #wishFailures = 0;
   #hasHadStatus = false;
 
-  constructor(context: Context, deps: MailboxSetupDeps) {
+  constructor(context: SessionContext, deps: MailboxSetupDeps) {
     this.#context = context;
     this.#deps = deps;
   }

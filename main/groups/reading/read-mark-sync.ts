@@ -18,8 +18,6 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { ReadMarks } from './read-state.ts';
 
-type Context = Pick<SessionContext, 'groupSettings' | 'lastStatus' | 'peerHandle'>;
-
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
   readonly raise: (marks: ReadMarks) => boolean;
@@ -31,7 +29,7 @@ export interface ReadMarkSyncDeps {
 }
 
 export class ReadMarkSync {
-  readonly #context: Context;
+  readonly #context: SessionContext;
   readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the last read mark exchanged with it. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
@@ -39,7 +37,7 @@ export class ReadMarkSync {
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
-  constructor(context: Context, deps: ReadMarkSyncDeps) {
+  constructor(context: SessionContext, deps: ReadMarkSyncDeps) {
     this.#context = context;
     this.#deps = deps;
   }

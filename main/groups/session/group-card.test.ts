@@ -8,7 +8,7 @@ test.each([
   ['joining', { inviteLink: 'lockstep://join' }, 'Invitation to a group'],
   ['opening', {}, 'New group'],
 ])('a group without a name that is %s by %j is called “%s”', (kind, target, name) => {
-  const nothing = { settings: null, status: null, conversation: null, error: null };
-  const source = { ...nothing, phase: { kind }, directChat: {}, target: joinTargetOf(target) };
-  expect(groupCardOf(source).name).toBe(name);
+  const context = { groupSettings: null, lastStatus: null, conversation: null, phase: { kind } };
+  const source = { error: null, directChat: {}, target: joinTargetOf(target) };
+  expect(groupCardOf(context, source).name).toBe(name);
 });

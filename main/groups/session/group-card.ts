@@ -5,7 +5,6 @@ import {
   type FormError,
   type GroupCard,
   type GroupPhase,
-  type GroupRef,
   isStuck,
   needsInvitation,
   type NewestMessage,
@@ -14,24 +13,18 @@ import { isMutedForNow } from '../../../shared/mute.ts';
 import { personKeyOf, personsOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
-import type { Conversation } from '../conversation/conversation.ts';
 import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { SessionContext } from '../session-context.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-member.ts';
 
+/** What the card shows apart from the session's context. */
 export interface CardSource {
-  readonly ref: GroupRef;
-  readonly phase: GroupPhase;
-  /** Null until the group has been open once. */
-  readonly settings: GroupSettings | null;
   readonly directChat: DirectCardFields;
-  readonly status: PeerStatus | null;
-  readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
   /** The current attempt's join target; null without one. */
   readonly target: JoinTarget | null;
   /** Why a new group could not be opened. */
@@ -45,8 +38,12 @@ export interface CardSource {
 }
 
 /** The card without its draft state, which belongs to a window. */
-export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
-  const { conversation, error, phase, settings, ref, target, status } = source;
+export function groupCardOf(
+  context: SessionContext,
+  source: CardSource,
+): Omit<GroupCard, 'hasDraft'> {
+  const { conversation, groupSettings: settings, lastStatus: status, phase, ref } = context;
+  const { error, target } = source;
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     settings?.title ??
@@ -58,12 +55,12 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   return {
     ref,
     sharedId: settings?.origin ?? target?.groupId ?? '',
-    name: title === '' ? standInTitle(source) : title + (settings?.titleSuffix ?? ''),
+    name: title === '' ? standInTitle(phase, target) : title + (settings?.titleSuffix ?? ''),
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
     ...source.directChat,
-    ...clubMoveOf(source),
+    ...clubMoveOf(context),
     ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
     problem:
       error?.message ??
@@ -93,16 +90,19 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 }
 
 /** A group that the user is joining is not new: its name is only not known yet. */
-function standInTitle({ phase, target }: CardSource): string {
+function standInTitle(phase: GroupPhase, target: JoinTarget | null): string {
   if (phase.kind === 'open' || target === null) return t.common.newGroup;
   if (target.kind !== 'address') return t.joining.unnamed;
   const [address] = target.seeds;
   return address === undefined ? t.common.newGroup : t.joining.groupAt(address);
 }
 
-function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove'> {
+function clubMoveOf({
+  groupSettings,
+  lastStatus: status,
+}: SessionContext): Pick<GroupCard, 'clubMove'> {
   if (status !== null && mayMoveClub(status)) return { clubMove: 'possible' };
-  const move = settings?.clubMove;
+  const move = groupSettings?.clubMove;
   if (move === undefined || move.stage === 'done') return {};
   // A refusal is outdated once the group has a server, or an admin has chosen other relays.
   const isOutdated =
@@ -121,7 +121,7 @@ function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
 }
 
 /** A short description of the group's problem; null if it has none. */
-export function groupProblemOf(
+function groupProblemOf(
   phase: GroupPhase,
   status: Pick<PeerStatus, 'key' | 'members'> | null,
   diverged: boolean,

@@ -12,7 +12,6 @@ import { selfMemberOf } from '../../../shared/persons.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { Logger } from '../../util/logger.ts';
 import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
 import { EarlyMessages } from '../group-drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
@@ -20,7 +19,7 @@ import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opener/group-opener.ts';
 import { ReachSetup } from '../opener/reach-setup.ts';
-import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
@@ -40,18 +39,16 @@ import { PeerEventHandler } from './peer-event-handler.ts';
 import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
 
-export interface GroupSessionDeps extends SessionContextDeps {
-  readonly openPeerHandle: PeerHandleOpener;
-  readonly inviteRequests?: GroupOpenerDeps['inviteRequests'];
+export interface GroupSessionDeps
+  extends
+    SessionContextDeps,
+    Pick<GroupOpenerDeps, 'inviteRequests' | 'logger' | 'onOpenFailed' | 'openPeerHandle'> {
   readonly views: Pick<ViewClient, 'open'>;
-  readonly logger: Logger;
   /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
   readonly site: (clubSite: string | null) => string | null;
   readonly notifier: Omit<Notifier, 'knownInvitations' | 'onInvitations' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];
-  /** A new group could not be opened: see `GroupOpener.failure`. */
-  readonly onOpenFailed: () => void;
 }
 
 /** A stored group, or one that is being started or joined. */
@@ -75,14 +72,7 @@ export class GroupSession {
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
     this.ref = ref;
     const context = (this.#context = new SessionContext(ref, deps, () => this.opener));
-    const {
-      logger,
-      notifier,
-      onOpenFailed,
-      openPeerHandle,
-      mailServerProvider = null,
-      settingsStore,
-    } = deps;
+    const { logger, mailServerProvider = null, notifier, settingsStore } = deps;
     this.#deps = deps;
     this.bookmarks = new Bookmarks(context);
     this.turnedAway = new TurnedAwayList(context);
@@ -101,10 +91,7 @@ export class GroupSession {
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
     const openerDeps: GroupOpenerDeps = {
-      logger,
-      onOpenFailed,
-      openPeerHandle,
-      inviteRequests: deps.inviteRequests,
+      ...deps,
       earlyMessages: this.earlyMessages,
       amendStatus: (status) => this.directChat.amendStatus(status),
       startsReadOnly: () => this.directChat.replacement !== undefined,
@@ -195,13 +182,8 @@ export class GroupSession {
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {
-    return groupCardOf({
-      ref: this.ref,
-      phase: this.phase,
-      settings: this.#context.groupSettings,
+    return groupCardOf(this.#context, {
       directChat: this.directChat.cardFields,
-      status: this.#context.lastStatus,
-      conversation: this.#context.conversation,
       target: this.opener.attempt?.params.target ?? null,
       error: this.opener.failure?.error ?? null,
       hasUnsent: unreplicatedMessagesOf(this.#context, this.#context.lastStatus).messages > 0,

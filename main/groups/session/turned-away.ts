@@ -4,12 +4,10 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/status/turned-away.ts';
 import type { SessionContext } from '../session-context.ts';
 
-type Context = Pick<SessionContext, 'groupSettings' | 'updateSettingsNow'>;
-
 export class TurnedAwayList {
-  readonly #context: Context;
+  readonly #context: SessionContext;
 
-  constructor(context: Context) {
+  constructor(context: SessionContext) {
     this.#context = context;
   }
 

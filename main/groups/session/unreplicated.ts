@@ -6,8 +6,8 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { foldPending } from '../../../shared/view/fold-pending.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import type { OpenGroup } from '../open-group/open-group.ts';
-import type { GroupSettings, LastKnownMember } from '../settings/settings-schema.ts';
+import type { SessionContext } from '../session-context.ts';
+import type { LastKnownMember } from '../settings/settings-schema.ts';
 
 /** Counts of one group's unreplicated messages and files. */
 export interface UnreplicatedCounts {
@@ -47,13 +47,7 @@ export function hasRecipients({
 
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. Pass the last `reported` status to avoid building a fresh one. */
 export function unreplicatedMessagesOf(
-  {
-    openGroup,
-    groupSettings,
-  }: {
-    readonly openGroup: Pick<OpenGroup, 'conversation' | 'peerHandle'> | null;
-    readonly groupSettings: GroupSettings | null;
-  },
+  { groupSettings, openGroup }: SessionContext,
   reported?: PeerStatus | null,
 ): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
