@@ -2,9 +2,8 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 
 export interface WindowListener {
-  readonly isShown: (ref: GroupRef) => boolean;
-  /** The user has asked for this group. */
-  readonly onShowGroup: (ref: GroupRef) => void;
+  readonly selected: GroupRef | null;
+  readonly select: (ref: GroupRef) => void;
   /** The app has joined this group by itself. */
   readonly onJoinedAutomatically: (ref: GroupRef) => void;
 }
@@ -17,17 +16,17 @@ export class OpenWindows {
   }
 
   isShown(ref: GroupRef): boolean {
-    return this.#listeners.some((listener) => listener.isShown(ref));
+    return this.#listeners.some(({ selected }) => selected === ref);
   }
 
   /** Selects the group in the first window. */
   show(ref: GroupRef): void {
-    this.#listeners[0]?.onShowGroup(ref);
+    this.#listeners[0]?.select(ref);
   }
 
   /** Selects `to` in the windows that show `from`. */
   replace(from: GroupRef, to: GroupRef): void {
-    for (const listener of this.#listeners) if (listener.isShown(from)) listener.onShowGroup(to);
+    for (const listener of this.#listeners) if (listener.selected === from) listener.select(to);
   }
 
   reportAutomaticJoin(ref: GroupRef): void {

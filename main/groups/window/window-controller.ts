@@ -229,14 +229,6 @@ export class WindowController
     this.#emitAppView();
   }
 
-  isShown(ref: GroupRef): boolean {
-    return this.#selected === ref;
-  }
-
-  onShowGroup(ref: GroupRef): void {
-    this.select(ref);
-  }
-
   /** Selects the group, but only if no group is selected and the user has no other group. */
   onJoinedAutomatically(ref: GroupRef): void {
     if (
