@@ -20,7 +20,7 @@ import {
 } from './coverage.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
 import { RecoveryFileStore } from './recovery-file-store.ts';
-import type { Restorer } from './restorer.ts';
+import type { RestorerDeps } from './restorer.ts';
 
 export interface RecoveryDeps extends ServiceDeps {
   readonly devices: Pick<LazyDeviceService, 'load' | 'loaded'>;
@@ -28,19 +28,16 @@ export interface RecoveryDeps extends ServiceDeps {
 
 export class RecoveryService {
   readonly reconciler: Reconciler;
-  readonly #deps: RecoveryDeps;
-  readonly #recoveryStore: RecoveryFileStore;
+  readonly #deps: RecoveryDeps & RestorerDeps;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
-  readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
   /** True while a new recovery file is unsaved. A restore pauses meanwhile, because it would revoke the file's invites as a thief's. */
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
     const store = new RecoveryFileStore(deps);
-    this.#deps = deps;
-    this.#recoveryStore = store;
+    this.#deps = { ...deps, recoveryStore: store };
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
@@ -53,9 +50,6 @@ export class RecoveryService {
       async () =>
         new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(store, deps.devices),
     );
-    this.#restorer = lazy(
-      async () => new (await import('./restorer.ts')).Restorer({ ...deps, recoveryStore: store }),
-    );
   }
 
   get view(): RecoveryView | null {
@@ -64,7 +58,7 @@ export class RecoveryService {
 
   /** Whether a restore is under way. */
   get needsReconcile(): boolean {
-    return this.#recoveryStore.data.restoring !== null;
+    return this.#deps.recoveryStore.data.restoring !== null;
   }
 
   checkRecovery(): null {
@@ -73,8 +67,10 @@ export class RecoveryService {
   }
 
   onOpenFailed(link: string): void {
-    if (this.needsReconcile)
-      void this.reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
+    if (!this.needsReconcile) return;
+    void this.reconciler.command(async () =>
+      (await import('./restorer.ts')).markRefused(this.#deps.recoveryStore, link),
+    );
   }
 
   makeRecoveryFile(): Promise<ResponseTo<'makeRecoveryFile'>> {
@@ -98,7 +94,7 @@ export class RecoveryService {
 
   async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
     await this.reconciler.command(async () => {
-      const { data } = this.#recoveryStore;
+      const { data } = this.#deps.recoveryStore;
       if (!keepsOwn) data.file = null;
       for (const group of this.#joinedGroups()) {
         await revokeRecoveryInvites(group, (key) => !holdsInvite(data.file, group.origin, key));
@@ -112,7 +108,7 @@ export class RecoveryService {
     notice,
   }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.reconciler.command(() => {
-      const { data } = this.#recoveryStore;
+      const { data } = this.#deps.recoveryStore;
       if (notice === 'sole-admin') data.staysSoleAdmin = [...(data.staysSoleAdmin ?? []), group];
       // The question to a sole admin includes the offer, which would otherwise take its place.
       if (notice === 'refused') data.refused = [];
@@ -135,15 +131,15 @@ export class RecoveryService {
       const joinedIds = new Set(this.#joinedGroups().map(({ origin }) => origin));
       if (content.value.groups.every(({ group }) => joinedIds.has(group)))
         return notReady(t.recovery.restore.isIn);
-      const { devices, manager } = this.#deps;
-      const restorer = await this.#restorer();
-      const isOwn = restorer.isOwn(content.value, this.#joinedGroups());
+      const { devices, manager, recoveryStore } = this.#deps;
+      const { beginRestore, isOwnFile } = await import('./restorer.ts');
+      const isOwn = isOwnFile(content.value, this.#joinedGroups());
       if (!isOwn && !(await devices.load()).linking.withholdGroups())
         return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
-        ? ((this.#recoveryStore.data.file ?? this.#recoveryStore.data).withheld ?? [])
+        ? ((recoveryStore.data.file ?? recoveryStore.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
-      const isStored = await restorer.begin(content.value, retiresOthers, withheld);
+      const isStored = await beginRestore(this.#deps, content.value, retiresOthers, withheld);
       return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
     });
   }
@@ -157,9 +153,9 @@ export class RecoveryService {
       const { rekeyCopy } = await import('./copied-folder.ts');
       const rekeyed = await rekeyCopy(session, this.#deps.settingsStore);
       if (!rekeyed.ok) return rekeyed;
-      // The installation id is renewed only once, not for each group.
-      if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
-      this.#recoveryStore.data.isCopy = true;
+      // The device id is renewed only once, not for each group.
+      if (this.#deps.recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
+      this.#deps.recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
       await session.opener.reopenGroup();
       return rekeyed;
@@ -173,7 +169,7 @@ export class RecoveryService {
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #restorableIds(all: readonly ActiveMembership[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
-    const { file } = this.#recoveryStore.data;
+    const { file } = this.#deps.recoveryStore.data;
     if (file === null) return new Set();
     const memberships = settingsStore
       .groups()
@@ -188,8 +184,8 @@ export class RecoveryService {
 
   async #reconcileNow(): Promise<void> {
     if (this.needsReconcile && !this.#isMaking)
-      await (await this.#restorer()).advance(this.#joinedGroups());
-    const { file, restoring } = this.#recoveryStore.data;
+      await (await import('./restorer.ts')).advanceRestore(this.#deps, this.#joinedGroups());
+    const { file, restoring } = this.#deps.recoveryStore.data;
     if (file === null) return;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
@@ -208,7 +204,7 @@ export class RecoveryService {
   #updateView(): void {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
-    const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
+    const { file, isOfferDismissed, refused } = this.#deps.recoveryStore.data;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
     const namesOf = (groups: readonly ActiveMembership[]): string[] =>
@@ -224,7 +220,7 @@ export class RecoveryService {
         recoveryInvitesIn(group).some(({ key }) => !holdsInvite(file, group.origin, key)),
       ),
       isOfferDismissed,
-      staysSoleAdmin: this.#recoveryStore.data.staysSoleAdmin ?? [],
+      staysSoleAdmin: this.#deps.recoveryStore.data.staysSoleAdmin ?? [],
       refused: [...refused],
     };
     if (isDeepEqual(view, this.#view)) return;

@@ -27,124 +27,120 @@ export interface RestorerDeps {
   readonly recoveryStore: RecoveryFileStore;
 }
 
-export class Restorer {
-  readonly #deps: RestorerDeps;
+/** Starts a restore. False if it could not be saved. */
+export async function beginRestore(
+  deps: RestorerDeps,
+  { groups, madeAt, secret }: RecoveryContent,
+  retires: boolean,
+  withheld: GroupRef[],
+): Promise<boolean> {
+  const { data } = deps.recoveryStore;
+  data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
+  data.restoring = { since: wallNow(), secret, retires, groups: {} };
+  data.refused = [];
+  return joinGroups(deps, groups, []);
+}
 
-  constructor(deps: RestorerDeps) {
-    this.#deps = deps;
-  }
+/** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
+export function isOwnFile({ groups }: RecoveryContent, all: readonly ActiveMembership[]): boolean {
+  const fileInviteKeys = new Set(groups.map(({ link }) => inviteKeyOf(link)));
+  return all.flatMap(recoveryInvitesIn).some(({ key }) => fileInviteKeys.has(key));
+}
 
-  /** Starts a restore. False if it could not be saved. */
-  async begin(
-    { groups, madeAt, secret }: RecoveryContent,
-    retires: boolean,
-    withheld: GroupRef[],
-  ): Promise<boolean> {
-    const { data } = this.#deps.recoveryStore;
-    data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
-    data.restoring = { since: wallNow(), secret, retires, groups: {} };
-    data.refused = [];
-    return this.#join(groups, []);
+/** Advances the restore in each group, and ends it once all are done or it has timed out. */
+export async function advanceRestore(
+  deps: RestorerDeps,
+  all: readonly ActiveMembership[],
+): Promise<void> {
+  const { data } = deps.recoveryStore;
+  const { restoring } = data;
+  if (restoring === null) return;
+  for (const group of all) {
+    const progress = restoring.groups[group.origin];
+    if (progress?.isDone === false)
+      progress.isDone = await tryFinishIn(deps, group, progress.invite, restoring);
   }
+  const hasTimedOut = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
+  if (hasTimedOut || Object.values(restoring.groups).every(({ isDone }) => isDone))
+    data.restoring = null;
+}
 
-  /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
-  isOwn({ groups }: RecoveryContent, all: readonly ActiveMembership[]): boolean {
-    const fileInviteKeys = new Set(groups.map(({ link }) => inviteKeyOf(link)));
-    return all.flatMap(recoveryInvitesIn).some(({ key }) => fileInviteKeys.has(key));
+/** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
+export function markRefused({ data }: RecoveryFileStore, link: string): void {
+  for (const progress of Object.values(data.restoring?.groups ?? {})) {
+    if (progress.isDone || progress.invite !== inviteKeyOf(link)) continue;
+    progress.isDone = true;
+    data.refused.push(progress.title);
   }
+}
 
-  /** Advances the restore in each group, and ends it once all are done or it has timed out. */
-  async advance(all: readonly ActiveMembership[]): Promise<void> {
-    const { data } = this.#deps.recoveryStore;
-    const { restoring } = data;
-    if (restoring === null) return;
-    for (const group of all) {
-      const progress = restoring.groups[group.origin];
-      if (progress?.isDone === false)
-        progress.isDone = await this.#tryFinishIn(group, progress.invite, restoring);
-    }
-    const hasTimedOut = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
-    if (hasTimedOut || Object.values(restoring.groups).every(({ isDone }) => isDone))
-      data.restoring = null;
+async function joinGroups(
+  { devices, recoveryStore }: RestorerDeps,
+  entries: readonly RecoveryEntry[],
+  carriers: readonly string[],
+): Promise<boolean> {
+  const { file, restoring } = recoveryStore.data;
+  if (restoring === null) return false;
+  // Keep only the last entry for each group, because it has the newest addresses.
+  const newest = new Map(entries.map((entry) => [entry.group, entry]));
+  const offers = [];
+  for (const { group, link, name, offeredBy, title } of newest.values()) {
+    const invite = group in restoring.groups ? null : inviteKeyOf(link);
+    if (invite === null) continue;
+    restoring.groups[group] = { title, invite, isDone: false };
+    // The user may have made another file meanwhile.
+    const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
+    if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
+    offers.push({ group, invite: link, name, offeredBy });
   }
+  // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
+  if (carriers.length === 0 && !recoveryStore.save()) return false;
+  return offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save());
+}
 
-  /** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
-  onOpenFailed(link: string): void {
-    const { data } = this.#deps.recoveryStore;
-    for (const progress of Object.values(data.restoring?.groups ?? {})) {
-      if (progress.isDone || progress.invite !== inviteKeyOf(link)) continue;
-      progress.isDone = true;
-      data.refused.push(progress.title);
-    }
+/** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */
+async function tryFinishIn(
+  deps: RestorerDeps,
+  group: ActiveMembership,
+  restoreInvite: string,
+  restoring: RestoreInProgress,
+): Promise<boolean> {
+  const { session, origin, peer, status } = group;
+  const self = selfMemberOf(status);
+  if (self === null || status.commit === 0 || status.progress !== null) return false;
+  // The checkpoints of a retired voter count for nothing, so its history must be here first.
+  if (status.mailbox?.historyFraction !== undefined) return false;
+  const livePeers = status.peers.filter(isLive);
+  // A peer's commit index is 0 until it has reported one.
+  const hasReachedPeersCommit =
+    livePeers.length > 0 && livePeers.every(({ commit }) => commit > 0 && commit <= status.commit);
+  // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
+  const isCaughtUp = hasReachedPeersCommit && status.established;
+  await joinGroups(deps, await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
+  // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
+  // Finish only once it is caught up and a voter.
+  if (self.invitedWith !== restoreInvite)
+    return isCaughtUp && status.voterSets.flat().includes(status.id);
+  const earlier = devicesOf(personKeyOf(status), status.members).filter(
+    ({ key }) => key !== self.key,
+  );
+  const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
+  if (hasReachedPeersCommit && haveAllLeft) {
+    // The user has left the group since the file was made.
+    await deps.manager.leavePermanently(session);
+    return true;
   }
-
-  async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
-    const { devices, recoveryStore } = this.#deps;
-    const { file, restoring } = recoveryStore.data;
-    if (restoring === null) return false;
-    // Keep only the last entry for each group, because it has the newest addresses.
-    const newest = new Map(entries.map((entry) => [entry.group, entry]));
-    const offers = [];
-    for (const { group, link, name, offeredBy, title } of newest.values()) {
-      const invite = group in restoring.groups ? null : inviteKeyOf(link);
-      if (invite === null) continue;
-      restoring.groups[group] = { title, invite, isDone: false };
-      // The user may have made another file meanwhile.
-      const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
-      if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
-      offers.push({ group, invite: link, name, offeredBy });
-    }
-    // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
-    if (carriers.length === 0 && !recoveryStore.save()) return false;
-    return (
-      offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save())
-    );
+  if (!restoring.retires) return isCaughtUp;
+  for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
+    await peer.devices.retire({ device: key, force: true });
   }
-
-  /** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */
-  async #tryFinishIn(
-    group: ActiveMembership,
-    restoreInvite: string,
-    restoring: RestoreInProgress,
-  ): Promise<boolean> {
-    const { session, origin, peer, status } = group;
-    const self = selfMemberOf(status);
-    if (self === null || status.commit === 0 || status.progress !== null) return false;
-    // The checkpoints of a retired voter count for nothing, so its history must be here first.
-    if (status.mailbox?.historyFraction !== undefined) return false;
-    const livePeers = status.peers.filter(isLive);
-    // A peer's commit index is 0 until it has reported one.
-    const hasReachedPeersCommit =
-      livePeers.length > 0 &&
-      livePeers.every(({ commit }) => commit > 0 && commit <= status.commit);
-    // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
-    const isCaughtUp = hasReachedPeersCommit && status.established;
-    await this.#join(await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
-    // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
-    // Finish only once it is caught up and a voter.
-    if (self.invitedWith !== restoreInvite)
-      return isCaughtUp && status.voterSets.flat().includes(status.id);
-    const earlier = devicesOf(personKeyOf(status), status.members).filter(
-      ({ key }) => key !== self.key,
-    );
-    const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
-    if (hasReachedPeersCommit && haveAllLeft) {
-      // The user has left the group since the file was made.
-      await this.#deps.manager.leavePermanently(session);
-      return true;
-    }
-    if (!restoring.retires) return isCaughtUp;
-    for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
-      await peer.devices.retire({ device: key, force: true });
-    }
-    // Revoke the invites of all other recovery files, because a thief may have made a file too.
-    const ownInviteKeys = [
-      restoreInvite,
-      ...(this.#deps.recoveryStore.data.file?.groups[origin]?.invites ?? []),
-    ];
-    await revokeRecoveryInvites(group, (key) => !ownInviteKeys.includes(key));
-    return isCaughtUp;
-  }
+  // Revoke the invites of all other recovery files, because a thief may have made a file too.
+  const ownInviteKeys = [
+    restoreInvite,
+    ...(deps.recoveryStore.data.file?.groups[origin]?.invites ?? []),
+  ];
+  await revokeRecoveryInvites(group, (key) => !ownInviteKeys.includes(key));
+  return isCaughtUp;
 }
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
