@@ -35,20 +35,14 @@ export class OpeningAttempt {
   readonly joinProgress: JoinProgress;
   /** Cancels the attempt's invite request. */
   readonly asking = new AbortController();
+  /** Settles once the peer has started, or failed to. {@link stop} waits for it. */
+  started: Promise<unknown> = Promise.resolve();
   #stage: AttemptStage = { kind: 'starting', ready: null };
-  #started: Promise<unknown> = Promise.resolve();
   #fatalError: PeerError | null = null;
 
   constructor(params: OpenParams) {
     this.params = params;
     this.joinProgress = new JoinProgress(params.target);
-  }
-
-  /** Runs the peer's startup, for which {@link started} and {@link stop} then wait. */
-  start<Outcome>(startPeer: () => Promise<Outcome>): Promise<Outcome> {
-    const started = startPeer();
-    this.#started = started;
-    return started;
   }
 
   /** Leaves `starting`. Returns the peer's `ready` event if that has come already. */
@@ -87,11 +81,6 @@ export class OpeningAttempt {
 
   get stage(): AttemptStage['kind'] {
     return this.#stage.kind;
-  }
-
-  /** Settles once the peer has started, or failed to. */
-  get started(): Promise<unknown> {
-    return this.#started;
   }
 
   get fatalError(): PeerError | null {

@@ -158,9 +158,9 @@ export class GroupOpener implements OpenerState {
     this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
-    return attempt.start(() =>
-      this.#start(attempt).catch((bug: unknown) => this.#fail(attempt, reportBug(bug))),
-    );
+    const started = this.#start(attempt).catch((bug) => this.#fail(attempt, reportBug(bug)));
+    attempt.started = started;
+    return started;
   }
 
   /** Forks the group without members who never return, follows another member's fork, or repairs a log that differs. */
