@@ -149,7 +149,9 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.#deviceStore.data.withheld = [];
     void this.linking.end();
     this.#saveAndNotify();
-    await this.sync.reconcileNow();
+    // The answer waits until a reconciliation has written what is due now.
+    this.sync.reconciler.reconcile();
+    await this.sync.reconciler.command(() => null);
     return null;
   }
 
@@ -161,7 +163,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<ResponseTo<'retireDevices'>> {
-    const failed = await this.sync.run(() => this.#retirer.retire(ids));
+    const failed = await this.sync.reconciler.command(() => this.#retirer.retire(ids));
     this.#saveAndNotify();
     if (failed.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(failed.map(({ session }) => session.card().name)));
@@ -176,7 +178,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Call before the user leaves a group permanently, so that their other devices leave it too. */
   announceLeaving(ref: GroupRef): Promise<void> {
-    return this.sync.run(() => announceLeaving(this.#deps, ref));
+    return this.sync.reconciler.command(() => announceLeaving(this.#deps, ref));
   }
 
   #groupsToHandOver(): readonly GroupSession[] {

@@ -24,21 +24,22 @@ const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 const HAND_OVER_POLL_MS = 500;
 
 export class DeviceSync {
+  /** Whatever makes invites runs as one of its commands, one at a time, so that no invite is made twice. */
+  readonly reconciler: Reconciler;
   readonly #deps: DeviceContext;
   readonly #retirer: DeviceRetirer;
   readonly #notes: NoteBus<DeviceNote>;
-  readonly #reconciler: Reconciler;
   readonly #servedGroups = new Set<GroupRef>();
   /** The sets of abandoned keys whose retirement was attempted: each is tried once per run of the app. */
   readonly #triedKeySets = new Set<string>();
-  readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
+  readonly #reconcileDue = new Alarm(() => this.reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceContext, retirer: DeviceRetirer) {
     const { deviceStore, logger, settingsStore } = deps;
     this.#deps = deps;
     this.#retirer = retirer;
-    this.#reconciler = new Reconciler({
+    this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcile(),
       hasTaskTimeout: true,
@@ -63,17 +64,6 @@ export class DeviceSync {
 
   scheduleReconcile(delayMs = RECONCILE_DEBOUNCE_MS): void {
     if (!this.#deps.manager.isShutDown) this.#reconcileDue.within(delayMs);
-  }
-
-  /** Resolves once a reconciliation has written what is due now. */
-  async reconcileNow(): Promise<void> {
-    this.#reconciler.reconcile();
-    await this.#reconciler.command(() => null);
-  }
-
-  /** Runs `work` in the reconciler's queue, one task at a time, so that no invite is made twice. */
-  run<Value>(work: () => Promise<Value>): Promise<Value> {
-    return this.#reconciler.command(work);
   }
 
   /** Sends the read marks and mutes that the other devices lack. Resolves with whether a note was written. */

@@ -30,7 +30,7 @@ import type { Pairing } from './pairing.ts';
 import * as v from 'valibot';
 
 export interface LinkingDeps extends DeviceContext {
-  readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
+  readonly sync: DeviceSync;
   readonly pairing: Pairing;
   /** The names in *My devices*. */
   readonly listedNames: () => readonly string[];
@@ -96,7 +96,7 @@ export class Linking {
         ? null
         : makeCopiedLink(membership);
     const refs = this.#currentGroups();
-    const links = await sync.run(() =>
+    const links = await sync.reconciler.command(() =>
       Promise.all(refs.map((ref) => linkTo(syncedGroups.get(ref)))),
     );
     const leftOut = refs.filter((_, index) => links[index] === null);
@@ -216,7 +216,7 @@ export class Linking {
   /** Records the confirmed device and makes its invites. It is persisted before they are sent, so that it can always be retired. */
   #grant(device: DeviceProfile, medium: PairingMedium): ReturnType<PairingInitiatorDeps['grant']> {
     const { deviceStore, syncedGroups, sync } = this.#deps;
-    return sync.run(async () => {
+    return sync.reconciler.command(async () => {
       const { devices, self } = deviceStore.data;
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
