@@ -94,6 +94,12 @@ export class GroupManager {
     return this.#listed.get(ref) ?? null;
   }
 
+  /** The stored groups with this origin, open or not, of which the user is still a member. */
+  membershipsIn(origin: string): readonly GroupSession[] {
+    const sessions = [...this.#listed.values()];
+    return sessions.filter((one) => one.settings?.origin === origin && !one.hasMembershipEnded);
+  }
+
   /** Whether any group is open, in which case other peers may depend on this one. */
   get isAnyOpen(): boolean {
     return this.list().some(({ phase }) => phase.kind === 'open');

@@ -53,11 +53,7 @@ async function advanceOffer(
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
     return true;
   }
-  const stored = settingsStore
-    .groups()
-    .filter(
-      ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
-    );
+  const stored = manager.membershipsIn(offer.group);
   const target = joinTargetOf({ inviteLink: offer.invite });
   const isJoining = joinsTo(settingsStore, target).some((other) => !isRefusedJoin(deps, other));
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.

@@ -48,10 +48,6 @@ export function sendNote(
 }
 
 /** Whether the user is in the group with this origin, open or not. */
-export function isStillMember({ manager, settingsStore }: PeopleContext, origin: string): boolean {
-  return settingsStore
-    .groups()
-    .some(
-      (group) => group.origin === origin && manager.get(group.ref)?.hasMembershipEnded === false,
-    );
+export function isStillMember({ manager }: PeopleContext, origin: string): boolean {
+  return manager.membershipsIn(origin).length > 0;
 }

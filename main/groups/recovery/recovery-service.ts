@@ -168,16 +168,12 @@ export class RecoveryService {
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #restorableIds(all: readonly ActiveMembership[]): ReadonlySet<string> {
-    const { manager, settingsStore } = this.#deps;
     const { file } = this.#deps.recoveryStore.data;
     if (file === null) return new Set();
-    const memberships = settingsStore
-      .groups()
-      .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
     return restorableGroups(
       file,
       (origin) =>
-        memberships.some((group) => group.origin === origin) &&
+        this.#deps.manager.membershipsIn(origin).length > 0 &&
         !all.some((group) => group.origin === origin && isRevokedIn(file, group)),
     );
   }
