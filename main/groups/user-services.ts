@@ -23,7 +23,6 @@ import { DIRECT_FILE } from './direct/direct-file.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import { forwardFile } from './forward-file.ts';
 import type { GroupListener } from './group-manager.ts';
-import type { PeopleServiceDeps } from './people/people-context.ts';
 import { PEOPLE_FILE, PROFILE_FILE } from './people/people-files.ts';
 import type { PeopleService } from './people/people-service.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
@@ -41,10 +40,9 @@ const SERVICE_LOAD_DELAY_MS = 1_000;
 /** Timeout for sending notes before leaving a group. */
 const LEAVE_NOTES_TIMEOUT_MS = 5_000;
 
-export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'> &
+export type UserServicesDeps = Omit<DeviceServiceDeps, 'windows'> &
   ClubMoverDeps &
-  Pick<PeopleServiceDeps, 'notifier'> &
-  Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
+  Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier'>;
 
 export class UserServices implements GroupListener, DraftListener {
   readonly windows = new OpenWindows();
@@ -65,16 +63,12 @@ export class UserServices implements GroupListener, DraftListener {
   #blockedCount = 0;
 
   constructor(deps: UserServicesDeps) {
-    const { logger, pages, settingsStore } = deps;
+    const { logger, settingsStore } = deps;
     this.#deps = deps;
     this.#unfinishedLeaves = new Map(
       settingsStore.groups().map(({ leaving, ref }) => [ref, leaving]),
     );
-    this.devices = new LazyDeviceService({
-      ...deps,
-      ...(pages && { servePage: (ref) => pages.serve(ref) }),
-      onJoining: (ref) => this.windows.reportAutomaticJoin(ref),
-    });
+    this.devices = new LazyDeviceService({ ...deps, windows: this.windows });
     const shared = { ...deps, devices: this.devices, windows: this.windows, startedAt: wallNow() };
     this.#direct = new LazyService(logger, async () => {
       const { DirectService } = await import('./direct/direct-service.ts');

@@ -5,6 +5,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { PeerHandleOpener } from '../peer-handle/peer-handle.ts';
 import type { ServiceDeps } from '../user/lazy-service.ts';
+import type { OpenWindows } from '../user/windows.ts';
 
 /** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
@@ -21,8 +22,10 @@ export interface DeviceServiceDeps extends ServiceDeps {
   readonly site: (clubSite: string | null) => string | null;
   /** The interface that new peers listen on; all if left out. */
   readonly host?: string;
-  /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */
-  readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
-  /** Called when this device starts joining a group that was offered to it, for which the user has filled in no join form. */
-  readonly onJoining: (ref: GroupRef) => void;
+  /** The page server, through which phones connect to a group; null in a browser. `serve` resolves with the page's URL. */
+  readonly pages: {
+    readonly isServing: (ref: GroupRef) => boolean;
+    readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
+  } | null;
+  readonly windows: OpenWindows;
 }

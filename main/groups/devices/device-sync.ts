@@ -160,17 +160,17 @@ export class DeviceSync {
 
   /** Makes the groups reachable for the phones that load the web app from this app's page server. */
   async #servePhones(): Promise<void> {
-    const { deviceStore, syncedGroups, servePage } = this.#deps;
+    const { deviceStore, pages, syncedGroups } = this.#deps;
     const phones = Object.values(deviceStore.data.devices).filter(
       ({ isAtPage }) => isAtPage === true,
     );
-    if (servePage === undefined || phones.length === 0) return;
+    if (!pages || phones.length === 0) return;
     const all = syncedGroups.all();
     const { retired } = syncedGroups.trust(all);
     if (phones.every(({ id }) => retired.has(id))) return;
     for (const { ref } of all.filter(({ ref }) => !this.#servedGroups.has(ref))) {
       this.#servedGroups.add(ref);
-      await servePage(ref);
+      await pages.serve(ref);
     }
   }
 }

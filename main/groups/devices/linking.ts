@@ -204,12 +204,12 @@ export class Linking {
   }
 
   async #prefixFor(medium: PairingMedium): Promise<Result<string, PeerError>> {
-    const { servePage } = this.#deps;
+    const { pages } = this.#deps;
     const site = pairingSiteOf(this.#deps);
     if (medium === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
-    if (medium !== 'wifi' || servePage === undefined) return ok('');
+    if (medium !== 'wifi' || !pages) return ok('');
     if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);
-    const page = await servePage(PAIRING_REF);
+    const page = await pages.serve(PAIRING_REF);
     return page.ok ? ok(`${page.value}#`) : page;
   }
 

@@ -74,7 +74,7 @@ async function join(
   { choices, invite, name, offeredBy = [] }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
-  const { deviceStore, host, onJoining, settingsStore } = deps;
+  const { deviceStore, host, settingsStore, windows } = deps;
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
@@ -83,7 +83,7 @@ async function join(
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();
   await cancelRefusedJoins(deps, { ref, target });
-  if ((await start()).ok) onJoining(ref);
+  if ((await start()).ok) windows.reportAutomaticJoin(ref);
 }
 
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */

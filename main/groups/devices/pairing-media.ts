@@ -8,7 +8,7 @@ import { clubSiteOf } from '../../../shared/mailbox/club-server.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 
 export function pairingMediaOf(deps: DeviceServiceDeps): readonly PairingMedium[] {
-  const { kind, manager, servePage } = deps;
+  const { kind, manager, pages } = deps;
   const open = manager
     .list()
     .filter((session) => session.phase.kind === 'open' && !session.hasMembershipEnded);
@@ -16,7 +16,7 @@ export function pairingMediaOf(deps: DeviceServiceDeps): readonly PairingMedium[
   const onSite: PairingMedium[] =
     pairingSiteOf(deps) !== null && withMailbox.length > 0 ? ['site'] : [];
   if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
-  const inWifi: PairingMedium[] = servePage === undefined ? [] : ['wifi'];
+  const inWifi: PairingMedium[] = pages ? ['wifi'] : [];
   const forPhone =
     withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
   return [...forPhone, 'computer'];

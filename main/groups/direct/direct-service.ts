@@ -15,6 +15,7 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
 import { notReady } from '../error-text.ts';
 import { InvitationThrottle } from '../invitation-throttle.ts';
 import type { Notifier } from '../notifier.ts';
@@ -48,19 +49,13 @@ import { proveInvitation } from './invitation-proof.ts';
 import { closeLostChats, lockedOutIn } from './lost-partners.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
-import type { OpenWindows } from '../user/windows.ts';
 
-export interface DirectServiceDeps extends ServiceDeps {
+export interface DirectServiceDeps
+  extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'windows'> {
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
-  readonly windows: Pick<OpenWindows, 'isShown' | 'replace' | 'show'>;
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
-  /** The page server for phones; null in a browser. */
-  readonly pages: {
-    readonly isServing: (ref: GroupRef) => boolean;
-    readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
-  } | null;
 }
 
 type Outcome = Result<null, PeerError>;
