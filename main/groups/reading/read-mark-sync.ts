@@ -112,20 +112,21 @@ export class ReadMarkSync {
     );
   }
 
-  /** The newest text that the user has written on another device. */
-  lastSentElsewhereIn(entries: readonly Entry[]): Entry | undefined {
+  /** Returns the newest text that the user has written on another device. It makes the following recounts call `onReadElsewhere`. */
+  trackFinal(entries: readonly Entry[]): Entry | undefined {
     const devices = this.#devicesImplyingRead();
-    return entries.findLast(
+    const sent = entries.findLast(
       (entry) =>
         entry.kind === 'message' &&
         devices.has(entry.author) &&
         payloadOf(entry.body).kind === 'text',
     );
+    if (sent !== undefined) this.#reportsReadElsewhere = true;
+    return sent;
   }
 
-  /** Call when the user has sent a message from another device. Makes the following recounts call `onReadElsewhere`. */
-  onSentElsewhere(): void {
-    this.#reportsReadElsewhere = true;
+  trackPending(message: PendingMessage): void {
+    if (this.isSentElsewhere(message)) this.#reportsReadElsewhere = true;
   }
 
   /** Calls `onReadElsewhere` if it is due. Call after every recount, because a read mark may arrive before the messages that it covers. */

@@ -1,7 +1,6 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
 import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StoredReadState } from '../conversation/unread-counter.ts';
 import type { Notifier } from '../notifier.ts';
@@ -62,14 +61,8 @@ export class ReadTracker {
 
   /** Treats the messages before the user's newest message from another device as read. */
   onFinal(entries: readonly Entry[]): void {
-    const sentElsewhere = this.sync.lastSentElsewhereIn(entries);
-    if (sentElsewhere === undefined) return;
-    this.state.trackSentElsewhere(sentElsewhere);
-    this.sync.onSentElsewhere();
-  }
-
-  trackPending(message: PendingMessage): void {
-    if (this.sync.isSentElsewhere(message)) this.sync.onSentElsewhere();
+    const sentElsewhere = this.sync.trackFinal(entries);
+    if (sentElsewhere !== undefined) this.state.trackSentElsewhere(sentElsewhere);
   }
 
   /** The conversation has counted its unread messages. */

@@ -149,7 +149,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;
-    readTracker.trackPending(message);
+    readTracker.sync.trackPending(message);
     if (event.kind === 'durable') emit({ kind: 'message-durable', payload: message });
     else emit({ kind: 'message-pending', payload: [message] });
     const isText = message.payload.kind === 'text';
