@@ -11,15 +11,14 @@ import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { joinTargetOf } from '../opener/join-target.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   allActiveMemberships,
   openMembershipOf,
   type ActiveMembership,
 } from '../user/active-membership.ts';
 import { AddressBook } from '../user/address-book.ts';
+import type { ServiceDeps } from '../user/lazy-service.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
@@ -43,9 +42,7 @@ export interface FoundChat {
 
 const STAGES_BEST_FIRST: readonly DirectChatStage[] = ['joined', 'inviting', 'joining'];
 
-export interface ChatFinderDeps {
-  readonly manager: Pick<GroupManager, 'get' | 'list'>;
-  readonly settingsStore: Pick<SettingsStore, 'groups' | 'joins'>;
+export interface ChatFinderDeps extends ServiceDeps {
   readonly directStore: DirectStore;
   readonly devices: Pick<LazyDeviceService, 'isUntrusted'>;
 }

@@ -113,33 +113,28 @@ export class DirectInbox {
       const { aliases, link } = note;
       if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
     } else if (note.kind === 'mail-keys') {
-      return this.#applyMailKeys(note);
+      return this.#inChat(note.chat, (chat) => applyMailKeys(chat, note.keys));
     } else {
       applyUpdate(inbox, author, note);
       if (note.kind === 'withdrawal' && isCurrent)
-        return this.#applyDeparture(note.chat, { carrier, person });
+        return this.#inChat(note.chat, (chat) => this.#applyDeparture(chat, { carrier, person }));
     }
     return 'done';
   }
 
-  #applyMailKeys({
-    chat: origin,
-    keys,
-  }: Extract<DirectNote, { kind: 'mail-keys' }>): 'done' | 'later' {
+  /** Applies a note to the chat that it names, or defers it until that chat is open. */
+  #inChat(origin: string, apply: (chat: ActiveMembership) => 'done' | 'later'): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((candidate) => candidate.origin === origin);
-    if (chat !== undefined) return applyMailKeys(chat, keys);
+    if (chat !== undefined) return apply(chat);
     return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
   }
 
   /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */
-  #applyDeparture(origin: string, sender: Contact): 'done' | 'later' {
-    const finder = this.#finder();
-    const chat = finder.chats.find((candidate) => candidate.origin === origin);
-    if (chat === undefined) return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
-    const isFromPartner = finder
+  #applyDeparture(chat: ActiveMembership, sender: Contact): 'done' | 'later' {
+    const isFromPartner = this.#finder()
       .chatsWith(sender)
-      .some((found) => found.origin === origin && found.stage === 'joined');
+      .some((found) => found.origin === chat.origin && found.stage === 'joined');
     if (isFromPartner) chat.session.directChat.onPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';
