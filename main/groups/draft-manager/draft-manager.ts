@@ -136,10 +136,17 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   cardFieldsOf(
     session: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'earlyAuthor' | 'earlyMessages' | 'hasDraft' | 'shownTopic'> {
+    const { ref, settings } = session;
+    const draftTopics = this.#deps.settingsStore
+      .draftTopics(ref)
+      .filter((topic) => this.textOf(ref, topic) !== '')
+      .map((topic) => topic ?? null);
     const earlyMessages = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
     const earlyAuthor = session.opener.prefill?.name ?? '';
     return {
-      ...this.#draftsOnCard(session.ref),
+      hasDraft: draftTopics.length > 0,
+      ...(draftTopics.length > 0 && { draftTopics }),
+      ...(settings?.topic && { shownTopic: settings.topic }),
       ...(earlyMessages.length > 0 && { earlyMessages, earlyAuthor }),
     };
   }
@@ -149,17 +156,6 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     const draft = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.settingsStore, ref, topic);
     this.#drafts.set(key, draft);
     return draft;
-  }
-
-  #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
-    const { settingsStore } = this.#deps;
-    const shownTopic = settingsStore.group(ref)?.topic;
-    const draftTopics = settingsStore
-      .draftTopics(ref)
-      .filter((topic) => this.#draftOf(ref, topic).text() !== '')
-      .map((topic) => topic ?? null);
-    const hasDraft = draftTopics.length > 0;
-    return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
   }
 
   /** Drops the edits of deleted messages, and moves the drafts of dropped topics. Call before drafts are shown. */
