@@ -10,29 +10,24 @@ import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import { groupTitleOf } from '../group-title.ts';
 import { rankedForDelivery, type ActiveMembership } from '../user/active-membership.ts';
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
-import type { KnownRecoveryFile, RecoveryFileStore } from './recovery-file-store.ts';
+import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.ts';
 
 /** The recovery note for a group that is newer than the file is written to at most this many other groups. */
 const CARRIERS_MAX = 3;
 
-type Devices = Pick<LazyDeviceService, 'loaded'>;
-
 export class RecoveryFileMaker {
-  readonly #recoveryStore: RecoveryFileStore;
-  readonly #devices: Devices;
+  readonly #deps: RecoveryContext;
   /** The file that was made, until the user saves or discards it. */
   #draft: KnownRecoveryFile | null = null;
 
-  constructor(store: RecoveryFileStore, devices: Devices) {
-    this.#recoveryStore = store;
-    this.#devices = devices;
+  constructor(deps: RecoveryContext) {
+    this.#deps = deps;
   }
 
   /** Makes a file. Earlier files stay valid until {@link confirmSaved} is called. */
@@ -45,7 +40,7 @@ export class RecoveryFileMaker {
     this.#draft = draft;
     for (const group of all.filter((candidate) => obstacleToRecovery(candidate) === null)) {
       const made =
-        groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#devices) : null;
+        groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#deps) : null;
       if (made === null) continue;
       draft.groups[group.origin] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
@@ -61,9 +56,9 @@ export class RecoveryFileMaker {
   async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
-    this.#recoveryStore.data.file = draft;
+    this.#deps.recoveryStore.data.file = draft;
     this.#draft = null;
-    this.#recoveryStore.save();
+    this.#deps.recoveryStore.save();
     for (const group of all)
       await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
   }
@@ -87,7 +82,7 @@ export class RecoveryFileMaker {
     const carriers = rankedForDelivery(covered)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
       .slice(0, CARRIERS_MAX);
-    const made = carriers.length === 0 ? null : await makeRecoveryEntry(newer, this.#devices);
+    const made = carriers.length === 0 ? null : await makeRecoveryEntry(newer, this.#deps);
     if (made === null) return;
     const note = sealRecoveryNote(made.entry, file.box);
     const stored: string[] = [];
@@ -98,13 +93,13 @@ export class RecoveryFileMaker {
     if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
     const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
     file.groups[newer.origin] = { invites, carriers: stored };
-    this.#recoveryStore.save();
+    this.#deps.recoveryStore.save();
   }
 }
 
 async function makeRecoveryEntry(
   { session, origin, peer, status }: ActiveMembership,
-  devices: Devices,
+  { devices }: RecoveryContext,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;

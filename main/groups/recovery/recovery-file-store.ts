@@ -1,5 +1,6 @@
 /** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
 import { JsonDocument } from '../../util/json-document.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../user/lazy-service.ts';
 import * as v from 'valibot';
 
@@ -51,6 +52,12 @@ const schema = v.object({
 export type KnownRecoveryFile = v.InferOutput<typeof file>;
 export type RestoreInProgress = v.InferOutput<typeof restoring>;
 type RecoveryState = v.InferOutput<typeof schema>;
+
+/** What the parts of the recovery service share. */
+export interface RecoveryContext extends ServiceDeps {
+  readonly devices: Pick<LazyDeviceService, 'load' | 'loaded'>;
+  readonly recoveryStore: RecoveryFileStore;
+}
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export class RecoveryFileStore extends JsonDocument<RecoveryState> {

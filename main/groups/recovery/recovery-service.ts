@@ -5,10 +5,8 @@ import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import { allActiveMemberships, type ActiveMembership } from '../user/active-membership.ts';
-import type { ServiceDeps } from '../user/lazy-service.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -19,23 +17,18 @@ import {
   revokeRecoveryInvites,
 } from './coverage.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
-import { RecoveryFileStore } from './recovery-file-store.ts';
-import type { RestorerDeps } from './restorer.ts';
-
-export interface RecoveryDeps extends ServiceDeps {
-  readonly devices: Pick<LazyDeviceService, 'load' | 'loaded'>;
-}
+import { type RecoveryContext, RecoveryFileStore } from './recovery-file-store.ts';
 
 export class RecoveryService {
   readonly reconciler: Reconciler;
-  readonly #deps: RecoveryDeps & RestorerDeps;
+  readonly #deps: RecoveryContext;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
   #view: RecoveryView | null = null;
   /** True while a new recovery file is unsaved. A restore pauses meanwhile, because it would revoke the file's invites as a thief's. */
   #isMaking = false;
 
-  constructor(deps: RecoveryDeps) {
+  constructor(deps: Omit<RecoveryContext, 'recoveryStore'>) {
     const store = new RecoveryFileStore(deps);
     this.#deps = { ...deps, recoveryStore: store };
     this.reconciler = new Reconciler({
@@ -47,8 +40,7 @@ export class RecoveryService {
       },
     });
     this.#maker = lazy(
-      async () =>
-        new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(store, deps.devices),
+      async () => new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(this.#deps),
     );
   }
 

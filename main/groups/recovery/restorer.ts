@@ -10,26 +10,22 @@ import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
-import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import type { GroupManager } from '../group-manager.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
-import type { RecoveryFileStore, RestoreInProgress } from './recovery-file-store.ts';
+import type {
+  RecoveryContext,
+  RecoveryFileStore,
+  RestoreInProgress,
+} from './recovery-file-store.ts';
 
 /** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
 const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 
-export interface RestorerDeps {
-  readonly devices: Pick<LazyDeviceService, 'load'>;
-  readonly manager: Pick<GroupManager, 'leavePermanently'>;
-  readonly recoveryStore: RecoveryFileStore;
-}
-
 /** Starts a restore. False if it could not be saved. */
 export async function beginRestore(
-  deps: RestorerDeps,
+  deps: RecoveryContext,
   { groups, madeAt, secret }: RecoveryContent,
   retires: boolean,
   withheld: GroupRef[],
@@ -49,7 +45,7 @@ export function isOwnFile({ groups }: RecoveryContent, all: readonly ActiveMembe
 
 /** Advances the restore in each group, and ends it once all are done or it has timed out. */
 export async function advanceRestore(
-  deps: RestorerDeps,
+  deps: RecoveryContext,
   all: readonly ActiveMembership[],
 ): Promise<void> {
   const { data } = deps.recoveryStore;
@@ -75,7 +71,7 @@ export function markRefused({ data }: RecoveryFileStore, link: string): void {
 }
 
 async function joinGroups(
-  { devices, recoveryStore }: RestorerDeps,
+  { devices, recoveryStore }: RecoveryContext,
   entries: readonly RecoveryEntry[],
   carriers: readonly string[],
 ): Promise<boolean> {
@@ -100,7 +96,7 @@ async function joinGroups(
 
 /** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */
 async function tryFinishIn(
-  deps: RestorerDeps,
+  deps: RecoveryContext,
   group: ActiveMembership,
   restoreInvite: string,
   restoring: RestoreInProgress,
