@@ -126,9 +126,10 @@ export class GroupManager {
     });
   }
 
-  /** Posts the mail of all groups, as far as the rate limit allows. */
+  /** Posts the mail of all groups, as far as the rate limit allows. Takes at most 2 s. */
   async flushMail(): Promise<void> {
-    await Promise.all(this.list().map(({ mailboxSetup }) => mailboxSetup.flush()));
+    const peers = this.list().flatMap(({ peerHandle }) => peerHandle?.newestInstance ?? []);
+    await Promise.all(peers.map(({ mailbox }) => mailbox.flush()));
   }
 
   /** The groups that have valid invites, but no other peer to admit the invitees if this app quits. */

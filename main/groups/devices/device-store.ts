@@ -127,11 +127,6 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     this.data.devices = { ...this.data.devices, [device.id]: device };
   }
 
-  /** A group's newer offer replaces its older one. */
-  queueOffer(offer: GroupOffer): void {
-    this.data.arrivals = { ...this.data.arrivals, [offer.group]: offer };
-  }
-
   /** Does nothing if a newer offer has replaced this one. */
   dropOffer(offer: GroupOffer): void {
     const others = Object.entries(this.data.arrivals).filter(([, queued]) => queued !== offer);

@@ -11,9 +11,11 @@ import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../joins.
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
+  const { data } = deviceStore;
   for (const offer of offers) {
     const key = inviteKeyOf(offer.invite);
-    if (key !== null && !deviceStore.data.spent.includes(key)) deviceStore.queueOffer(offer);
+    if (key !== null && !data.spent.includes(key))
+      data.arrivals = { ...data.arrivals, [offer.group]: offer };
   }
 }
 

@@ -135,11 +135,6 @@ export class MailboxSetup {
     return (await (await this.#context.peerHandle?.whenRunning())?.mailbox.probeRelays()) ?? [];
   }
 
-  /** Posts what the rate limit allows now. Takes at most 2 s. */
-  async flush(): Promise<void> {
-    await this.#context.peerHandle?.newestInstance.mailbox.flush();
-  }
-
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     // A wish that is open at the start may be this device's own, cut short. One that arrives is being seen to by its author.
