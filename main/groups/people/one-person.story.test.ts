@@ -1,6 +1,5 @@
 /** Nicknames, namesakes, blocks and lock-outs hold for a person, whichever group they began in. */
 import { expect, test } from 'vitest';
-import { selfMemberOf } from '../../../shared/persons.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import {
   answer,
@@ -19,10 +18,9 @@ import {
   PICTURE,
   placeOf,
   requestsOf,
+  selfIn,
   untilContacts,
 } from './testing/people.ts';
-
-const selfIn = (app, group) => selfMemberOf(app.status(group));
 
 async function chat(from, to, group) {
   valueOf(await from.direct.openDirectChat(placeOf(to, group, from)));

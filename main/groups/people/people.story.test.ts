@@ -1,7 +1,6 @@
 /** One profile, one list of people, and adding them to a group. */
 import { expect, onTestFinished, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
-import { selfMemberOf } from '../../../shared/persons.ts';
 import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
@@ -28,10 +27,10 @@ import {
   PICTURE,
   placeOf,
   requestsOf,
+  selfIn,
   untilContacts,
 } from './testing/people.ts';
 
-const selfIn = (app, group) => selfMemberOf(app.status(group));
 const invitedTo = (app) => peopleViewOf(app).invitations.flatMap(({ groupNames }) => groupNames);
 const awaited = (app) => peopleViewOf(app).sent.map(({ to }) => to.name);
 

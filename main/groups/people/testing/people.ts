@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { ContactView, PeopleView, PersonInGroup } from '../../../../shared/ipc/people.ts';
 import type { Args, ResponseTo } from '../../../../shared/ipc/requests.ts';
-import type { PersonKey } from '../../../../shared/model.ts';
+import type { MemberDevice, PersonKey } from '../../../../shared/model.ts';
 import { personKeyOf, selfMemberOf } from '../../../../shared/persons.ts';
 import { must } from '../../../../shared/util/assert.ts';
 import { until, valueOf } from '../../../peer/testing/peers.ts';
@@ -22,6 +22,10 @@ export function keyIn(app: TestApp, group: string): PersonKey {
   return personKeyOf(app.status(group));
 }
 
+export function selfIn(app: TestApp, group: string): MemberDevice | null {
+  return selfMemberOf(app.status(group));
+}
+
 export async function linkTo(app: TestApp, group: string): Promise<string> {
   return valueOf(await peerIn(app, group).membership.makeInvite({ uses: 1, until: 0 })).link;
 }
@@ -30,7 +34,7 @@ export async function linkTo(app: TestApp, group: string): Promise<string> {
 export async function appoint(admin: TestApp, other: TestApp, group: string): Promise<void> {
   const who = keyIn(other, group);
   valueOf(await peerIn(admin, group).membership.setAdmin({ who, isAdmin: true }));
-  await until(() => expect(selfMemberOf(other.status(group))?.admin).toBe(true));
+  await until(() => expect(selfIn(other, group)?.admin).toBe(true));
 }
 
 export function requestsOf(app: TestApp): TestApp['user']['people'] {
