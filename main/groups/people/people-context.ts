@@ -3,7 +3,6 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from '../direct/direct-service.ts';
 import type { InvitationThrottle } from '../invitation-throttle.ts';
-import type { Notifier } from '../notifier.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { LazyService, ServiceDeps } from '../user/lazy-service.ts';
 import { writeNote } from '../user/note-bus.ts';
@@ -12,11 +11,10 @@ import type { PeopleNote } from './people-note.ts';
 import type { PeopleStore } from './people-store.ts';
 
 export interface PeopleServiceDeps
-  extends ServiceDeps, Pick<DirectServiceDeps, 'capabilities' | 'pages' | 'windows'> {
+  extends ServiceDeps, Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'windows'> {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
   readonly direct: LazyService<DirectService>;
-  readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   /** When the app was started. */
   readonly startedAt: number;
 }

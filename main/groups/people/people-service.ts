@@ -2,6 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeopleView } from '../../../shared/ipc/people.ts';
 import type { Args, Handlers, PEOPLE_REQUESTS, ResponseTo } from '../../../shared/ipc/requests.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -327,8 +328,7 @@ function addressees(
 /** The group whose servers a new one gets: one with a mailbox, if there is any, through which most of the contacts are invited. */
 function bestCarrierFor(contacts: readonly Contact[]): ActiveMembership | undefined {
   const carriers = contacts.map(({ carrier }) => carrier);
-  const hasMailbox = ({ status }: ActiveMembership): number =>
-    Number(status.mailbox?.state === 'on');
+  const hasMailbox = ({ status }: ActiveMembership): number => Number(usesMailbox(status));
   const uses = (group: ActiveMembership): number => carriers.filter((one) => one === group).length;
   return carriers.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || uses(b) - uses(a))[0];
 }
