@@ -44,7 +44,7 @@ import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { notifyInvited, notifyInviters } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf, titleSuffixesOf } from './direct-view.ts';
-import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
+import { forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { closeLostChats, lockedOutIn } from './lost-partners.ts';
 import { moveMessages } from './move-messages.ts';
@@ -369,7 +369,7 @@ export class DirectService {
     if (sent?.firstTexts !== undefined) {
       const carrier = finder.groups.find(({ origin }) => origin === sent.group);
       if (carrier === undefined) return;
-      await deleteFirstTexts(carrier, sent);
+      await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
     }
     delete sentInvitations[chat];
   }

@@ -36,7 +36,8 @@ export async function sendFirstTexts(
   const isDue =
     sent.firstTexts === undefined ? texts.length > 0 : sent.firstTexts.digest !== digest;
   if (!isDue || to.length === 0) return;
-  await deleteFirstTexts(carrier, sent);
+  if (sent.firstTexts !== undefined)
+    await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
   const written = await writeNote(carrier.peer, 'direct', note, to);
   if (written === null) return;
   sent.firstTexts = { note: written, digest };
@@ -71,11 +72,4 @@ export function forgetFirstTexts(finder: ChatFinder): void {
     delete invitation.texts;
     delete invitation.times;
   }
-}
-
-export async function deleteFirstTexts(
-  { peer }: ActiveMembership,
-  { firstTexts }: SentChatInvitation,
-): Promise<void> {
-  if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });
 }
