@@ -145,7 +145,7 @@ export class RecoveryService {
       const { rekeyCopy } = await import('./copied-folder.ts');
       const rekeyed = await rekeyCopy(session, this.#deps.settingsStore);
       if (!rekeyed.ok) return rekeyed;
-      // The device id is renewed only once, not for each group.
+      // The installation id is renewed only once, not for each group.
       if (this.#deps.recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
       this.#deps.recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
