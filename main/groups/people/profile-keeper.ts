@@ -154,7 +154,7 @@ export class ProfileKeeper {
     const shownName = this.shownName(context);
     const name = given ?? shownName;
     if (name !== ownNameIn(group)) {
-      const renamed = localised(await group.peer.info.renameSelfRecordFirst({ name }));
+      const renamed = localised(await group.peer.info.renameSelf({ name }));
       if (!renamed.ok) return renamed;
     }
     this.#setKeepsName(group, name !== shownName);
@@ -275,8 +275,7 @@ export class ProfileKeeper {
       if (formerNames !== undefined && !this.#follows(group, name.value))
         this.#setKeepsName(group, true);
       const isRight = this.#keepsName(group) || self.name === name.value;
-      if (isRight || (await peer.info.renameSelfRecordFirst({ name: name.value })).ok)
-        copied.name = name.at;
+      if (isRight || (await peer.info.renameSelf({ name: name.value })).ok) copied.name = name.at;
     }
     // An inheritance can bring a picture after the user has removed theirs.
     const isUnwanted = picture?.file === null && hasInheritedPicture(group);

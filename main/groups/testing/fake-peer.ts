@@ -278,7 +278,6 @@ export function fakeListsAndTopics(
     info: {
       renameGroup: answer,
       renameSelf: answer,
-      renameSelfRecordFirst: answer,
       pinMessage: answer,
       setGroupDescription: answer,
       setPicture: answer,

@@ -233,13 +233,17 @@ export class Startup {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: PeerInfo): boolean => key === group.self;
-    const nameInVoterSet = runner.replica?.status().members.find(isSelf)?.name;
-    const announcedName =
-      directories.profiles.announcedBy(group.self) ??
-      (firstDeviceOf(group.selfPerson) === group.self ? nameInVoterSet : name);
+    const short = shortNameOf(name);
+    // The replica lists a learner under its configured name, whatever the log says.
+    const listed =
+      group.learners.memberOf(group.self) ?? runner.replica?.status().members.find(isSelf);
+    // A further device keeps its person's name, until it is renamed itself.
+    const isAsLinked =
+      firstDeviceOf(group.selfPerson) !== group.self && (listed?.name ?? short) === short;
     const self = status.current().members.find(isSelf);
-    if (announcedName !== name && self?.name !== name) {
-      const short = shortNameOf(name);
+    const announcedName =
+      directories.profiles.announcedBy(group.self) ?? (isAsLinked ? name : (listed ?? self)?.name);
+    if (announcedName !== name && directories.profiles.nameOf(group.selfPerson) !== name) {
       if (short !== name && short !== announcedName)
         void outbox.send(MEMBER_NAME, encodeUtf8(short));
       void outbox.send(MEMBER_NAME, encodeUtf8(name));

@@ -77,24 +77,8 @@ export class InfoCommands {
   async renameSelf({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = memberNameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
-    // Persisted first: after a crash in between, a voter's next start announces the name.
+    // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
-    return this.#sendName(name);
-  }
-
-  /**
-   * Like {@link renameSelf}, but stores the name last, and resolves after that. A learner's start can tell that the log is ahead, and
-   * takes the rename back, but not that a stored name was never announced.
-   */
-  async renameSelfRecordFirst({ name }: { readonly name: string }): Promise<SendOutcome> {
-    const problem = memberNameError(name);
-    if (problem !== null) return badCommand(problem.reason, problem.message);
-    const sent = await this.#sendName(name);
-    if (sent.ok) await this.#deps.metadata.update({ name });
-    return sent;
-  }
-
-  #sendName(name: string): Promise<SendOutcome> {
     const short = shortNameOf(name);
     if (short !== name) void this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(short));
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
