@@ -350,7 +350,7 @@ export function leaderThrough(
   return s.peers.get(followedLeader.id)?.diverged === true ? null : followedLeader;
 }
 
-/** A verdict stands against this leader, whoever still hears it (T13). It does not hold for a later `epoch` of that leader. */
+/** A verdict stands against this leader, even if some peers still hear it (T13). It does not hold for a later `epoch` of that leader. */
 export function isOutvoted(s: ReplicaState, leader: PeerId, epoch = s.promised): boolean {
   const verdict = s.peers.get(leader)?.verdict;
   if (!verdict || s.now >= verdict.until) return false;

@@ -40,7 +40,7 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly isAcceptedWhenDone?: true;
   /** A fact that the product keeps on purpose from a tap that was not accepted. */
   readonly mayLeave?: string;
-  /** Somebody else rings the phones if the tapped app is gone. */
+  /** Another member rings the phones if the tapped app is gone. */
   readonly isRungFor?: true;
   /** It sends two things that each ring. */
   readonly ringsTwice?: true;

@@ -454,7 +454,7 @@ export class DirectService {
     }
     for (const [chat, { group }] of Object.entries(sentInvitations))
       if (!origins.has(group)) delete sentInvitations[chat];
-    // An app without groups may pass to somebody else.
+    // An app without groups may pass to another user.
     if (this.#deps.settingsStore.refs().length === 0) delete this.#directStore.data.blocks;
   }
 

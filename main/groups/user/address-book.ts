@@ -1,5 +1,5 @@
 /**
- * The one view of who somebody is, what they are called where, and whether they are blocked or lost. Members are merged by the ids that
+ * The one view of who a person is, what they are called where, and whether they are blocked or lost. Members are merged by the ids that
  * their devices have proven, never by name. Pure, and a snapshot: make a new one after each change.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
@@ -16,7 +16,7 @@ import { type Contact, type StoredContact } from './through-carrier.ts';
 /** One human in each group that they share with the user. */
 export type LinkedContacts = readonly [Contact, ...Contact[]];
 
-/** The user's latest word on blocking somebody. */
+/** The user's latest word on blocking a person. */
 export interface BlockChoice {
   readonly isOn: boolean;
   readonly at: number;
@@ -103,7 +103,7 @@ export class AddressBook {
   }
 
   /**
-   * Whoever may be the contact, for a lock-out. It follows the devices that they have ever had, since a thief may have swapped the stolen one
+   * The members who may be the contact, for a lock-out. It follows the devices that they have ever had, since a thief may have swapped the stolen one
    * for his own, and the user's invitations, since a device that has just joined has proven nothing yet.
    */
   possibly(contact: Contact): LinkedContacts {

@@ -321,7 +321,7 @@ function CodeField(fields: FieldsProps) {
   );
 }
 
-/** Somebody who is in a group has told their name already. */
+/** A user who is in a group has told their name already. */
 function KnownNameField(fields: FieldsProps) {
   const name = bindField(fields, 'name');
   const isNeeded = name.value === '' || name.error !== undefined;

@@ -62,7 +62,7 @@ export function LostDeviceActions(props: CardProps) {
   const { member, status } = props;
   const { openDialog } = useActions();
   const hasDevice = currentDevicesOf(member.key, status).length > 0;
-  // Somebody who is locked out may have come back since.
+  // A member who is locked out may have come back since.
   if (!comesBackByInvitation(props) || !(hasDevice || awaitsReturn(props))) return null;
   const who = member.key;
   const { offline, online } = peopleOf(status);

@@ -23,7 +23,7 @@ export function AlwaysOnPrompt({ health }: { readonly health: GroupHealth | null
     state.conversation.pending.some((message) => isOnlyHere(state, message)),
   );
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isReachAsked(state));
-  // An always-on computer does not help somebody who is in another network.
+  // An always-on computer does not help a user who is in another network.
   const isAway =
     health?.kind === 'alone' && ['away', 'local'].includes(aloneReasonOf(health.status));
   const isUseful = settings.alwaysOn === null && isAway && hasUnsent && !hasMailbox;
