@@ -1,5 +1,5 @@
 /** Virtual time for the whole process. Tasks run one at a time in the order of their deadlines, so a run doesn't depend on the machine's load. */
-import { setImmediate as drainMicrotasks } from 'node:timers/promises';
+import { setImmediate as drainMicrotasks, setTimeout as waitReally } from 'node:timers/promises';
 import { DAY_MS } from '../../shared/util/durations.ts';
 
 const START = Date.UTC(2027, 0, 4, 9);
@@ -7,6 +7,8 @@ const HANG_MS = 10 * 60_000;
 /** More tasks than this without any time passing are taken for an endless loop. */
 const INSTANT_TASKS_MAX = 1_000_000;
 const BETWEEN_JUMPS_MS = 3_000;
+/** How long, in real time, work on another thread may take while no task is due. */
+const OTHER_THREADS_MS = 5_000;
 
 interface Task {
   readonly at: number;
@@ -86,7 +88,11 @@ export async function drive<Value>(promise: Promise<Value>, hangMs = HANG_MS): P
   const progress = { isDone: false };
   void Promise.allSettled([promise]).then(() => (progress.isDone = true));
   await settle();
+  const isStuck = (): boolean => !progress.isDone && (tasks[0]?.at ?? Infinity) > deadline;
   for (let instantTasks = 0; !progress.isDone;) {
+    // Node lists no resource for such work, for example when a module's first import compiles WebAssembly.
+    for (let ms = 0; isStuck() && ms < OTHER_THREADS_MS; ms++) await waitReally(1).then(settle);
+    if (progress.isDone) break;
     const task = tasks.shift();
     if (task === undefined || task.at > deadline) throw new Error('a call has not returned');
     instantTasks = task.at > now ? 0 : instantTasks + 1;
