@@ -9,7 +9,7 @@ import { startTestFileServer } from '../../main/server/testing/test-file-server.
 import { decodeRecord } from '../../shared/record/record.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
-import { mailboxOf, part, reads, leaves, twoRelays } from './fixtures/mailbox.ts';
+import { exchangeKeys, mailboxOf, part, reads, leaves, twoRelays } from './fixtures/mailbox.ts';
 import { cliPath } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -32,7 +32,11 @@ async function setUp() {
 
 function saltOf(folder: string, message: string): Buffer {
   const database = new Database(join(folder, 'lockstep.db'));
-  const { body } = database.prepare("SELECT body FROM log WHERE id = unhex(?, '-')").get(message);
+  const { body } = database
+    .prepare(
+      "SELECT body FROM (SELECT id, body FROM log UNION ALL SELECT id, body FROM pending) WHERE id = unhex(?, '-')",
+    )
+    .get(message);
   database.close();
   return Buffer.from(decodeRecord(body).salt);
 }
@@ -105,6 +109,11 @@ test('a peer of 74bf3fa6 goes on by mail beside a file on the servers, gets it o
   const startOlder = () => group.startPeer(1, relayArgs, released('74bf3fa6'));
   await group.startPeer(2, args);
   await startOlder();
+  // The file is uploaded for this member. Once the older app has posted a letter, the sender knows that it can't fetch one.
+  const absent = await group.startPeer(3, relayArgs);
+  await group.settled();
+  await exchangeKeys(group);
+  await absent.quit();
   await part(group);
   const { bytes, path } = makeFile('form.pdf', 90_000);
   for (const { faults } of servers) faults.stalls = true;

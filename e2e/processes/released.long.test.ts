@@ -54,13 +54,16 @@ test('all releases join one group, admit newer peers, lead in turn, come back, a
     ({ lists }) => lists.length === 1 && lists[0].length === 1 + 2 * older.length,
   );
 
-  const leaders = [
-    founder,
-    ...RELEASES.map(idOf)
-      .filter((id) => id > 1)
-      .toReversed(),
-  ];
-  for (const id of leaders) {
+  // 5cbec3fa refuses every takeover in the first hour. So a lower peer that wins an election on a busy machine stays, and the order is open.
+  const waiting = new Set([founder, ...RELEASES.map(idOf).filter((id) => id > 1)]);
+  while (waiting.size > 0) {
+    const { leader: id } = await group
+      .peer(1)
+      .statusWhere(
+        'a release leads',
+        ({ established, leader }) => established && waiting.has(leader),
+      );
+    waiting.delete(id);
     await group.allStatus(`${id} leads`, ({ established, leader }) => established && leader === id);
     const sent = newer.map(async (peer) =>
       finalAt(peer, peer.messages.sendText({ text: `to ${id}` })),
