@@ -181,7 +181,7 @@ test.each([true, false])(
         stored: { readPending },
         peer: { sendReadReceipt: (frame) => started.peer?.sendReadReceipt(frame) },
       });
-      const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
+      const tracker = new PresenceTracker(session, () => undefined);
       const receipts = new ReadReceiptSender(session);
       const readMark = () => receipts.readMark;
       const peer = (started.peer = await person.start({ readMark }));
