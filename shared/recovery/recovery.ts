@@ -72,7 +72,7 @@ export interface Recovery {
   readonly hasLeft: boolean;
   /**
    * Set for good once a restored folder has gone on. `in-new-fork`: it has since followed a fork, of which its attesters have said
-   * nothing, and has not caught up with a leader there (R10).
+   * nothing, and has not caught up with a leader there (R9).
    */
   readonly oldCopy?: 'vouched' | 'in-new-fork';
 }
@@ -90,7 +90,7 @@ export type RecoveryEvent =
   /** `isNewCopy`: the first start of a restored folder. */
   | { readonly kind: 'started'; readonly isNewCopy: boolean; readonly commit: Seq }
   | { readonly kind: 'doubted'; readonly why: Doubt['kind']; readonly since: number }
-  /** A member remembers a higher promise of this peer than its folder holds (S7), or a fork has a vote of its lost original (R10). */
+  /** A member remembers a higher promise of this peer than its folder holds (S7), or a fork has a vote of its lost original (R9). */
   | { readonly kind: 'refused' }
   | { readonly kind: 'challenged'; readonly challenge: Doubt['challenge'] }
   /** `isFresh`: over a connection, or with a receipt for the challenge. */
@@ -313,8 +313,6 @@ function onFollowed(state: Recovery, { askedAt, by, differs, keptTo, left }: Fol
     ...state,
     // Answers about another fork count for nothing.
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
-    // The lost original may have voted in this fork, so a refusal there raises a new doubt (R9).
-    unmet: [],
     ...(state.oldCopy !== undefined && { oldCopy: 'in-new-fork' }),
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.

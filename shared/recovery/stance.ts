@@ -142,7 +142,7 @@ export function reactionToRefusal(
   return isExplained ? 'promise-again' : 'restart-as-old-copy';
 }
 
-/** A fork begins with one voter, and only a leader gives further votes. So a vote that no leader has given this copy is its lost original's (R10). */
+/** A fork begins with one voter, and only a leader gives further votes. So a vote that no leader has given this copy is its lost original's (R9). */
 function hasVoteOfOriginal({ recovery, status }: Situation): boolean {
   const { doubt, oldCopy } = recovery;
   if (oldCopy !== 'in-new-fork' || doubt?.kind === 'restored' || status.established) return false;

@@ -42,8 +42,8 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
     edits: [
       {
         file: REDUCER,
-        find: "'restored' ? event.unmet : unmet",
-        replace: "'restored' ? [''] : unmet",
+        find: 'unmet: event.unmet,',
+        replace: "unmet: [''],",
       },
       { file: STANCE, find: 'unmet.includes(by)', replace: 'unmet.length > 0' },
     ],
@@ -110,8 +110,8 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
     ...mutant(
       'waiting',
       STANCE,
-      "doubt?.kind === 'restored',",
-      "doubt?.kind === 'restored' && !situation.hasTypedIds,",
+      "doubt?.kind === 'restored') ||",
+      "doubt?.kind === 'restored' && !situation.hasTypedIds) ||",
     ),
   },
   'rivals-are-ranked-by-the-log': {
@@ -182,13 +182,8 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
       "'removed' && (hasTypedIds || !hasFollowers)",
     ),
   },
-  'one-recovery-holds-for-every-fork': {
-    rule: 'R9',
-    seed: 48_198,
-    ...mutant('waiting', REDUCER, '(R9).\n    unmet: [],', '(R9).'),
-  },
   'copy-leads-with-a-found-vote': {
-    rule: 'R10',
+    rule: 'R9',
     seed: 8_029_919,
     ...mutant('waiting', STANCE, "oldCopy !== 'in-new-fork' ||", 'true ||'),
   },

@@ -28,7 +28,6 @@ test.for([
   ['a tap covers the rival of one who is an admin only in the other order', 5_001_098],
   ['with typed ids, both sides give up their order', 7_036_908],
   ['a copy in doubt repeats no decision', 43_984],
-  ['a refusal in another fork raises a new doubt', 48_198],
   ['a vote of the lost original in another fork raises a new doubt', 8_003_729],
 ])('%s', ([, seed]) => {
   expect(runRecoverySchedule(seed).failure).toBeNull();
