@@ -85,8 +85,9 @@ test(
     const election = page
       .getByRole('listitem')
       .filter({ hasText: protocol.elections.result('Ben', true) })
-      .first();
-    await election.getByText(crashed('Cleo')).waitFor();
+      .filter({ hasText: crashed('Cleo') })
+      .last();
+    await election.waitFor();
     expect(await election.getByRole('definition').last().innerText()).toBe('Ada');
     await photograph(page, 'election');
     await page.getByRole('tab', { name: protocol.tabs.ways }).click();
