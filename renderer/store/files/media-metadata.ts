@@ -9,6 +9,7 @@ import { NO_THUMBNAIL, thumbnailOf } from './thumbnail.ts';
 const FRAME_AT = 1;
 /** Timeout for the first frame, which a corrupt file may never yield. */
 const TIMEOUT_MS = 20_000;
+const FRAME_TRIES = { max: 30, gapMs: 100 };
 
 const FILE = { media: 'file', width: 0, height: 0, thumbnail: NO_THUMBNAIL } as const;
 
@@ -35,12 +36,25 @@ export async function probePlayableMedia(
     if (Math.max(width, height) > PIXELS_MAX) return FILE;
     player.currentTime = Math.min(FRAME_AT, duration / 2);
     await nextEvent(player, 'seeked');
-    return { media: 'video', width, height, thumbnail: await thumbnailOf(player) };
+    return { media: 'video', width, height, thumbnail: await thumbnailOfFrame(player) };
   } catch {
     return undecoded ?? FILE;
   } finally {
     releasePlayer(player);
     URL.revokeObjectURL(address);
+  }
+}
+
+/** On a busy machine Chromium fires `seeked` before the frame can be read, and no event reliably says when it can. */
+async function thumbnailOfFrame(player: HTMLVideoElement): Promise<Uint8Array> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await thumbnailOf(player);
+    } catch (error) {
+      const isEarly = error instanceof DOMException && error.name === 'InvalidStateError';
+      if (!isEarly || tries === FRAME_TRIES.max) throw error;
+    }
+    await new Promise((resolve) => void setTimeout(resolve, FRAME_TRIES.gapMs));
   }
 }
 
