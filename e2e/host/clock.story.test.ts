@@ -1,3 +1,4 @@
+/** The host’s clock beside real work. */
 import { pbkdf2 } from 'node:crypto';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
