@@ -1,9 +1,10 @@
-/** Restores and repairs over connections alone. Groups that Ada founds have no typed ids. */
+/** Restores and repairs over connections. Groups that Ada founds have no typed ids. */
 import { expect, test } from 'vitest';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { letPass } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { startPeer, until } from '../../main/peer/testing/peers.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { HeadlessGroup, type HeadlessRun } from './headless-group.ts';
 
@@ -279,4 +280,30 @@ test('a copy that has gone on in one fork does not lead with its original’s vo
   await sleep(5_000);
   letPass(DAY_MS);
   expect(await agreedTexts(group)).toEqual(['by the original', ...numbered('by the copy', 4)]);
+});
+
+test('a once restored peer keeps the vote that a leader has given it in a new fork, also while no relay answers', async () => {
+  const relay = await startTestRelay();
+  const group = await HeadlessGroup.of([ADA, BEN, CLEO], '--mailbox', relay.url);
+  await group.backUp(BEN);
+  await group.restore(BEN);
+  await group.restart(ADA, BEN, CLEO);
+  await group.commit(BEN, 'restored');
+  await group.kill();
+  await relay.close();
+
+  (await group.start(ADA)).send({ cmd: 'go-on' });
+  await group.peer(ADA).reaches({ voters: [ADA], established: true });
+  for (const id of [BEN, CLEO]) {
+    await group.start(id);
+    await group.settled();
+  }
+  await group.kill(ADA);
+  await group.commit(BEN, 'without Ada');
+  expect(
+    group
+      .peer(BEN)
+      .all('error')
+      .map(({ code }) => code),
+  ).not.toContain('ROLLED_BACK');
 });

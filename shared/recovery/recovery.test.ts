@@ -47,3 +47,16 @@ test.each(['excluded', 'departed'])('a device that is %s is no rival', (standing
   const rivalsWith = (ben) => rivalsOf(state, { key: 'ada', members: [{ key: 'ben', ...ben }] });
   expect([rivalsWith({}), rivalsWith({ [standing]: true })]).toEqual([['ben'], []]);
 });
+
+test('a folder that an older version has restored is an old copy in the fork that it follows', () => {
+  const followed = {
+    kind: 'followed',
+    by: 'cleo',
+    left: '',
+    keptTo: 1,
+    differs: false,
+    askedAt: null,
+  };
+  expect(reduce({ ...HEALTHY, unmet: ['ben'] }, followed).oldCopy).toBe('in-new-fork');
+  expect(reduce(HEALTHY, followed).oldCopy).toBeUndefined();
+});

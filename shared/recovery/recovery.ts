@@ -213,7 +213,7 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
-      const isOldCopy = state.oldCopy !== undefined || doubt?.kind === 'restored';
+      const isOldCopy = wasRestored(state) || doubt?.kind === 'restored';
       return {
         ...state,
         doubt: null,
@@ -237,6 +237,11 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     default:
       return assertNever(event, 'recovery event');
   }
+}
+
+/** An older version stored only `unmet`. */
+function wasRestored({ oldCopy, unmet }: Recovery): boolean {
+  return oldCopy !== undefined || unmet.length > 0;
 }
 
 function withoutUnwritten(doubt: Doubt): Doubt {
@@ -313,7 +318,7 @@ function onFollowed(state: Recovery, { askedAt, by, differs, keptTo, left }: Fol
     ...state,
     // Answers about another fork count for nothing.
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
-    ...(state.oldCopy !== undefined && { oldCopy: 'in-new-fork' }),
+    ...(wasRestored(state) && { oldCopy: 'in-new-fork' }),
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.
     repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo, left: [left] },

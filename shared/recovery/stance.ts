@@ -142,6 +142,12 @@ export function reactionToRefusal(
   return isExplained ? 'promise-again' : 'restart-as-old-copy';
 }
 
+/** Whether this peer has all that an established leader has in this fork. Unlike `isCaughtUp`, that needs no word of a relay. */
+export function isLed({ commit, established, peers, progress, voterSets }: PeerStatus): boolean {
+  const isBehind = peers.some((peer) => isLive(peer) && peer.commit > commit);
+  return established && voterSets.length > 0 && progress === null && !isBehind;
+}
+
 /** A fork begins with one voter, and only a leader gives further votes. So a vote that no leader has given this copy is its lost original's (R9). */
 function hasVoteOfOriginal({ recovery, status }: Situation): boolean {
   const { doubt, oldCopy } = recovery;

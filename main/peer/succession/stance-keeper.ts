@@ -12,7 +12,12 @@ import {
   rivalsOf,
   runningRepairOf,
 } from '../../../shared/recovery/recovery.ts';
-import { reactionToRefusal, type Stance, stanceOf } from '../../../shared/recovery/stance.ts';
+import {
+  isLed,
+  reactionToRefusal,
+  type Stance,
+  stanceOf,
+} from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { wallNow, yieldToEventLoop } from '../../util/clock.ts';
@@ -122,7 +127,7 @@ export class StanceKeeper implements StatusExtension {
     const isCaughtUp = this.isCaughtUp(status);
     // A later entry may cancel the departure.
     if (this.#isListedAsGone && isCaughtUp) recovery.dispatch({ kind: 'left' });
-    if (status.established && isCaughtUp) recovery.dispatch({ kind: 'led' });
+    if (isLed(status)) recovery.dispatch({ kind: 'led' });
     return stanceOf({
       ...this.#deps.testimony.observe(status),
       recovery: recovery.current,

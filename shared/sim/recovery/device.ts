@@ -14,6 +14,7 @@ import {
   reduce,
 } from '../../recovery/recovery.ts';
 import {
+  isLed,
   reactionToRefusal,
   type SeenFork,
   type Situation,
@@ -381,7 +382,8 @@ export class Device {
       const answer = { by, commit: disk.log.length, isFresh: true, now };
       this.dispatch({ kind: 'answered', ...answer, isAttester: this.isAttester(by) });
     }
-    if (this.running.leader !== null && this.#isCaughtUp) this.dispatch({ kind: 'led' });
+    if (this.disk.recovery.oldCopy === 'in-new-fork' && isLed(this.status()))
+      this.dispatch({ kind: 'led' });
     const { conflict, doubt, hasLeft, oldCopy, repair } = this.disk.recovery;
     const isHealthy =
       (conflict ?? doubt ?? repair) === null && !hasLeft && oldCopy !== 'in-new-fork';
