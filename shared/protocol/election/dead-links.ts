@@ -8,6 +8,7 @@
 import { PATIENCE_ROUND_TRIPS } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
+import { giveUpSource } from '../replication/catch-up.ts';
 import {
   type ReplicaState,
   activeVoterIds,
@@ -132,6 +133,7 @@ function takeDetour(s: ReplicaState, survey: Survey): void {
   if (detour === null) return;
   if (unheardMs(s, leader) > 0) leader.hearsUs = false;
   becomeFollowing(s, detour);
+  giveUpSource(s, leader.id);
 }
 
 /** When {@link checkDeadLinks} must run, unless the leader is heard first. */

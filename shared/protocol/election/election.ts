@@ -79,7 +79,6 @@ import {
   yieldForLonger,
 } from './candidacy.ts';
 import {
-  campaignsLast,
   expectsHigherLeader,
   hearsOfEstablished,
   indirectLeader,
@@ -87,6 +86,7 @@ import {
   maybeYield,
   yields,
 } from './flap-damping.ts';
+import { campaignsLast, hasSaidItCampaignsLast } from './lead-wait.ts';
 import { observeEpochNumber, raisePromise } from './promise.ts';
 import { isDialling } from './start-up.ts';
 
@@ -151,7 +151,7 @@ function mayTakeOver(s: ReplicaState, leader: PeerId, epoch: Epoch): boolean {
   );
 }
 
-/** Counts the reachable voters with a higher id that are not leaving. */
+/** Counts the reachable voters with a higher id that will campaign before this peer. */
 function peersAbove(s: ReplicaState): number {
   const voterSet = newestVoterSet(s);
   if (voterSet === null) return 0;
@@ -159,7 +159,8 @@ function peersAbove(s: ReplicaState): number {
   for (const { id } of voterSet.voters) {
     if (id <= s.self.id) continue;
     const peer = s.peers.get(id);
-    if (peer?.isConnectedAndOpen === true && !peer.leaving) above++;
+    if (peer?.isConnectedAndOpen === true && !peer.leaving && !hasSaidItCampaignsLast(s, peer))
+      above++;
   }
   return above;
 }

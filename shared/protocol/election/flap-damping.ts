@@ -25,8 +25,6 @@ import { deadAfterMs, missedMs } from './links.ts';
 
 /** Links that have been dead for longer than this multiple of the limit say nothing about a new break. */
 const RECENT_LIMITS = 5;
-/** After fewer breaks, the highest peer still replaces a leader that fails. */
-const UNSTABLE_BREAKS = 3;
 
 /** A peer that has lost the lead watches its connection, also as a follower (E26). */
 export function watchOwnLine(s: ReplicaState): void {
@@ -80,11 +78,6 @@ function peersWithOtherLeader(
 /** This peer must not displace a leader now: it recently lost leadership (E11) or is a new voter (E17). */
 export function letsOthersLead(s: ReplicaState): boolean {
   return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
-}
-
-/** This peer's connection keeps breaking, so it also lets the others win an election without a leader (E29). */
-export function campaignsLast(s: ReplicaState): boolean {
-  return s.now < s.candidacy.yieldUntil && recentBreaks(s) >= UNSTABLE_BREAKS;
 }
 
 /** A crowd is joining, and the leader hears a higher peer: a takeover by this one would only precede another (T5). */

@@ -3,6 +3,7 @@ import type { LeadWait } from '../../model.ts';
 import { leadWaitMs } from '../config.ts';
 import type { AnnouncedWait } from '../frames.ts';
 import { waitsToLead } from '../membership/membership.ts';
+import type { PeerState } from '../peers.ts';
 import {
   type ReplicaState,
   hearsQuorum,
@@ -14,12 +15,33 @@ import {
 } from '../state.ts';
 import { recentBreaks } from './candidacy.ts';
 
-/** Null unless this peer follows a lower leader, and will do so for more than a moment. */
+/** After fewer breaks, the highest peer still replaces a leader that fails. */
+const UNSTABLE_BREAKS = 3;
+
+/** This peer's connection keeps breaking, so it also lets the others win an election without a leader (E29). */
+export function campaignsLast(s: ReplicaState): boolean {
+  return s.now < s.candidacy.yieldUntil && recentBreaks(s) >= UNSTABLE_BREAKS;
+}
+
+/** That peer's last heartbeat says that it campaigns last, so no lower one need wait for it. */
+export function hasSaidItCampaignsLast(
+  s: ReplicaState,
+  { heartbeat, heartbeatAt }: PeerState,
+): boolean {
+  const wait = heartbeat?.testimony?.line?.wait;
+  return (
+    wait?.cause === 'unstable' && wait.breaks >= UNSTABLE_BREAKS && s.now < heartbeatAt + wait.ms
+  );
+}
+
+/** Null unless this peer leaves the lead to a lower one, and will do so for more than a moment. */
 export function ownWait(s: ReplicaState): AnnouncedWait | null {
   const { candidacy, role } = s;
-  if (role.kind !== 'following' || role.leader > s.self.id || !isSelfVoter(s)) return null;
   const yieldMs = candidacy.yieldUntil - s.now;
   const breaks = recentBreaks(s);
+  if (role.kind === 'leaderless' && campaignsLast(s))
+    return { cause: 'unstable', breaks, ms: yieldMs };
+  if (role.kind !== 'following' || role.leader > s.self.id || !isSelfVoter(s)) return null;
   if (candidacy.isCutOff || !hearsQuorum(s)) return { cause: 'cut-off' };
   if (waitsToLead(s, s.self.key)) return { cause: 'new' };
   if (yieldMs > 0 && breaks > 0) return { cause: 'unstable', breaks, ms: yieldMs };

@@ -114,7 +114,15 @@ export function checkCatchUp(s: ReplicaState): void {
     if (!isOverdue(s, source.id, fetching.askedAt, timeoutMs)) return;
     catchUp.timeouts++;
   }
-  catchUp.lastFailedSource = fetching.from;
+  giveUpSource(s, fetching.from);
+}
+
+/** Turns to another source, if this peer is fetching from that one. */
+export function giveUpSource(s: ReplicaState, source: PeerId): void {
+  const catchUp = s.catchUp as CatchUp;
+  const { fetching } = catchUp;
+  if (fetching?.from !== source) return;
+  catchUp.lastFailedSource = source;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);
 }

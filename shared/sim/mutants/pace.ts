@@ -291,6 +291,15 @@ export const paceMutants: readonly Mutant[] = [
     scheduleBudget: null,
   },
   {
+    name: 'detour-keeps-its-source',
+    breaks: 'A follower that takes a detour stops fetching from the leader (T15).',
+    script: 'pace/detour-leaves-a-dead-source.txt',
+    edits: [
+      { file: 'election/dead-links.ts', find: '  giveUpSource(s, leader.id);\n', replace: '' },
+    ],
+    scheduleBudget: null,
+  },
+  {
     name: 'winner-is-awaited-although-it-follows',
     breaks: 'A peer stops waiting for a winner that follows another peer (T16).',
     script: 'pace/winner-that-follows-is-forgotten.txt',

@@ -5,7 +5,7 @@
  */
 import { isQuorum } from '../../protocol/quorum.ts';
 import type { Ready } from '../../protocol/ready.ts';
-import { type MessageId, compareEpochs } from '../../protocol/types.ts';
+import { type Epoch, type MessageId, compareEpochs } from '../../protocol/types.ts';
 import { must } from '../../util/assert.ts';
 import { Random } from '../../util/random.ts';
 import { OVERHEAD_BYTES, SEGMENT_BYTES, byteMsAt } from '../capacity.ts';
@@ -168,7 +168,7 @@ class Hangs extends Simulation {
     const leader = must(this.#leader, 'the group has had a leader since the last hang');
     const { fault } = hang;
     const isSettled = this.#away.size === 0;
-    const entries = this.checkers.canonical.length;
+    const led = must(leader.led, 'a leader has an epoch');
     this.#away.set(leader, Infinity);
     if (fault === 'pause') this.pause(leader);
     else this.#cut(leader, (at) => (fault === 'cut' ? 'both' : (fault[at] ?? 'none')));
@@ -186,7 +186,7 @@ class Hangs extends Simulation {
       this.problems.push(`${what}: ${ms.toFixed(0)} ms, of ${boundMs.toFixed(0)} allowed`);
     if (typeof fault !== 'string' && isSettled && isPrompt) {
       this.#runUntil(() => false, LINKS_STAY_CUT_MS);
-      const elected = this.#needlesslyElected(leader, entries);
+      const elected = this.#needlesslyElected(leader, led);
       if (elected.length > 0) this.problems.push(`${what}: elected ${elected.join(', ')}`);
     }
     this.#away.set(leader, this.now + hang.returnsAfterMs);
@@ -194,17 +194,17 @@ class Hangs extends Simulation {
   }
 
   /**
-   * The leaders since that entry which the lost links don't explain. A leader that reaches a quorum gives way only to a higher peer. One
+   * The leaders after the epoch `led` which the lost links don't explain. A leader that reaches a quorum gives way only to a higher peer. One
    * that doesn't is replaced once, and its successor only by a higher peer.
    */
-  #needlesslyElected(leader: Host, entries: number): number[] {
+  #needlesslyElected(leader: Host, led: Epoch): number[] {
     const reaches = (host: Host): boolean => {
       const pair = this.network.pairOf(leader, host);
       return pair === undefined || !(pair.ab.blocked || pair.ba.blocked);
     };
-    const elected = this.checkers.canonical
-      .slice(entries)
-      .flatMap(({ kind, epoch }) => (kind === 'leader' ? [epoch.leader] : []));
+    const elected = this.checkers.canonical.flatMap(({ kind, epoch }) =>
+      kind === 'leader' && compareEpochs(epoch, led) > 0 ? [epoch.leader] : [],
+    );
     const first = isQuorum(this.hosts, reaches) ? leader.id : 0;
     return elected.filter((id, at) => id === leader.id || id <= (elected[at - 1] ?? first));
   }
