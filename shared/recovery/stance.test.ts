@@ -167,6 +167,14 @@ test.each([
     'ask',
   ],
   ['a heavier rival', weighed(true, 'cleo', 'dan'), FOLLOWS],
+  [
+    'a heavier rival by a member, after a tap',
+    {
+      ...forked({ isEntitled: false, sharedTo: 9, rivalry: { kind: 'weighed', prevails: true } }),
+      repairedAfter: 5,
+    },
+    'forking, up to 9, follow',
+  ],
   ['a lighter rival', weighed(false, 'cleo'), ''],
   ['… in which an older app is', weighed(false, 'cleo', 'dan'), 'split from dan'],
   [

@@ -240,8 +240,8 @@ function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {
   // Without weights the order of rivals can go in a circle: each pair is judged at another entry, and a cut makes the log too short to judge.
   if (hasForkFailed || repair?.left?.includes(fork.id) === true) return 'ask';
   // The user has asked for the group's order, and an admin has since said which one that is. So does the weight of a rival, whose
-  // author may be an admin only in the other order, and with typed ids a second member (R7).
-  const isSettled = hasTypedIds ? hasFollowers : fork.rivalry?.kind === 'weighed';
+  // author may be an admin only in the other order, and so does a second member (R7).
+  const isSettled = hasFollowers || fork.rivalry?.kind === 'weighed';
   const isChosen = isEntitled || (isSettled && author !== 'dismissed');
   if (isChosen && repair !== null) return 'follow';
   if (hasTypedIds)

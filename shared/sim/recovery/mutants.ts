@@ -158,10 +158,15 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
       'null',
     ),
   },
-  'consent-needs-a-known-admin': {
+  'consent-needs-a-rival': {
     rule: 'R7',
-    seed: 5_001_098,
-    ...mutant('taps', STANCE, ": fork.rivalry?.kind === 'weighed';", ': false;'),
+    seed: 28_068_229,
+    ...mutant(
+      'taps',
+      STANCE,
+      'isSettled = hasFollowers',
+      'isSettled = (hasTypedIds && hasFollowers)',
+    ),
   },
   'typed-ids-know-no-consent': {
     rule: 'R7',
