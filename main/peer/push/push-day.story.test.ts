@@ -9,7 +9,7 @@ import { startClub } from './testing/club.ts';
 import { ringsAt } from './testing/phones.ts';
 import { expect, test } from 'vitest';
 
-/** `LOCKSTEP_DAY=30,100` runs the size of docs/figures.md. */
+/** `LOCKSTEP_DAY=30,100` runs 30 phones and 100 messages. */
 const [PHONES, MESSAGES] = (process.env.LOCKSTEP_DAY ?? '8,20').split(',').map(Number);
 /** So many phones are never opened after their join request. */
 const SLEEPERS = 3;
