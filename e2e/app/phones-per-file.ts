@@ -65,7 +65,12 @@ export async function closePhone(phone: Phone): Promise<void> {
   const { app } = phone;
   if (!phones.delete(phone) || !app.isUp()) return;
   const window = await app.electron.browserWindow(app.page);
-  await window.evaluate((own: BrowserWindow) => own.destroy());
+  const id = await window.evaluate((own: BrowserWindow) => own.id);
+  // A call on the window's handle fails if its page closes before the reply arrives.
+  await app.electron.evaluate(
+    ({ BrowserWindow: Window }, own) => Window.fromId(own)?.destroy(),
+    id,
+  );
 }
 
 afterEach(async ({ task }) => {
