@@ -4,6 +4,14 @@ import { expect, test } from 'vitest';
 
 const NOW = 1_000;
 const cut = { kind: 'cut', after: 50, now: NOW };
+const followed = {
+  kind: 'followed',
+  by: 'cleo',
+  left: 'ada’s',
+  keptTo: 50,
+  differs: false,
+  askedAt: null,
+};
 const conflicting = (differs) => ({ ...HEALTHY, conflict: { seq: 90, by: ['ben'], differs } });
 const avoided = (state, commit = 50, isMember = () => true) =>
   ['ben', 'cleo'].filter((key) => avoids(state, key, { commit, isMember, now: NOW }));
@@ -24,14 +32,6 @@ test("a repair towards the quorum's order fetches from anybody, until a cut gets
 });
 
 test('a repair that has followed a fork keeps away from nobody', () => {
-  const followed = {
-    kind: 'followed',
-    by: 'cleo',
-    left: 'ada’s',
-    keptTo: 50,
-    differs: false,
-    askedAt: null,
-  };
   const state = reduce(reduce(conflicting(false), cut), followed);
   expect([avoided(state), state.repair?.cuts]).toEqual([[], 1]);
 });
@@ -49,14 +49,6 @@ test.each(['excluded', 'departed'])('a device that is %s is no rival', (standing
 });
 
 test('a folder that an older version has restored is an old copy in the fork that it follows', () => {
-  const followed = {
-    kind: 'followed',
-    by: 'cleo',
-    left: '',
-    keptTo: 1,
-    differs: false,
-    askedAt: null,
-  };
   expect(reduce({ ...HEALTHY, unmet: ['ben'] }, followed).oldCopy).toBe('in-new-fork');
   expect(reduce(HEALTHY, followed).oldCopy).toBeUndefined();
 });

@@ -142,10 +142,14 @@ export function reactionToRefusal(
   return isExplained ? 'promise-again' : 'restart-as-old-copy';
 }
 
+/** No fetch is under way, and no connected peer has more final entries. */
+export function isLevelWithPeers({ commit, peers, progress }: PeerStatus): boolean {
+  return progress === null && !peers.some((peer) => isLive(peer) && peer.commit > commit);
+}
+
 /** Whether this peer has all that an established leader has in this fork. Unlike `isCaughtUp`, that needs no word of a relay. */
-export function isLed({ commit, established, peers, progress, voterSets }: PeerStatus): boolean {
-  const isBehind = peers.some((peer) => isLive(peer) && peer.commit > commit);
-  return established && voterSets.length > 0 && progress === null && !isBehind;
+export function isLed(status: PeerStatus): boolean {
+  return status.established && status.voterSets.length > 0 && isLevelWithPeers(status);
 }
 
 /** A fork begins with one voter, and only a leader gives further votes. So a vote that no leader has given this copy is its lost original's (R9). */

@@ -1,6 +1,6 @@
 /** Gathers the observations for shared/recovery/stance.ts, and carries its stance out. Nothing else holds the vote, or asks the host for a fork. */
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
-import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Epoch } from '../../../shared/protocol/types.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { MailInput, Ready } from '../../../shared/protocol/ready.ts';
@@ -14,6 +14,7 @@ import {
 } from '../../../shared/recovery/recovery.ts';
 import {
   isLed,
+  isLevelWithPeers,
   reactionToRefusal,
   type Stance,
   stanceOf,
@@ -115,9 +116,8 @@ export class StanceKeeper implements StatusExtension {
   }
 
   /** See `Situation.isCaughtUp`. */
-  isCaughtUp({ commit, peers, progress }: PeerStatus): boolean {
-    const isBehindPeer = peers.some((peer) => isLive(peer) && peer.commit > commit);
-    return progress === null && !isBehindPeer && !this.#deps.mailbox.lacksHistory;
+  isCaughtUp(status: PeerStatus): boolean {
+    return isLevelWithPeers(status) && !this.#deps.mailbox.lacksHistory;
   }
 
   #decide(): Stance {
