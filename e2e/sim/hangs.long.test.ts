@@ -43,11 +43,31 @@ test.for<LinkCut>(['inbound', 'outbound', 'both'])(
   },
 );
 
+const CHAT: Hang = { ...AT_ONCE, prelude: { kind: 'chat', ms: 1_000 } };
+const TAKEOVER: Hang = { ...AT_ONCE, afterMs: 0, prelude: { kind: 'takeover', ms: 9_000 } };
+
+test.for<[string, number, readonly Hang[]]>([
+  ['in a chat', 14, [CHAT]],
+  ['as it takes over', 16, [CHAT, TAKEOVER]],
+])('%s, the leader of 30 loses the lowest %i', ([, lost, plan]) => {
+  const fault = Array.from({ length: 29 }, (_, i) => (i < lost ? 'both' : 'none'));
+  const hangs = [...plan.slice(0, -1), { ...plan.at(-1), fault }];
+  expect(runHangs({ seed: 4, peers: 30, mbits: 1_000, delayMs: 5, hangs }).problems).toEqual([]);
+});
+
 test.for(sampleOf([7, 8, 9, 11], 1))('the hour of stalls of seed %i passes', (seed) => {
   expect(runStalls(drawStalls(seed)).problems).toEqual([]);
 });
 
-/** With seed 7 a link falls silent amid a backlog at 1 Mbit/s, and its allowance for retransmissions exceeds the bound. */
+/** A link falls silent amid a backlog at 1 Mbit/s, and is allowed time for retransmissions. */
+test('with seed 7 one fault misses its bound, by less than a second', () => {
+  const { waits } = runHangs(drawHangs(7));
+  const excesses = waits.map(({ boundMs, ms }) => ms - boundMs).filter((ms) => ms > 0);
+  expect(waits).toHaveLength(9);
+  expect(excesses.length).toBeLessThanOrEqual(1);
+  expect(Math.max(...excesses)).toBeLessThan(1_000);
+});
+
 const SEEDS = Array.from({ length: 21 }, (_, i) => i + 1).filter((seed) => seed !== 7);
 
 test.for(sampleOf(SEEDS, 4))('the hangs of seed %i pass', (seed) => {

@@ -116,19 +116,24 @@ function tellDeputies(s: ReplicaState, { leader, witnesses }: Survey): void {
     if (mayAsk(s, peer, repeatMs(s, deadMs))) ask(s, peer, 'question', leader);
 }
 
-/** Follows the leader through a witness that has heard it since this peer's link died (T15). */
+/** The witness has a working link to the leader, and has heard it since this peer's link died. */
+export function hasOutlivedLink(s: ReplicaState, leader: PeerState, witness: PeerState): boolean {
+  if (!follows(witness, leader) || reportOf(s, leader, witness) !== 0) return false;
+  // Otherwise the fault is this peer's own line, which a detour would only fill with copies (T3).
+  if (unheardMs(s, witness) > 0) return false;
+  const heardAt = witness.delay.heardUpTo - (silenceReportedBy(witness, leader) ?? Infinity);
+  return heardAt > s.now - missedMs(s, leader);
+}
+
+/** Follows the leader through a witness, once queues can't explain the dead link (T15). */
 function takeDetour(s: ReplicaState, survey: Survey): void {
   const { leader, witnesses } = survey;
   const { role } = s;
   if (role.kind !== 'following' || role.via !== null) return;
   const deadMs = missedMs(s, leader);
-  const via = witnesses.find((witness) => {
-    if (!follows(witness, leader) || reportOf(s, leader, witness) !== 0) return false;
-    // Otherwise the fault is this peer's own line, which a detour would only fill with copies (T3).
-    if (unheardMs(s, witness) > 0) return false;
-    const heardAt = witness.delay.heardUpTo - (silenceReportedBy(witness, leader) ?? Infinity);
-    return heardAt > s.now - deadMs && deadMs >= provenMs(s, survey, witness);
-  });
+  const via = witnesses.find(
+    (witness) => hasOutlivedLink(s, leader, witness) && deadMs >= provenMs(s, survey, witness),
+  );
   const detour = via === undefined ? null : leaderThrough(s, via);
   if (detour === null) return;
   if (unheardMs(s, leader) > 0) leader.hearsUs = false;

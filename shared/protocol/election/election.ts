@@ -420,6 +420,8 @@ export function prepare(s: ReplicaState): void {
     awaited: new Set(),
     promises: new Map(),
   });
+  // The last heartbeats were sparse ones, and would excuse a dead link for seconds (T18).
+  if (isLargeGroup(s)) sendHeartbeatsSoon(s);
   afterWrites(s, { kind: 'own-promise', epoch });
 }
 

@@ -14,10 +14,15 @@ export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
   return now - busyAt >= config.quietAfterMs;
 }
 
+/** This candidate has won its pre-vote. From then on the others rely on it as on a leader. */
+export function isWinning({ attempt }: ReplicaState): boolean {
+  return attempt !== null && attempt.kind !== 'pre-voting';
+}
+
 /** The connection has the full rate while the group is active. */
 export function hasFullRate(s: ReplicaState, peer: PeerState): boolean {
   const { kind } = s.role;
-  if (!isLargeGroup(s) || kind === 'leading' || s.attempt?.kind === 'synchronising') return true;
+  if (!isLargeGroup(s) || kind === 'leading' || isWinning(s)) return true;
   if (kind === 'leading-provisionally') return peer.heartbeat?.leader === s.self.id;
   return peer.id === leaderRoute(s) || peer.id === s.epoch.leader;
 }

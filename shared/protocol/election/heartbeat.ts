@@ -3,7 +3,7 @@ import { assertNever, must } from '../../util/assert.ts';
 import { maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
 import { type Heartbeat, messagesIn } from '../frames.ts';
 import { markStatusDirty, send, sendFirst } from '../output.ts';
-import { overdueLeaderOf } from '../pace.ts';
+import { isLargeGroup, overdueLeaderOf } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { startCatchUp } from '../replication/catch-up.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
@@ -16,7 +16,7 @@ import { isSource, isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.t
 import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner, forgetWinnerThatFollows } from './candidacy.ts';
-import { checkDeadLinks } from './dead-links.ts';
+import { checkDeadLinks, hasOutlivedLink } from './dead-links.ts';
 import {
   hasFullRate,
   returnsToFullRate,
@@ -26,7 +26,7 @@ import {
 } from './heartbeat-rate.ts';
 import { trackGroupActivity } from './idle.ts';
 import { isOtherWait } from './lead-wait.ts';
-import { backlogMs, deadAfterMs, lateMs, unheardMs } from './links.ts';
+import { backlogMs, deadAfterMs } from './links.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import { keepDeputiesInformed, onTestimony, takeTestimony } from './witnesses.ts';
@@ -225,24 +225,22 @@ function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): vo
 
 /**
  * A non-voter never campaigns, so no REFUSE names the leader to it. It follows its peers' leader indirectly; otherwise
- * its messages would stay pending until it has a direct connection. So does a voter that hears the leader without being
- * heard: the leader is alive, and the voter's turn to campaign may be seconds away (T17).
+ * its messages would stay pending until it has a direct connection. In a large group so does a voter whose link to a live
+ * leader is dead: its turn to campaign may be seconds away (T17).
  */
 function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
   const indirect = leaderThrough(s, peer);
   if (indirect === null || !peer.isConnected) return;
-  if (isSelfVoter(s) && !isUnheardBy(s, indirect.id)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
+  if (isSelfVoter(s) && !(isLargeGroup(s) && isCutOffFrom(s, indirect.id, peer))) return;
   becomeFollowing(s, indirect);
 }
 
-function isUnheardBy(s: ReplicaState, leader: PeerId): boolean {
-  const peer = s.peers.get(leader);
-  if (peer === undefined || s.attempt !== null || s.candidacy.winner !== null) return false;
-  const isLeading = peer.heartbeat?.established === true && peer.heartbeat.leader === leader;
-  return (
-    isLeading && !peer.hearsUs && lateMs(s, peer) === 0 && unheardMs(s, peer) > s.config.heartbeatMs
-  );
+function isCutOffFrom(s: ReplicaState, id: PeerId, witness: PeerState): boolean {
+  const leader = s.peers.get(id);
+  if (leader === undefined || leader.isConnected) return false;
+  if (s.attempt !== null || s.candidacy.winner !== null) return false;
+  return hasOutlivedLink(s, leader, witness);
 }
 
 /**

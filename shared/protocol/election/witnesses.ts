@@ -22,7 +22,7 @@ import {
   newestVoterSet,
 } from '../state.ts';
 import type { PeerId } from '../types.ts';
-import { isGroupIdle } from './heartbeat-rate.ts';
+import { isGroupIdle, isWinning } from './heartbeat-rate.ts';
 import { ownWait } from './lead-wait.ts';
 import { deadAfterMs, lagMs, lateMs, missedMs, unheardMs } from './links.ts';
 
@@ -54,8 +54,7 @@ function deputyIntervalMs(s: ReplicaState): number {
 
 /** Lets no delay slow down a leader's heartbeats to its deputies (T10). */
 export function keepDeputiesInformed(s: ReplicaState): void {
-  const isWinning = s.attempt !== null && s.attempt.kind !== 'pre-voting';
-  const witnesses = isWinning || s.role.kind === 'leading' ? witnessesOf(s, s.self.id) : [];
+  const witnesses = isWinning(s) || s.role.kind === 'leading' ? witnessesOf(s, s.self.id) : [];
   if (witnesses.length < 2) return;
   for (const deputy of witnesses.slice(0, DEPUTIES))
     deputy.nextHeartbeatAt = Math.min(deputy.nextHeartbeatAt, s.now + deputyIntervalMs(s));

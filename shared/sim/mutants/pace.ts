@@ -313,12 +313,29 @@ export const paceMutants: readonly Mutant[] = [
     scheduleBudget: null,
   },
   {
-    name: 'unheard-voter-must-campaign',
+    name: 'cut-off-voter-must-campaign',
     breaks:
-      'A voter that the leader does not hear follows through a witness without a pre-vote (T17).',
-    script: 'pace/unheard-voter-needs-no-campaign.txt',
+      'A voter whose link to the leader is dead follows through a witness without a pre-vote (T17).',
+    script: 'pace/cut-off-voter-needs-no-campaign.txt',
     edits: [
-      { file: 'election/heartbeat.ts', find: ' && !isUnheardBy(s, indirect.id)', replace: '' },
+      {
+        file: 'election/heartbeat.ts',
+        find: 'isCutOffFrom(s, indirect.id, peer)',
+        replace: 'false',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'winner-keeps-sparse-heartbeats',
+    breaks: 'A winner sends everybody heartbeats at the full rate before its PREPARE (T18).',
+    script: 'pace/winner-is-watched-by-all.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: '  if (isLargeGroup(s)) sendHeartbeatsSoon(s);\n',
+        replace: '',
+      },
     ],
     scheduleBudget: null,
   },
