@@ -99,8 +99,14 @@ test.runIf(canPlay)(
     // A click leads from another screen to the notification's group.
     await button(app, t.common.newGroup).click();
     await closeWindow(app);
-    await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.stillRunning.title} |`));
+    const explained = await desktop.until(
+      like(`notification ${ANY_NUMBER} ${t.notifications.stillRunning.title} |`),
+    );
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
+    desktop.writeLine(`click ${explained.split(' ')[1]}`);
+    await expect.poll(() => isVisible(app)).toBe(true);
+    await closeWindow(app);
+    await expect.poll(() => isVisible(app)).toBe(false);
 
     ben.send({ cmd: 'send', text: 'Who <b>drives</b>?' });
     const said = await desktop.until(/Lake weekend \| Ben: Who ‹b>drives‹\/b>\?$/);

@@ -3,14 +3,7 @@
  * window, and a `lockstep://` link opens its group or the start screen. Closing must never leave the app running but
  * unreachable, and quitting must never take longer than a graceful leave may.
  */
-import {
-  app,
-  type BrowserWindow,
-  dialog,
-  type MessageBoxOptions,
-  Notification,
-  powerMonitor,
-} from 'electron';
+import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerMonitor } from 'electron';
 import { isInviteLink } from '../../shared/invites/join-text.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -22,7 +15,7 @@ import type { WindowController } from '../groups/window/window-controller.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ViewClient } from '../view/view-client.ts';
 import type { BackupRunner } from './backup/backup-runner.ts';
-import type { Notifications } from './system/notifications.ts';
+import type { Notifications, NotificationText } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
 import type { UpdateChecker } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
@@ -44,7 +37,7 @@ export interface ShutdownOptions {
   readonly views: Pick<ViewClient, 'close'>;
   readonly tray: Pick<TrayIcon, 'applySettings'>;
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
-  readonly notifications: Pick<Notifications, 'hideAll'>;
+  readonly notifications: Pick<Notifications, 'explain' | 'hideAll'>;
   readonly updates: Pick<
     UpdateChecker,
     'cancelInstall' | 'installIfAccepted' | 'isQuittingToInstall'
@@ -95,7 +88,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
       isQuitRequested = false;
       isClosing = false;
       options.updates.cancelInstall();
-      if (staysInTray) await notifyStillRunning(options.settingsStore);
+      if (staysInTray) await notifyStillRunning(window, options);
     })();
   });
   const { controller } = options;
@@ -223,7 +216,10 @@ async function shutDownAndQuit(window: BrowserWindow, options: ShutdownOptions):
   discovery.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen
-    ? explainClosingOnce(settingsStore, t.notifications.isAway)
+    ? waitAtMost(
+        explainClosingOnce(options, t.notifications.isAway, () => undefined),
+        SHUTDOWN_STEP_MS,
+      )
     : null;
   const cancelled = waitAtMost(options.backups.cancel(), BACKUP_CANCEL_TIMEOUT_MS);
   // Notify the renderer first, so that it does not take a closing group for a failed send.
@@ -270,33 +266,25 @@ async function dispatchInRenderer(
   return isSettled;
 }
 
-/** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
-async function notifyStillRunning(store: SettingsStore): Promise<void> {
-  if (store.joins().length > 0) await showNotification(t.joining.stillRunning);
-  else await explainClosingOnce(store, t.notifications.stillRunning);
+/** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. A click brings the window back. */
+async function notifyStillRunning(window: BrowserWindow, options: ShutdownOptions): Promise<void> {
+  const { notifications, settingsStore } = options;
+  const reopen = (): void => focusWindow(window);
+  if (settingsStore.joins().length > 0) await notifications.explain(t.joining.stillRunning, reopen);
+  else await explainClosingOnce(options, t.notifications.stillRunning, reopen);
 }
 
 /**
  * Explains once what closing the window means, since users of other chat apps expect to stay reachable. It counts as
  * explained only when the notification was shown, which not every system can do.
  */
-async function explainClosingOnce(store: SettingsStore, text: NotificationText): Promise<void> {
-  if (!store.closingExplained()) await showNotification(text, () => store.trackClosingExplained());
-}
-
-interface NotificationText {
-  readonly title: string;
-  readonly body: string;
-}
-
-async function showNotification(text: NotificationText, onShown?: () => void): Promise<void> {
-  if (!Notification.isSupported()) return;
-  const notification = new Notification(text);
-  const shown = new Promise<void>((resolve) => {
-    notification.once('show', () => resolve(onShown?.()));
-  });
-  notification.show();
-  await waitAtMost(shown, SHUTDOWN_STEP_MS);
+async function explainClosingOnce(
+  { notifications, settingsStore }: ShutdownOptions,
+  text: NotificationText,
+  onClick: () => void,
+): Promise<void> {
+  if (settingsStore.closingExplained()) return;
+  if (await notifications.explain(text, onClick)) settingsStore.trackClosingExplained();
 }
 
 /** Focuses the window when a second instance starts, and handles invite links from the operating system. */

@@ -32,6 +32,18 @@ const written: string[] = [];
 const logger = createLogger({ level: 'info', write: (line) => written.push(line) });
 const words = { title: 'Lake weekend', message: null, isSummary: false };
 
+test('quitting withdraws the word that the app keeps running, and what follows stays', async () => {
+  const notifications = new Notifications(() => undefined, logger);
+  const shown = notifications.explain({ title: '', body: 'keeps running' }, () => undefined);
+  made.at(-1)?.emit('show');
+  expect(await shown).toBe(true);
+  notifications.hideAll();
+  void notifications.explain({ title: '', body: 'away' }, () => undefined);
+  expect([...standing]).toEqual(['away']);
+  standing.clear();
+  made.length = 0;
+});
+
 test('a notification can be withdrawn after it has timed out, and none remains after quitting', () => {
   const notifications = new Notifications(() => undefined, logger);
   notifications.show({ ...words, group: 'a', body: 'Ben: a secret' });

@@ -8,7 +8,12 @@ import type { Logger } from '../../util/logger.ts';
 /** Click handler: opens the group, and the message if the notification is about a single one. */
 type OnClick = (group: GroupRef, messageId: MessageId | null) => void;
 
-/** Shows at most one native notification per group, one summary and one warning. */
+export interface NotificationText {
+  readonly title: string;
+  readonly body: string;
+}
+
+/** Shows at most one native notification per group, one summary, one warning and one explanation. */
 export class Notifications {
   readonly #open: OnClick;
   readonly #logger: Logger;
@@ -19,6 +24,7 @@ export class Notifications {
    */
   readonly #shown = new Map<GroupRef | null, Notification>();
   #warning: Notification | null = null;
+  #explanation: Notification | null = null;
   #hasFailed = false;
 
   constructor(open: OnClick, logger: Logger) {
@@ -46,9 +52,19 @@ export class Notifications {
     this.#warning = isShown ? this.#post('Lockstep', body, onClick) : null;
   }
 
-  #post(title: string, body: string, onClick: () => void): Notification {
+  /** Says what closing the window has done, in place of the last such notification. Resolves to whether it is shown, if the system tells. */
+  explain({ body, title }: NotificationText, onClick: () => void): Promise<boolean> {
+    if (!Notification.isSupported()) return Promise.resolve(false);
+    this.#explanation?.close();
+    return new Promise((resolve) => {
+      this.#explanation = this.#post(title, body, onClick, () => resolve(true));
+    });
+  }
+
+  #post(title: string, body: string, onClick: () => void, onShown?: () => void): Notification {
     const notification = new Notification({ title, body: withoutMarkup(body) });
     notification.on('click', onClick);
+    if (onShown !== undefined) notification.once('show', onShown);
     notification.on('show', () => (this.#hasFailed = false));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
     notification.on('failed', (_event, reason) => {
@@ -68,6 +84,7 @@ export class Notifications {
   /** Withdraws all notifications. After the app has exited none could be withdrawn, not even for a deleted message. */
   hideAll(): void {
     for (const group of this.#shown.keys()) this.hide(group);
+    this.#explanation?.close();
     this.#warning?.close();
   }
 }
