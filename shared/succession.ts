@@ -211,11 +211,11 @@ function stallWithTypedIds(
 function isForkLost(status: PeerStatus, observed: Observations): boolean {
   const others = status.members.filter((each) => each.key !== status.key && isCurrentMember(each));
   // A peer that has just restarted has met nobody yet.
-  if (others.length > 0 && !status.peers.some(isLive)) return false;
+  const mayAvoid = status.isRepaired === true && status.peers.some(isLive);
   return others.every((member) => {
     const peer = status.peers.find((each) => each.key === member.key && isLive(each));
     return peer === undefined
-      ? status.isRepaired === true || silenceOf(status, observed, member) >= STALLED_AFTER_MS
+      ? mayAvoid || silenceOf(status, observed, member) >= STALLED_AFTER_MS
       : peer.commit > 0 && peer.commit <= status.commit;
   });
 }

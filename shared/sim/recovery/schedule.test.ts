@@ -27,6 +27,7 @@ test.for([
   ['with typed ids, a sole voter in doubt goes on after it has removed its attester', 31_943],
   ['a tap covers the rival of one who is an admin only in the other order', 5_001_098],
   ['with typed ids, both sides give up their order', 7_036_908],
+  ['with typed ids, nobody is left who has the first entry of the fork', 43_014_946],
   ['a tap covers a member’s later fork that a second member has followed', 28_068_229],
   ['a copy in doubt repeats no decision', 43_984],
   ['a vote of the lost original in another fork raises a new doubt', 8_003_729],
