@@ -31,6 +31,8 @@ export interface FinalEvent {
   readonly hash: string;
   /** Set for a membership record, which is not shown to users. */
   readonly belonging?: string;
+  /** Set for a record of the mailbox, which is not shown to users. */
+  readonly mailbox?: string;
   /** Set for a features record, which is not shown to users. */
   readonly features?: number;
   readonly file?: { readonly name: string; readonly size: number; readonly digest: string };

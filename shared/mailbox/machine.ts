@@ -589,6 +589,17 @@ export class MailMachine {
     return true;
   }
 
+  /** See {@link PostingNeeds.strangers}. */
+  strangers(group: MailGroup, wall: number): readonly PeerKey[] {
+    return new PostingNeeds(this.#state, group, wall).strangers;
+  }
+
+  /** Call it when a relay has stored an introduction of this peer that the device can read. */
+  onIntroduced(device: PeerKey, wall: number): void {
+    const progress = this.#state.members[device];
+    if (progress !== undefined) progress.introducedAt = wall;
+  }
+
   /** The delivery state of the user's own records, for display. */
   deliveryStatus(group: MailGroup, wall: number): DeliveryStatus {
     const { devices, self } = group;

@@ -58,8 +58,8 @@ interface AbsentRecipient {
   readonly sealedDeposits: ReadonlySet<Deposit>;
   /** The deposits that the device would get if it read its relays now. */
   readonly fetchableDeposits: ReadonlySet<Deposit>;
-  /** `fetchableDeposits` for the user's ticks: see {@link wasMetAtSwitchOn}. */
-  readonly leftDeposits: ReadonlySet<Deposit>;
+  /** The device fetches this peer's letters. */
+  readonly knowsSelf: boolean;
   /** The deposits that need no repost: `fetchableDeposits`, plus live welcomes and this peer's live letters. */
   readonly sufficientDeposits: ReadonlySet<Deposit>;
   /** This peer has heard from the device within {@link REPOST_WINDOW_MS}. */
@@ -94,27 +94,6 @@ function knowsSender(
     sender.member.key === reader.member.key ||
     (hasLog && (sender.seq ?? Infinity) <= progress.coveredTo) ||
     progress.knownSenders.includes(shortKeyOf(sender.member.key))
-  );
-}
-
-/** Two devices that publish their own mail keys within this time of each other were online together. */
-const TOGETHER_MS = 60_000;
-
-/**
- * Whether `reader` has most likely stored the keys of `sender`, although no heartbeat or letter has said so: a kill may have come between
- * the two. If it has not, its first letter brings an introduction, and then it fetches what was left for it.
- */
-function wasMetAtSwitchOn(
-  reader: MailDeviceInfo,
-  progress: DeviceProgress,
-  sender: MailDeviceInfo,
-): boolean {
-  return (
-    progress.letterAt === 0 &&
-    [reader, sender].every(
-      ({ member, publishedBy, seq }) => publishedBy === member.key && seq !== null,
-    ) &&
-    Math.abs(reader.publishedAt - sender.publishedAt) < TOGETHER_MS
   );
 }
 
@@ -175,20 +154,14 @@ export class PostingNeeds {
     const hasWelcomeOn = (list: readonly string[]): boolean =>
       live.some((deposit) => deposit.isWelcome && isOnList(deposit, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
-    const fetchableDeposits = new Set(
-      lacksWelcome ? [] : this.#fromKnownSenders(device, progress, live, wall),
-    );
+    const { fetched, knowsSelf } = this.#fromKnownSenders(device, progress, live, wall);
+    const fetchableDeposits = new Set(lacksWelcome ? [] : fetched);
     const sufficientDeposits = new Set(
       live.filter(
         (deposit) =>
           fetchableDeposits.has(deposit) || deposit.isWelcome || deposit.from === this.#self,
       ),
     );
-    const self = this.#group.devices.find(({ member }) => member.key === this.#group.self);
-    const leftDeposits =
-      self !== undefined && wasMetAtSwitchOn(device, progress, self)
-        ? sufficientDeposits
-        : fetchableDeposits;
     const wasHeardLately = progress.heardAt > 0 && wall - progress.heardAt < REPOST_WINDOW_MS;
     const wasActiveLately = wasHeardLately || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
@@ -198,7 +171,7 @@ export class PostingNeeds {
       recipient,
       sealedDeposits: new Set(sealedDeposits),
       fetchableDeposits,
-      leftDeposits,
+      knowsSelf,
       sufficientDeposits,
       wasHeardLately,
       wasActiveLately,
@@ -215,12 +188,15 @@ export class PostingNeeds {
     progress: DeviceProgress,
     live: readonly Deposit[],
     wall: number,
-  ): Deposit[] {
+  ): { readonly fetched: readonly Deposit[]; readonly knowsSelf: boolean } {
     // A device accepts a welcome from an unknown sender only while joining. Assume that it is still joining only if its join request is
     // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
     const isWaiting = !progress.hasJoined && wall - progress.askedAt < CLOCK_ERROR_MS;
+    const isIntroduced = progress.introducedAt > 0 && wall - progress.introducedAt < RETENTION_MS;
     let unknownSenders = this.#group.devices.filter(
-      (sender) => !knowsSender(device, progress, sender),
+      (sender) =>
+        !knowsSender(device, progress, sender) &&
+        !(isIntroduced && sender.member.key === this.#group.self),
     );
     for (;;) {
       const unknown = new Set<number | null>(
@@ -234,7 +210,8 @@ export class PostingNeeds {
         ({ record, seq }) =>
           !fetched.some((deposit) => deposit.ids.includes(record) || hasSeq(deposit, seq)),
       );
-      if (remaining.length === unknownSenders.length) return fetched;
+      if (remaining.length === unknownSenders.length)
+        return { fetched, knowsSelf: !unknown.has(this.#self) };
       unknownSenders = remaining;
     }
   }
@@ -345,6 +322,23 @@ export class PostingNeeds {
     );
   }
 
+  /**
+   * The devices to which this peer must introduce itself, the one heard last first. That is so if the user has written something that
+   * would reach nobody: all others are absent, and none is known to have this peer's mail keys.
+   */
+  get strangers(): readonly PeerKey[] {
+    const { absent, devices } = this.#group;
+    const hasWritten = this.#state.own.some(
+      ({ deliveredTo, isContent }) => isContent && deliveredTo.length === 0,
+    );
+    const isKnown = absent.length < devices.length - 1 || this.#absent.some((one) => one.knowsSelf);
+    if (!hasWritten || isKnown) return [];
+    const active = this.#absent
+      .filter(({ wasActiveLately }) => wasActiveLately)
+      .toSorted((a, b) => b.progress.heardAt - a.progress.heardAt);
+    return [...new Set(active.map(({ device }) => device.member.key))];
+  }
+
   /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#absent.filter(
@@ -376,8 +370,8 @@ export class PostingNeeds {
   isStranded(record: OwnRecord): boolean {
     const deposits = this.#byId.get(record.id) ?? [];
     const waiting = this.#absent.filter(({ recipient }) => !record.deliveredTo.includes(recipient));
-    const canFetch = ({ leftDeposits }: AbsentRecipient): boolean =>
-      deposits.some((deposit) => leftDeposits.has(deposit));
+    const canFetch = ({ fetchableDeposits }: AbsentRecipient): boolean =>
+      deposits.some((deposit) => fetchableDeposits.has(deposit));
     return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
   }
 
@@ -392,8 +386,8 @@ export class PostingNeeds {
     const copiesNeeded = (relays: readonly string[]): number =>
       relays.length === 1 && areClubRelays(relays) ? 1 : COPIES;
     const keys = new Set(this.#group.absent.map(({ member }) => member.key));
-    for (const { device, leftDeposits, relays } of this.#absent)
-      if (this.#addressesOf(deposits, leftDeposits).length < copiesNeeded(relays))
+    for (const { device, fetchableDeposits, relays } of this.#absent)
+      if (this.#addressesOf(deposits, fetchableDeposits).length < copiesNeeded(relays))
         keys.delete(device.member.key);
     return [...keys];
   }

@@ -72,6 +72,8 @@ export const DEVICE_PROGRESS = v.object({
   ackRanges: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
   /** The devices whose letters it fetches, by `shortKeyOf`. */
   knownSenders: v.optional(counts, []),
+  /** When a relay last stored an introduction of this peer that the device's app can read; 0 if never. */
+  introducedAt: zero,
   /** When the device last reported a gap; 0 if never. */
   refillAt: count,
   /** Letters up to this letter time count as missed by the device, so their records are retransmitted. */
@@ -218,6 +220,7 @@ export function ensureProgress(state: MailState, key: PeerKey, coveredTo: Seq): 
     coveredTo,
     ackRanges: [],
     knownSenders: [],
+    introducedAt: 0,
     refillAt: 0,
     missedUpTo: 0,
     heardAt: 0,
@@ -260,6 +263,7 @@ export function stateAfterFork(state: MailState, sharedTo: Seq, unappliedSince: 
     members: mapValues(state.members, (progress) => ({
       ...progress,
       letterAt: 0,
+      introducedAt: 0,
       commit: shared(progress.commit),
       coveredTo: shared(progress.coveredTo),
     })),

@@ -1,13 +1,15 @@
 /**
  * A device reads only the senders that it knows, and an old copy may know none that is left. So a member that can't open a device's
- * envelope posts an introduction under that device's tag: a notice with its own mail keys, and the admissions that lead to it.
+ * envelope posts an introduction under that device's tag: a notice with its own mail keys, and the admissions that lead to it. So does
+ * a newcomer whose letters nobody would fetch, because its inviter went before it had mail keys.
  */
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
-import { monotonicNow } from '../../util/clock.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { OutgoingEvent, RelayEvent } from '../network/nostr-relays.ts';
 import { LetterAssembler } from './fragments.ts';
@@ -28,6 +30,7 @@ export interface IntroductionsDeps
   readonly closed: AbortSignal;
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
+  readonly onChange: () => void;
 }
 
 export class Introductions {
@@ -93,20 +96,38 @@ export class Introductions {
     this.#openedAt.set(sender, Math.max(postedAt, this.#openedAt.get(sender) ?? 0));
   }
 
-  /** Posts an introduction for each device whose newest envelope has left this one out. */
+  /** Posts an introduction for each device whose newest envelope has left this one out, and for the strangers. */
   post(): void {
-    const { guard, mailStore, topology } = this.#deps;
+    const { mailStore, topology } = this.#deps;
     for (const [key, { at, isAnswered }] of Object.entries(mailStore.data.leftOutBy)) {
       if (isAnswered || this.#posting.has(key)) continue;
-      const device = topology.otherDevices.find(({ member }) => member.key === key);
-      if (device === undefined || at < (this.#openedAt.get(key) ?? 0)) {
+      const device = this.#deviceOf(key);
+      if (device === undefined || at < (this.#openedAt.get(key) ?? 0))
         mailStore.trackIntroduced(key);
-      } else if (this.#rate.tryTake(1, monotonicNow())) {
-        const posting = this.#introduceTo(device).finally(() => this.#posting.delete(key));
-        this.#posting.set(key, posting);
-        guard(() => posting);
-      }
+      else this.#start(device);
     }
+    if (!mailStore.hasReadRelay) return;
+    for (const key of mailStore.machine.strangers(topology.mailGroup, wallNow())) {
+      const device = this.#deviceOf(key);
+      if (device !== undefined && this.#readsIntroductions(key)) this.#start(device);
+    }
+  }
+
+  #deviceOf(key: PeerKey): MailDevice | undefined {
+    return this.#deps.topology.otherDevices.find(({ member }) => member.key === key);
+  }
+
+  /** Introductions have no feature of their own. The first release that reads them is the first with this one. */
+  #readsIntroductions(device: PeerKey): boolean {
+    return hasFeature(this.#deps.directories.profiles.featuresOf(device), FEATURE.people);
+  }
+
+  #start(device: MailDevice): void {
+    const { key } = device.member;
+    if (this.#posting.has(key) || !this.#rate.tryTake(1, monotonicNow())) return;
+    const posting = this.#introduceTo(device).finally(() => this.#posting.delete(key));
+    this.#posting.set(key, posting);
+    this.#deps.guard(() => posting);
   }
 
   async flush(): Promise<void> {
@@ -122,7 +143,11 @@ export class Introductions {
       signal: closed,
       build: () => this.#seal(device),
     });
-    if (posted !== null && posted.storedAt.length > 0) mailStore.trackIntroduced(device.member.key);
+    if (posted === null || posted.storedAt.length === 0) return;
+    const { key } = device.member;
+    if (this.#readsIntroductions(key)) mailStore.machine.onIntroduced(key, wallNow());
+    mailStore.trackIntroduced(key);
+    this.#deps.onChange();
   }
 
   async #seal({ box, member }: MailDevice): Promise<OutgoingEvent | null> {

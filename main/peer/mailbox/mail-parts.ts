@@ -124,7 +124,7 @@ export function assembleMail(
     onSynced: () => joiner()?.resume(),
     onChange: wake,
   });
-  const introductions = new Introductions(common);
+  const introductions = new Introductions({ ...common, onChange });
   const mailedLog = new MailedLog(common);
   const applier: LetterApplier = new LetterApplier({
     ...common,

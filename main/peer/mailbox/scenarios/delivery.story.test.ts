@@ -5,7 +5,7 @@ import { PresenceTracker } from '../../../groups/presence/presence.ts';
 import { ReadReceiptSender } from '../../../groups/reading/read-receipt-sender.ts';
 import { fakeSession } from '../../../groups/testing/fake-session.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { until, valueOf } from '../../testing/peers.ts';
+import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,
@@ -236,3 +236,30 @@ test('a text is posted for a member who has just gone, although another member s
   const keys = await cleo.keys();
   await until(() => expect(openedWith(keys, posted()).join()).toContain('You have just missed it'));
 });
+
+test.each(['stop', 'close'] as const)(
+  'a newcomer’s text is fetched, as its tick says, by an inviter who went (%s) before the newcomer had mail keys',
+  async (end) => {
+    const world = await World.create();
+    const [ada, ben] = [world.person(2, 'Ada'), world.person(1, 'Ben')];
+    const host = await ada.startAndRead();
+    const guest = await ben.start({ inviteLink: await linkOf(host), mailbox: undefined });
+    await until(() =>
+      expect(guest.status()).toMatchObject({
+        commit: host.status().commit,
+        voterSets: [{ length: 2 }],
+      }),
+    );
+    await host[end]();
+    await guest.close();
+    const writer = await ben.startAndRead();
+    const text = valueOf(await writer.messages.sendText({ text: 'Thanks!' }));
+    const mail = () => writer.mailbox.deliveries().find(({ message }) => message === text);
+    await until(() => expect(mail()?.leftFor).toHaveLength(1));
+    await writer.close();
+    const reader = await ada.startAndRead();
+    await until(async () =>
+      expect([...pendingTexts(reader), ...(await finalTexts(reader))]).toContain('Thanks!'),
+    );
+  },
+);
