@@ -83,6 +83,23 @@ export interface ForkJudge<Fork> extends ForkOrder<Fork> {
   readonly isRemoved: (key: PeerKey) => boolean;
 }
 
+function hasFollowers<Fork>(
+  { by, followers }: Pick<ForkClaim<Fork>, 'by' | 'followers'>,
+  isMember: ForkJudge<Fork>['isMember'],
+): boolean {
+  return [...followers].some((key) => key !== by && isMember(key));
+}
+
+/** A peer keeps one claim for each author: the best, unless that can no longer be followed (R8). */
+export function replaces<Fork>(
+  fork: Fork,
+  earlier: Pick<ForkClaim<Fork>, 'by' | 'followers' | 'fork'>,
+  judge: ForkOrder<Fork> & Pick<ForkJudge<Fork>, 'isMember' | 'isRemoved'>,
+): boolean {
+  const isVoid = judge.isRemoved(earlier.by) && !hasFollowers(earlier, judge.isMember);
+  return isVoid || supersedes(fork, earlier.fork, judge);
+}
+
 /** The claims with their standing, the best first. */
 export function judgeForks<Fork, Claim extends ForkClaim<Fork>>(
   claims: readonly Claim[],
@@ -100,7 +117,7 @@ export function judgeForks<Fork, Claim extends ForkClaim<Fork>>(
     .map((claim) => ({
       ...claim,
       rivalry: rivalryOf(claim, claims, judge),
-      hasFollowers: [...claim.followers].some((key) => key !== claim.by && isMember(key)),
+      hasFollowers: hasFollowers(claim, isMember),
       // This folder may be an old copy of the fork's author.
       isEntitled: claim.by === self || [claim.by, ...claim.followers].some(mayTakeOver),
       author: standingOf(claim.by),

@@ -3,7 +3,7 @@ import type { ForkAnnouncement, ForkReaction } from '../../../shared/fork-policy
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { type ForkClaim, judgeForks, supersedes } from '../../../shared/recovery/forks.ts';
+import { type ForkClaim, judgeForks, replaces } from '../../../shared/recovery/forks.ts';
 import type { SeenFork } from '../../../shared/recovery/stance.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow } from '../../util/clock.ts';
@@ -91,7 +91,12 @@ export class ForkAnnouncements {
     if (!isByFormerMember && !knownGroup.forkEvidence.isByMember(by, evidence)) return null;
     const earlier = this.#claims.get(by);
     if (earlier !== undefined && bytesEqual(fork.id, earlier.fork.id)) return earlier;
-    if (earlier !== undefined && !supersedes(fork, earlier.fork, FORK_ORDER)) return null;
+    const judge = {
+      ...FORK_ORDER,
+      isMember: (key: PeerKey): boolean => roster.isCurrentMember(key),
+      isRemoved: (key: PeerKey): boolean => roster.excluded.has(key),
+    };
+    if (earlier !== undefined && !replaces(fork, earlier, judge)) return null;
     const sharedTo = lastSharedSeq(lineageOf(knownGroup), lineageOf(fork));
     const since = monotonicNow();
     const claim: Claim = {

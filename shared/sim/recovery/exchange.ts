@@ -2,7 +2,7 @@
 import { RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
 import { isQuorumOfEach } from '../../quorum-view.ts';
-import { supersedes } from '../../recovery/forks.ts';
+import { replaces, supersedes } from '../../recovery/forks.ts';
 import { hasYielded } from '../../recovery/recovery.ts';
 import type { Device, Disk, World } from './device.ts';
 import {
@@ -107,9 +107,14 @@ function readOtherHistory(reader: Device, letter: Letter, world: World): void {
 
 function announce(to: Device, fork: Fork, follower: PeerKey, onChange: () => void): void {
   const { claims } = to.running;
-  for (const earlier of claims.keys()) {
+  const judge = {
+    ...FORK_ORDER,
+    isMember: (key: PeerKey): boolean => isMemberIn(to.roster, key),
+    isRemoved: (key: PeerKey): boolean => to.roster.removed.has(key),
+  };
+  for (const [earlier, followers] of claims) {
     if (earlier.by !== fork.by || earlier === fork) continue;
-    if (!supersedes(fork, earlier, FORK_ORDER)) return;
+    if (!replaces(fork, { by: earlier.by, fork: earlier, followers }, judge)) return;
     claims.delete(earlier);
   }
   const followers = claims.get(fork) ?? new Set([fork.by]);

@@ -29,6 +29,7 @@ test.for([
   ['with typed ids, both sides give up their order', 7_036_908],
   ['with typed ids, nobody is left who has the first entry of the fork', 43_014_946],
   ['a tap covers a member’s later fork that a second member has followed', 28_068_229],
+  ['a removed member’s later fork does not hide the one that others have followed', 44_083_529],
   ['a copy in doubt repeats no decision', 43_984],
   ['a vote of the lost original in another fork raises a new doubt', 8_003_729],
 ])('%s', ([, seed]) => {
