@@ -90,14 +90,16 @@ function hasFollowers<Fork>(
   return [...followers].some((key) => key !== by && isMember(key));
 }
 
-/** A peer keeps one claim for each author: the best, unless that can no longer be followed (R8). */
+/** A peer keeps one claim for each author: the best. Of a removed author, it prefers a fork that a member is in (R8). */
 export function replaces<Fork>(
-  fork: Fork,
-  earlier: Pick<ForkClaim<Fork>, 'by' | 'followers' | 'fork'>,
+  claim: Pick<ForkClaim<Fork>, 'by' | 'followers' | 'fork'>,
+  earlier: typeof claim,
   judge: ForkOrder<Fork> & Pick<ForkJudge<Fork>, 'isMember' | 'isRemoved'>,
 ): boolean {
-  const isVoid = judge.isRemoved(earlier.by) && !hasFollowers(earlier, judge.isMember);
-  return isVoid || supersedes(fork, earlier.fork, judge);
+  const isFollowed = hasFollowers(claim, judge.isMember);
+  const isDecided =
+    judge.isRemoved(claim.by) && isFollowed !== hasFollowers(earlier, judge.isMember);
+  return isDecided ? isFollowed : supersedes(claim.fork, earlier.fork, judge);
 }
 
 /** The claims with their standing, the best first. */

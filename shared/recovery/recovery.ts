@@ -48,6 +48,8 @@ export interface Conflict {
   readonly differs: boolean;
   /** Those of `by` that have since shown that they go on. */
   readonly rivals?: readonly PeerKey[];
+  /** One of `by` had left the group before, so it is an old copy that runs on. */
+  readonly hasReturner?: true;
 }
 
 /** The user has asked for the group's order. */
@@ -57,7 +59,7 @@ export interface Repair {
   readonly cuts: number;
   readonly after: Seq;
   /** Set if other devices would bring back what was cut: they have done so before, or no quorum has stopped them. */
-  readonly wanted?: Pick<Conflict, 'by' | 'seq'>;
+  readonly wanted?: Pick<Conflict, 'by' | 'hasReturner' | 'seq'>;
   /** The ids of the last forks that this peer has left since. */
   readonly left?: readonly string[];
 }
@@ -278,9 +280,13 @@ function onContradicted(state: Recovery, event: Contradiction): Recovery {
   const differs = conflict?.differs === true || isOutvoted;
   const isKnown =
     conflict?.seq === seq && conflict.differs === differs && conflict.by.includes(event.by);
-  return isKnown && doubt === state.doubt
-    ? state
-    : { ...state, doubt, conflict: { ...conflict, seq, by, differs } };
+  if (isKnown && doubt === state.doubt) return state;
+  const hasReturner = status.members.some(({ departed, key }) => key === event.by && departed);
+  return {
+    ...state,
+    doubt,
+    conflict: { ...conflict, seq, by, differs, ...(hasReturner && { hasReturner }) },
+  };
 }
 
 function onAgreed(state: Recovery, { by, isSigned, seq }: Agreement): Recovery {
@@ -374,7 +380,7 @@ export function avoids(
 ): boolean {
   const wanted = runningRepairOf(state, now)?.wanted;
   if (wanted === undefined || commit >= wanted.seq) return false;
-  return !wanted.by.includes(key) && wanted.by.some(isMember);
+  return !wanted.by.includes(key) && (wanted.hasReturner ?? wanted.by.some(isMember));
 }
 
 /**

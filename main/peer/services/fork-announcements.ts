@@ -71,7 +71,7 @@ export class ForkAnnouncements {
   /** Handles the evidence of a fork, from a GONE_ON refusal or a letter. `follower` is its sender, if that is known to be a member. */
   receive(evidence: Uint8Array, follower: PeerKey | null = null): void {
     const known = [...this.#claims.values()].find((claim) => bytesEqual(claim.evidence, evidence));
-    const claim = known ?? this.#add(evidence, follower !== null);
+    const claim = known ?? this.#add(evidence, follower);
     if (claim === null) return;
     this.#heardAt = claim.heardAt = monotonicNow();
     if (follower !== null) {
@@ -81,13 +81,13 @@ export class ForkAnnouncements {
     this.#deps.runner.schedule();
   }
 
-  #add(evidence: Uint8Array, isFromMember: boolean): Claim | null {
+  #add(evidence: Uint8Array, follower: PeerKey | null): Claim | null {
     const { knownGroup, roster } = this.#deps.group;
     const fork = knownGroup && decodeFork(knownGroup, evidence);
     if (knownGroup === null || !fork?.roots.fork) return null;
     const { by, from } = fork.roots.fork;
     // A fork outlives its author's membership.
-    const isByFormerMember = isFromMember && roster.excluded.has(by);
+    const isByFormerMember = follower !== null && roster.excluded.has(by);
     if (!isByFormerMember && !knownGroup.forkEvidence.isByMember(by, evidence)) return null;
     const earlier = this.#claims.get(by);
     if (earlier !== undefined && bytesEqual(fork.id, earlier.fork.id)) return earlier;
@@ -96,7 +96,8 @@ export class ForkAnnouncements {
       isMember: (key: PeerKey): boolean => roster.isCurrentMember(key),
       isRemoved: (key: PeerKey): boolean => roster.excluded.has(key),
     };
-    if (earlier !== undefined && !replaces(fork, earlier, judge)) return null;
+    const followers = new Set(follower === null ? [] : [follower]);
+    if (earlier !== undefined && !replaces({ by, followers, fork }, earlier, judge)) return null;
     const sharedTo = lastSharedSeq(lineageOf(knownGroup), lineageOf(fork));
     const since = monotonicNow();
     const claim: Claim = {
@@ -107,7 +108,7 @@ export class ForkAnnouncements {
       sharedTo,
       since,
       heardAt: since,
-      followers: new Set(),
+      followers,
       reported: null,
     };
     this.#claims.set(by, claim);

@@ -114,7 +114,8 @@ function announce(to: Device, fork: Fork, follower: PeerKey, onChange: () => voi
   };
   for (const [earlier, followers] of claims) {
     if (earlier.by !== fork.by || earlier === fork) continue;
-    if (!replaces(fork, { by: earlier.by, fork: earlier, followers }, judge)) return;
+    const claim = { by: fork.by, fork, followers: new Set([follower]) };
+    if (!replaces(claim, { ...claim, fork: earlier, followers }, judge)) return;
     claims.delete(earlier);
   }
   const followers = claims.get(fork) ?? new Set([fork.by]);

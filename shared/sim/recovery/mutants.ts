@@ -187,6 +187,11 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
       "'removed' && (hasTypedIds || !hasFollowers)",
     ),
   },
+  'void-fork-hides-a-followed-one': {
+    rule: 'R8',
+    seed: 44_083_529,
+    ...mutant('numbers', FORKS, 'return isDecided ? isFollowed :', 'return'),
+  },
   'copy-leads-with-a-found-vote': {
     rule: 'R9',
     seed: 8_029_919,

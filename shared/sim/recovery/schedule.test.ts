@@ -30,6 +30,8 @@ test.for([
   ['with typed ids, nobody is left who has the first entry of the fork', 43_014_946],
   ['a tap covers a member’s later fork that a second member has followed', 28_068_229],
   ['a removed member’s later fork does not hide the one that others have followed', 44_083_529],
+  ['two forks of a removed member do not replace each other for ever', 44_051_591],
+  ['a repair waits for the copy of a member who has left', 44_067_346],
   ['a copy in doubt repeats no decision', 43_984],
   ['a vote of the lost original in another fork raises a new doubt', 8_003_729],
 ])('%s', ([, seed]) => {
