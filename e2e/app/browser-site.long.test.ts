@@ -70,6 +70,7 @@ test('a name and one tap lead to the first message by mailbox, and the page then
   await phone.app.saveScreenshots('browser-joined');
 
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  expect(site.sent.filter(([path]) => path.startsWith('/pictures/'))).toEqual([]);
   const loaded = site.sent.reduce((sum, [, bytes]) => sum + bytes, 0);
   expect(loaded).toBeLessThan(FIRST_LOAD_BYTES_MAX);
   await ada.close();

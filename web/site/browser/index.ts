@@ -14,10 +14,11 @@ else if (lang === 'en' && german !== null && !hasChosenEnglish && prefersGerman(
   location.replace(german.href + location.hash);
 }
 dataset['script'] = 'on';
+// Before the first layout, or a phone would show a computer's page for a moment, and load its picture.
+const system = visitorPlatformOf(navigator);
+dataset['system'] = system ?? 'unknown';
 
 addEventListener('DOMContentLoaded', () => {
-  const system = visitorPlatformOf(navigator);
-  dataset['system'] = system ?? 'unknown';
   const ownDownload = document.querySelector(`.downloads [data-system=${system}]`);
   ownDownload?.classList.add('download-fits');
   ownDownload?.parentElement?.prepend(ownDownload);
