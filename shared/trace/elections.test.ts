@@ -38,3 +38,17 @@ test('a provisional leader that gains a quorum counts as one election', () => {
   expect(others).toEqual([]);
   expect(election).toMatchObject({ cause: began, from: 10, at: 60, stood: [3], established: true });
 });
+
+test('a candidacy that came to nothing is no part of the election after the leader’s crash', () => {
+  const ended = { at: 900, kind: 'ended', peer: 3, how: 'crashed', unsaved: [] } as const;
+  const narrative: readonly NarrativeItem[] = [
+    { at: 60, kind: 'led', peer: 3, isAgain: false, promisedBy: [2], voters: 2 },
+    { at: 70, kind: 'joined', peer: 1 },
+    { at: 80, kind: 'stood', bids: [{ at: 80, peer: 1, asked: [2, 3] }] },
+    ended,
+    { at: 910, kind: 'stood', bids: [{ at: 910, peer: 2, asked: [1] }] },
+    { at: 930, kind: 'led', peer: 2, isAgain: false, promisedBy: [1], voters: 3 },
+  ];
+  const election = electionsIn({ narrative, journeys: [] }, 1_000).at(-1);
+  expect(election).toMatchObject({ cause: ended, from: 900, stood: [2], winner: 2 });
+});

@@ -39,8 +39,11 @@ export function electionsIn(
   let open = emptyElection();
   for (const item of trace.narrative) {
     if (item.at > until) break;
-    addToElection(open, item);
     const last = elections.at(-1);
+    // The leader has outlasted the candidacies so far, so they belong to no election.
+    if (strikes(item, last?.winner) && !open.causes.some((cause) => strikes(cause, last?.winner)))
+      open = emptyElection();
+    addToElection(open, item);
     const end = resultOf(item, last?.winner ?? null);
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
@@ -56,6 +59,10 @@ export function electionsIn(
     open = emptyElection();
   }
   return elections;
+}
+
+function strikes(item: NarrativeItem, peer: PeerId | undefined): boolean {
+  return (item.kind === 'ended' || item.kind === 'froze') && item.peer === peer;
 }
 
 function emptyElection(): OpenElection {
