@@ -216,3 +216,12 @@ test('in a narrow window errors are visible, hints are not clipped, and paired b
     );
   await expect.poll(gap).toBeLessThan(20);
 });
+
+test('a message’s menu stays within a window that shrinks', async () => {
+  await showAt('files', WIDE);
+  const head = page.locator('[data-message] .row-head').last();
+  await head.click({ button: 'right' });
+  await page.getByRole('menu').waitFor();
+  expect((await head.boundingBox()).y).toBeGreaterThan(LARGE_TEXT.height);
+  expect(await faultsAt([{ name: 'small', ...LARGE_TEXT }], page, 'shrunk-menu')).toEqual([]);
+});

@@ -76,9 +76,12 @@ interface VirtualAnchor {
 /** A dummy anchor for touch mode, where a menu is a bottom sheet and ignores its anchor's position. */
 export const SHEET_ANCHOR: VirtualAnchor = { getBoundingClientRect: () => new DOMRect() };
 
+/** It stays within a window that shrinks. */
 export function clickAnchorOf({ clientX, clientY }: MouseEvent): VirtualAnchor {
-  const place = new DOMRect(clientX, clientY, 0, 0);
-  return { getBoundingClientRect: () => place };
+  return {
+    getBoundingClientRect: () =>
+      new DOMRect(Math.min(clientX, innerWidth), Math.min(clientY, innerHeight), 0, 0),
+  };
 }
 
 type Popup =
