@@ -211,6 +211,8 @@ export interface MemberDevice extends PeerInfo {
   readonly uninvited?: true;
   /** Features of the device's app (features.ts); absent if it has none. */
   readonly features?: Features;
+  /** The protocol number that its app was last known to have (protocol-number.ts); absent until it has named one. */
+  readonly protocol?: number;
   /** The inviter; absent for the founder, and until this peer has read the admission. */
   readonly invitedBy?: PersonKey;
   /** The invite or join code used; absent when `invitedBy` is. */
