@@ -1,6 +1,7 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import type { Attachment } from '../../shared/files/attachment.ts';
 import type { PersonKey } from '../../shared/model.ts';
+import { UNNAMED_PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import type { InfoChange } from '../../shared/record/group-info.ts';
@@ -145,7 +146,10 @@ export function payloadFields(payload: Payload): {
     case 'checkpoint':
       return { mailbox: 'checkpoint' };
     case 'features':
-      return { features: payload.features };
+      return {
+        features: payload.features,
+        ...(payload.protocol !== UNNAMED_PROTOCOL && { protocol: payload.protocol }),
+      };
     case 'erased':
     case 'unknown':
     case 'opaque':

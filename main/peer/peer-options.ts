@@ -15,6 +15,7 @@ import {
   type CommandRejection,
   type Seq,
 } from '../../shared/model.ts';
+import { PROTOCOL } from '../../shared/protocol-number.ts';
 import {
   configFor,
   defaultConfig,
@@ -112,6 +113,8 @@ export interface PeerOptions {
   readonly keepFiles?: number | null;
   /** The features to announce; those of this build unless a test overrides them. */
   readonly features?: Features;
+  /** The protocol number; that of this build unless a test overrides it. */
+  readonly protocol?: number;
   /** Opens the data folder; SQLite unless a test passes another store. */
   readonly openStore?: LogStoreOpener;
   /**
@@ -201,6 +204,7 @@ export interface CheckedOptions {
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
   readonly features: Features;
+  readonly protocol: number;
 }
 
 export const DEFAULT_HOST = '127.0.0.1';
@@ -236,6 +240,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
     code,
     dial,
     features: options.features ?? OWN_FEATURES,
+    protocol: options.protocol ?? PROTOCOL,
   });
 }
 

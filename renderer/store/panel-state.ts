@@ -28,7 +28,7 @@ export type LeadReason =
       readonly breaks: number;
       readonly until: number;
     }
-  /** `unexplained`: the status carries no cause. The device is arriving or quitting, or its app is older. */
+  /** `unexplained`: the status carries no cause. The device is arriving or quitting. */
   | { readonly kind: 'no-vote' | 'catching-up' | 'cut-off' | 'unexplained'; readonly id: PeerId };
 
 /** Why nothing becomes final, and whose return would change that. */

@@ -1,7 +1,8 @@
 /** Words a {@link PanelState} for the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 import type { PeerId } from '../../shared/model.ts';
-import { memberWithId, personOf } from '../../shared/persons.ts';
+import { memberWithId, personKeyOf, personOf } from '../../shared/persons.ts';
+import { olderMembersOf } from '../../shared/protocol-number.ts';
 import { formatSince, formatTime } from '../text/dates.ts';
 import { addressesToType } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
@@ -51,7 +52,7 @@ export function describeLead({ label, state, status }: GroupHealth): string {
 /** The line below {@link describeLead}: why that device leads, or for whom the numbers wait. */
 export function describeWhy({ state, status }: Shown, now: number): string {
   if (state.kind === 'led') return describeReason(status, state.reason, state.leader, now);
-  if (state.kind === 'waiting') return describeWait(status, state);
+  if (state.kind === 'waiting') return withOutdated(describeWait(status, state), status, state);
   if (state.kind === 'mailed') return describeMail(status, state, state.numberedAt);
   return state.kind === 'electing' ? t.status.why.electing : '';
 }
@@ -90,7 +91,21 @@ function describeMail(
   const { follow, followAll, lastAt } = t.status.byMail;
   if (numberedAt !== null) return lastAt(formatTime(numberedAt));
   const isOne = needs === 'one' || waitsFor.length < 2;
-  return (isOne ? follow : followAll)(deviceOwnersText(status, waitsFor, isOne ? t.or : t.and));
+  const names = deviceOwnersText(status, waitsFor, isOne ? t.or : t.and);
+  return withOutdated((isOne ? follow : followAll)(names), status, { waitsFor });
+}
+
+/** Adds which of the awaited voters count as away, even while their apps run. */
+function withOutdated(
+  sentence: string,
+  status: PeerStatus,
+  { waitsFor }: Pick<Wait, 'waitsFor'>,
+): string {
+  const devices = olderMembersOf(status).filter(({ key }) => waitsFor.includes(key));
+  if (devices.length === 0) return sentence;
+  const keys = devices.map(({ key }) => key);
+  const people = new Set(devices.map(personKeyOf)).size;
+  return `${sentence} ${t.update.awaited(deviceOwnersText(status, keys), people)}`;
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */

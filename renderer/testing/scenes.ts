@@ -7,6 +7,7 @@ import {
   NOBODY_NEARBY,
 } from '../../shared/ipc/contract.ts';
 import type { JoinFailureCause, MessageId } from '../../shared/model.ts';
+import { PROTOCOL } from '../../shared/protocol-number.ts';
 import { ok } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
@@ -783,6 +784,14 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'joining-too-far': () =>
     joining('own-address', { invited: { inviterName: 'Ben', groupName: 'Lake weekend' } }),
   'joining-strangers': () => joining('other-group'),
+  'joining-needs-update': () =>
+    joining('silent', { needsUpdate: true, hint: t.errors.tooOldThere('Ben Okafor') }),
+  outdated: () => {
+    const protocols = [PROTOCOL, PROTOCOL - 1, PROTOCOL + 1];
+    const members = status().members.map((one, at) => ({ ...one, protocol: protocols[at] }));
+    const peers = [2, 3].map((id) => peer(id, { connected: false }));
+    return talk(14, { status: status({ members, peers, leader: 1, established: false }) });
+  },
   'joining-full': () => joining('silent', { isFull: true }),
   'group-full': () => {
     const silentSince = { [keyOf(4)]: Date.UTC(2025, 2, 12) };

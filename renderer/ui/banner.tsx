@@ -29,6 +29,7 @@ const PRIORITY = [
   'reach',
   'uninformed',
   // Lasting states.
+  'outdated',
   'club-server',
   'lost-vote',
   'old-copy',

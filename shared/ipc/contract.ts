@@ -371,6 +371,8 @@ export type GroupPhase =
       readonly isForbidden?: true;
       /** A member says that the group has no room for another device. */
       readonly isFull?: true;
+      /** This app or a member's must update first; `hint` says which. */
+      readonly needsUpdate?: true;
       readonly preview?: InvitePreview;
       readonly notified?: readonly string[];
       readonly willNotify?: true;

@@ -1,10 +1,11 @@
 /**
  * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
- * The sender's identity key signs these bytes. A later version may append fields.
+ * The sender's identity key signs these bytes. A later version may append fields, and changes none up to the protocol number.
  *
- *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads · protocol 2
  */
 import { type PeerInfo, type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
+import { UNNAMED_PROTOCOL } from '../protocol-number.ts';
 import {
   type PendingReads,
   readPendingReads,
@@ -45,6 +46,17 @@ const CHECKPOINTS_MAX = 16;
 /** An envelope holds one boxed key for each recipient, and counts them in one byte. */
 const RECIPIENTS_MAX = 255;
 const ACK_RANGES_MAX = 1_024;
+
+const NO_PUSHES: PushSection = {
+  canPush: false,
+  at: 0,
+  claimed: [],
+  released: [],
+  pushedTo: [],
+  held: [],
+  subscriptions: [],
+};
+const NO_BLOBS: BlobSection = { has: [], wants: [], triedPointer: 0, pointer: null };
 
 /** A checkpoint signed by a voter. Any member may forward it. */
 export interface SignedCheckpoint extends CheckpointRecord {
@@ -109,11 +121,13 @@ export interface Letter {
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
   readonly welcome: Welcome | null;
-  /** Letters of older apps end here. Each of the following sections is written only after the one before it. */
+  /** A stored letter may end before any of the following fields. An absent section is written as an empty one. */
   readonly push?: PushSection;
   readonly blobs?: BlobSection;
   /** The user's read marks for pending messages, which `receipt.readTo` can't express. Absent if the user's read marks are private. */
   readonly pendingReads?: PendingReads;
+  /** The sender's protocol number. */
+  readonly protocol: number;
 }
 
 export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointRecord): Uint8Array {
@@ -151,16 +165,11 @@ export function encodeLetter(letter: Letter): Uint8Array {
     w.u8(Number(hasHistory));
     writeMemberRows(w, members);
   });
-  writeSections(w, letter);
+  writePushSection(w, letter.push ?? NO_PUSHES);
+  writeBlobSection(w, letter.blobs ?? NO_BLOBS);
+  writePendingReads(w, letter.pendingReads ?? []);
+  w.u16(letter.protocol);
   return w.take();
-}
-
-function writeSections(w: ByteWriter, { blobs, pendingReads, push }: Letter): void {
-  if (push === undefined) return;
-  writePushSection(w, push);
-  if (blobs === undefined) return;
-  writeBlobSection(w, blobs);
-  if (pendingReads !== undefined) writePendingReads(w, pendingReads);
 }
 
 /** Null if malformed. The result's byte fields are views into `bytes`. */
@@ -181,9 +190,14 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
       : null,
     ...(r.remaining > 0 && { push: readPushSection(r) }),
     ...(r.remaining > 0 && { blobs: readBlobSection(r) }),
-    ...(r.remaining > 0 && { pendingReads: readPendingReads(r) }),
+    ...(r.remaining > 0 && unlessEmpty(readPendingReads(r))),
+    protocol: r.remaining > 0 ? r.u16() : UNNAMED_PROTOCOL,
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
+}
+
+function unlessEmpty(pendingReads: PendingReads): Pick<Letter, 'pendingReads'> {
+  return pendingReads.length === 0 ? {} : { pendingReads };
 }
 
 function writeStorageReceipt(w: ByteWriter, receipt: StorageReceipt): void {

@@ -30,10 +30,6 @@ export function lastReadOf(reads: PendingReads, author: PersonKey): MessageId | 
   return reads.find((read) => read.author === prefixOf(author))?.last;
 }
 
-export function pendingReadsBytes(reads: PendingReads): number {
-  return 1 + MARK_BYTES * reads.length;
-}
-
 export function writePendingReads(w: ByteWriter, reads: PendingReads): void {
   w.u8(reads.length);
   for (const { author, last } of reads) {

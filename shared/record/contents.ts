@@ -8,7 +8,7 @@
  *     a reaction            message 16 · is on 1 · emoji
  *     a link preview        message 16 · preview
  *     a reduced picture     message 16 · WebP
- *     features              one bit each 4
+ *     features              one bit each 4 · protocol 2
  *     a hiding              message 16 · is hidden 1
  *     mentions              count 1 · each: key 32 · length 1 · name
  *
@@ -35,6 +35,7 @@ import {
   NAME_BYTES_MAX,
   type Reaction,
 } from '../model.ts';
+import { UNNAMED_PROTOCOL } from '../protocol-number.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../protocol/wire/key.ts';
@@ -181,15 +182,25 @@ export function decodeReducedPicture(content: Uint8Array): ReducedPicture | null
   return isValid ? { message, picture: new Uint8Array(picture) } : null;
 }
 
-export function encodeFeatures(features: Features): Uint8Array {
+/** What a device's app says about itself. */
+export interface AppAnnouncement {
+  readonly features: Features;
+  readonly protocol: number;
+}
+
+export function encodeFeatures({ features, protocol }: AppAnnouncement): Uint8Array {
   writer.reset();
   writer.u32(features);
+  writer.u16(protocol);
   return writer.take();
 }
 
 /** Null if malformed. */
-export function decodeFeatures(content: Uint8Array): { readonly features: Features } | null {
-  return decodeWhole(content, (r) => ({ features: r.u32() }));
+export function decodeFeatures(content: Uint8Array): AppAnnouncement | null {
+  return decodeWhole(content, (r) => ({
+    features: r.u32(),
+    protocol: r.remaining > 0 ? r.u16() : UNNAMED_PROTOCOL,
+  }));
 }
 
 export function encodeHiding({ isHidden, message }: Hiding): Uint8Array {

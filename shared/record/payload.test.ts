@@ -85,7 +85,11 @@ test.each([
     record(HIDING, encodeHiding({ message: ID, isHidden: true })),
     { kind: 'hiding', message: ID, isHidden: true },
   ],
-  [record(FEATURES, encodeFeatures(2 ** 31 + 2)), { kind: 'features', features: 2 ** 31 + 2 }],
+  [
+    record(FEATURES, encodeFeatures({ features: 2 ** 31 + 2, protocol: 7 })),
+    { kind: 'features', features: 2 ** 31 + 2, protocol: 7 },
+  ],
+  [record(FEATURES, Uint8Array.of(0, 0, 0, 6)), { kind: 'features', features: 6, protocol: 4 }],
   [record(TEXT | ERASED, new Uint8Array(16)), { kind: 'erased' }],
 ])('decodes a payload (%#)', (bytes, said) => {
   expect(payloadOf(bytes)).toEqual(said);

@@ -5,7 +5,6 @@
 import type { ReducedPicture } from '../files/attachment.ts';
 import {
   type Edit,
-  type Features,
   firstDeviceOf,
   type Hiding,
   type InviteKey,
@@ -20,6 +19,7 @@ import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import {
   decodeEdit,
+  type AppAnnouncement,
   decodeFeatures,
   decodeFile,
   decodeHiding,
@@ -164,8 +164,8 @@ export type Payload =
   /** Ends the membership of one device. */
   | { readonly kind: 'retirement'; readonly who: PeerKey }
   | ({ readonly kind: 'appointment' } & Appointment)
-  /** Announces the features that the author's app supports. */
-  | { readonly kind: 'features'; readonly features: Features }
+  /** Announces the protocol number and the limitations of the author's app. */
+  | ({ readonly kind: 'features' } & AppAnnouncement)
   /** Names the mailbox's relays, if the author is an admin. */
   | ({ readonly kind: 'mailbox' } & RelayChoice)
   /** Names the file servers, if the author is an admin. */
@@ -260,6 +260,8 @@ export function decodeContent(type: number, content: Uint8Array): Payload {
       return withKind('text', decodeFile(content));
     case types.LIST:
       return withKind('text', decodeList(content));
+    case types.UPDATE_NOTICE:
+      return OPAQUE;
     case types.EDIT:
       return withKind('edit', decodeEdit(content));
     case types.REACTION:

@@ -88,15 +88,15 @@ test("a member's features are the ones that member last announced, even while pe
     () => roster,
   );
   const says = (n: number, author: number, features: number): Message & { seq: number } => {
-    const body = unsigned(FEATURES, encodeFeatures(features));
+    const body = unsigned(FEATURES, encodeFeatures({ features, protocol: 5 }));
     return { ...messageOf(n, author), seq: n, body };
   };
-  expect(state.featuresOf(ada)).toBe(0);
+  expect(state.appOf(ada)).toBeNull();
   expect(state.applyPending(says(1, 1, 6))).toBe(true);
   // This record is forged in Ben's name.
   expect(state.applyFinal(says(3, 2, 6))).toBe(false);
-  expect([state.featuresOf(ada), state.featuresOf(ben)]).toEqual([6, 0]);
+  expect([state.appOf(ada), state.appOf(ben)]).toEqual([{ features: 6, protocol: 5 }, null]);
   state.applyFinal(says(1, 1, 6));
   state.applyFinal(says(4, 1, 2));
-  expect(state.featuresOf(ada)).toBe(2);
+  expect(state.appOf(ada)?.features).toBe(2);
 });

@@ -1,11 +1,10 @@
 /**
- * What members have declared about a group: its name, their names, and their apps' features. Every peer, headless ones too,
+ * What members have declared about a group: its name, their names, and their apps. Every peer, headless ones too,
  * derives it from the control records (record.ts), so peers with the same final messages agree. Pending records apply
  * as well, so that a group without a quorum sees changes at once.
  */
 import {
   type DeviceOrPersonKey,
-  type Features,
   firstDeviceOf,
   type MemberDevice,
   type MessageId,
@@ -14,6 +13,7 @@ import {
   type Seq,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import type { AppAnnouncement } from './contents.ts';
 import { type SignatureCheck, payloadOf } from './payload.ts';
 import { FEATURES } from './record-types.ts';
 import { isControlRecord, recordTypeOf } from './record.ts';
@@ -42,8 +42,7 @@ export class ProfileDirectory {
   /** The last final name that each device has announced. */
   readonly #announced = new Map<PeerKey, string>();
   readonly #persons: () => Persons;
-  /** The features that each member's app has announced. */
-  readonly #features = new Map<PeerKey, Features>();
+  readonly #apps = new Map<PeerKey, AppAnnouncement>();
   /** See {@link nameSeqOf} and {@link joinSeqOf}. */
   readonly #nameSeqs = new Map<DeviceOrPersonKey, Seq>();
   readonly #joinSeqs = new Map<PeerKey, Seq>();
@@ -56,7 +55,7 @@ export class ProfileDirectory {
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(message: Message & { readonly seq: Seq }): boolean {
-    if (this.#trackFeatures(message)) return true;
+    if (this.#trackApp(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     const { name, device } = naming;
@@ -84,7 +83,7 @@ export class ProfileDirectory {
 
   /** Applies a pending message. Returns true if the state may have changed. */
   applyPending(message: Message): boolean {
-    if (this.#trackFeatures(message)) return true;
+    if (this.#trackApp(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     this.#pending.delete(naming.device);
@@ -139,15 +138,15 @@ export class ProfileDirectory {
     this.#joinSeqs.set(key, Math.min(seq, this.joinSeqOf(key) ?? seq));
   }
 
-  /** The features beyond the first release that a member's app supports. Only the member's own announcement counts. */
-  featuresOf(key: PeerKey): Features {
-    return this.#features.get(key) ?? 0;
+  /** What a device has last announced about its app; null if nothing. */
+  appOf(key: PeerKey): AppAnnouncement | null {
+    return this.#apps.get(key) ?? null;
   }
 
-  #trackFeatures(message: Message): boolean {
+  #trackApp(message: Message): boolean {
     const payload = recordTypeOf(message.body) === FEATURES ? payloadOf(message.body) : null;
     if (payload?.kind !== 'features' || !this.#hasValidSignature(message)) return false;
-    this.#features.set(message.author, payload.features);
+    this.#apps.set(message.author, { features: payload.features, protocol: payload.protocol });
     return true;
   }
 

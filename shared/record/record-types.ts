@@ -57,6 +57,11 @@ export const TEXT_WITH_REFERENCES = define(2, 'member');
 export const FILE = define(3, 'member');
 /** A question with options that people can pick (list.ts). */
 export const LIST = define(4, 'member');
+/**
+ * Asks the apps that read no protocol number in letters for an update. It has no content and no effect here; those apps show an unknown
+ * message as a row that calls for a newer Lockstep.
+ */
+export const UPDATE_NOTICE = define(5, 'member', ['bookkeeping']);
 
 // Types 32 to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that does
 // not know them.
@@ -101,7 +106,7 @@ export const REVOCATION = define(70, 'custom', ['membership', 'wall-time']);
 export const REMOVAL = define(71, 'custom', ['membership', 'wall-time', 'catch-up', 'welcome']);
 /** Grants or revokes admin rights. */
 export const APPOINTMENT = define(72, 'custom', ['membership', 'catch-up', 'welcome']);
-/** Announces the features that the author's app supports (features.ts): four bytes. */
+/** Announces the protocol number and the limitations of the author's app (contents.ts). */
 export const FEATURES = define(73, 'member', ['bookkeeping']);
 /**
  * An admin hides or unhides a message. Its bytes stay: only the author can have them erased, and every peer rejects an

@@ -1,8 +1,8 @@
 /** The people whom one of the user's invites has turned away, and what the user has done about them. */
 import type { InviteKey, PeerKey } from '../model.ts';
 
-/** The invite was used up or had expired, the mailbox was full, or the joining peer asked by mail with an app that is too old for the group. */
-export const TURNED_AWAY_REASONS = ['used', 'expired', 'full', 'too-old'] as const;
+/** The invite was used up or had expired, the mailbox was full, or the joining peer's app has a lower or a higher protocol number. */
+export const TURNED_AWAY_REASONS = ['used', 'expired', 'full', 'too-old', 'too-new'] as const;
 
 /** A joining peer that was not admitted. */
 export interface TurnedAway {

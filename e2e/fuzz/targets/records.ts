@@ -4,6 +4,7 @@
  */
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
+import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 import { encodeInfoChange, encodePicture } from '../../../shared/record/group-info.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -169,7 +170,7 @@ export function records(): FuzzTarget {
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview: bare })),
     record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.thumbnail })),
-    record(FEATURES, encodeFeatures(6)),
+    record(FEATURES, encodeFeatures({ features: 6, protocol: 5 })),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
     ...[REPLACEMENT, HEIR_CLAIM, INHERITANCE].map((type) => record(type, encodeKey(keyOf(2)))),
     record(
@@ -334,7 +335,7 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
     case 'checkpoint':
       return encodeCheckpointRecord(payload);
     case 'features':
-      return encodeFeatures(payload.features);
+      return payload.protocol === UNNAMED_PROTOCOL ? null : encodeFeatures(payload);
     case 'group-info':
       return encodeInfoChange(payload.change);
     case 'member-picture':

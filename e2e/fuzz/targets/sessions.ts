@@ -23,7 +23,6 @@ import {
   PONG_FRAME,
   proofFrame,
   refuseFrame,
-  VERSIONS,
   CONFIRM_FRAME,
 } from '../../../main/peer/network/connection/handshake.ts';
 import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
@@ -33,6 +32,7 @@ import type { Credentials } from '../../../main/peer/network/connection/credenti
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
 import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts';
 import { relayFrame, CircuitRelay } from '../../../main/peer/network/circuit-relay.ts';
+import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import { encodeEphemeral } from '../../../shared/protocol/ephemeral.ts';
 import type { Random } from '../../../shared/util/random.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
@@ -70,7 +70,7 @@ const others: readonly Credentials[] = [
 
 function helloOf(publicKey: string): Hello {
   return {
-    versions: VERSIONS,
+    protocol: PROTOCOL,
     features: 0,
     groupId: new Uint8Array(16).fill(2),
     id: 2,

@@ -207,7 +207,7 @@ export class EntryFormatter {
       case 'checkpoint':
         return ' vouched for a new voter';
       case 'features':
-        return ' told the group what their Lockstep can read';
+        return ' told the group which Lockstep they have';
       case 'unknown':
         return ' sent something that needs a newer Lockstep';
       case 'opaque':

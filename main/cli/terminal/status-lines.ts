@@ -1,6 +1,7 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
 import type { MemberDevice, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { defaultNameOf, displayNamesOf, plainName } from '../../../shared/names.ts';
+import { newerMembersOf, olderMembersOf } from '../../../shared/protocol-number.ts';
 import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { dhtKeyOf, formatAddress, parseAddressList } from '../../util/addresses.ts';
@@ -14,6 +15,7 @@ export function statusLines(status: PeerStatus): readonly string[] {
     `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
     `final up to ${commit}, ${pendingCount} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
     ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, labelOf)]),
+    ...updateLines(status, labelOf),
     ...(status.diverged
       ? ['this peer has stopped: its history differs; /use-group-order repairs it']
       : []),
@@ -83,6 +85,17 @@ function peerLabeller({ members }: PeerStatus): (id: PeerId) => string {
 }
 
 /** Whether there is a quorum and, if not, which peers are needed for one. */
+function updateLines(status: PeerStatus, labelOf: (id: PeerId) => string): readonly string[] {
+  return [
+    ...olderMembersOf(status).map(
+      ({ id }) => `peer ${labelOf(id)} must update Lockstep, and counts as away until then`,
+    ),
+    ...newerMembersOf(status).map(
+      ({ id }) => `peer ${labelOf(id)} has a newer Lockstep: update this one`,
+    ),
+  ];
+}
+
 function quorumOf(status: PeerStatus): string {
   if (status.established) return 'a quorum is up';
   if (status.stale === true) {

@@ -23,7 +23,7 @@ import {
   type GroupOffer,
   notesWithOffers,
 } from './device-note.ts';
-import { type Pairing, PAIRING_MS } from './pairing.ts';
+import { endsPairing, type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** Timeout for the new device's acknowledgement of its groups. By mail, the acknowledgement takes several seconds. */
 const ACKNOWLEDGEMENT_TIMEOUT_MS = 2 * 60_000;
@@ -65,7 +65,8 @@ export class PairingInitiator {
       inviteLink: null,
       usesNatTraversal: reach.usesNatTraversal,
       onEvent: (event) => {
-        if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));
+        if (event.kind === 'error' && endsPairing(event.error))
+          this.#fail(rejectionText(event.error));
       },
       onNote: (note, author) => this.#onNote(note, author),
     });

@@ -18,7 +18,7 @@ import { Alarm, wallNow } from '../../util/clock.ts';
 import { rejectionText } from '../error-text.ts';
 import { copiedLinksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
-import { type Pairing, PAIRING_MS } from './pairing.ts';
+import { endsPairing, type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** Timeout for the other device's confirmation number; tripled if the pairing goes through the mailbox. */
 const CONFIRMATION_TIMEOUT_MS = 10_000;
@@ -113,7 +113,7 @@ export class PairingResponder {
     if (view?.kind !== 'waiting') return;
     if (event.kind === 'ready')
       void this.#deps.pairing.send({ kind: 'hello', device }, this.#initiatorKey);
-    else if (event.kind === 'error' && event.error.fatal) this.#onError(event.error);
+    else if (event.kind === 'error' && endsPairing(event.error)) this.#onError(event.error);
     else if (event.kind === 'status' && view.number !== null) {
       const { mailbox, peers } = event.status;
       const seemsUnreachable = mailbox === undefined && !peers.some(({ connected }) => connected);

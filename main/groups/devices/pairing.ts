@@ -26,6 +26,11 @@ const NO_INVITES: InviteStore = {
   newest: () => Promise.resolve([]),
 };
 
+/** A pairing has no other member who could admit the new device, so it does not wait for an update. */
+export function endsPairing({ code, fatal }: PeerError): boolean {
+  return fatal || code === 'VERSION';
+}
+
 export interface PairingOptions {
   /** The invite to join with; null founds the pairing group. */
   readonly inviteLink: string | null;

@@ -16,7 +16,7 @@ type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
 type Obstacle = Pick<
   JoiningPhase,
-  'hint' | 'joinFailure' | 'isLocalProblem' | 'isForbidden' | 'isFull'
+  'hint' | 'joinFailure' | 'isLocalProblem' | 'isForbidden' | 'isFull' | 'needsUpdate'
 >;
 
 export class JoinProgress {
@@ -71,6 +71,10 @@ export class JoinProgress {
     if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
     if (error.code === 'GROUP_FULL') {
       this.#refusal = { hint: null, isFull: true };
+      return true;
+    }
+    if (error.code === 'VERSION') {
+      this.#refusal = { hint: warningText(error), needsUpdate: true };
       return true;
     }
     if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;

@@ -3,10 +3,9 @@
  * quorum a peer is accepted once its admission commits, so a single-use invite admits exactly one peer. Without a quorum it is
  * accepted provisionally, and the admission is validated again when it commits.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { hasLearnerFlag } from '../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
-import { type Features, isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -61,6 +60,7 @@ export type ReadonlyRoster = Omit<Roster, `apply${string}`>;
 
 export interface AdmissionDeps {
   readonly roster: ReadonlyRoster;
+  readonly protocol: number;
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
   readonly leads: () => boolean;
@@ -70,8 +70,8 @@ export interface AdmissionDeps {
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
   /** Writes a record; resolves once it is durable, with false if it was rejected. */
   readonly writeRecord: (type: number, content: Uint8Array, sentAt?: number) => Promise<boolean>;
-  /** A joining peer was refused on its connection; `name` is from its HELLO. */
-  readonly onTurnedAway: (admission: Admission, name: string) => void;
+  /** A joining peer was refused on its connection; `name` and `protocol` are from its HELLO. */
+  readonly onTurnedAway: (admission: Admission, name: string, protocol: number) => void;
 }
 
 export class AdmissionControl {
@@ -92,21 +92,6 @@ export class AdmissionControl {
     this.#group = group;
     this.#deps = deps;
     this.#roster = deps.roster;
-  }
-
-  /** Whether an app with these features would show other members or other seats than the others. It can't join then. */
-  isTooOld(features: Features): boolean {
-    if (!hasFeature(features, FEATURE.devices) && this.#requiresMultiDevice) return true;
-    return !hasFeature(features, FEATURE.people) && this.#roster.heirs.size > 0;
-  }
-
-  /** Whether the group has a linked device or a usable device invite. */
-  get #requiresMultiDevice(): boolean {
-    if (this.#roster.hasLinkedDevices) return true;
-    const invites = [...this.#roster.invites.values()];
-    return invites.some(
-      (invite) => invite.device !== undefined && isInviteUsable(invite, wallNow()),
-    );
   }
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
@@ -145,11 +130,15 @@ export class AdmissionControl {
     if (removed !== null || this.#roster.isAuthorisedByFinalLog(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
-      // Don't write the admission of a peer that is about to be refused: it needs its invite to reconnect under another id.
-      const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
-      if (needsAnotherId && this.#roster.admissionProblem(admission, wallNow()) === null)
-        return null;
-      return this.#admitOnce(remote, admission);
+      const isOtherProtocol = remote.protocol !== this.#deps.protocol;
+      // Don't write the admission of a peer that is about to be refused: it needs its invite to return with another id, or after an update.
+      const mustReturn =
+        admission !== null &&
+        (isOtherProtocol || this.#deps.wouldBeRefused(peer)) &&
+        this.#roster.admissionProblem(admission, wallNow()) === null;
+      if (!mustReturn) return this.#admitOnce(remote, admission);
+      if (isOtherProtocol) this.#deps.onTurnedAway(admission, peer.name, remote.protocol);
+      return null;
     }
     if (this.#roster.isAuthorised(key)) return null;
     const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
@@ -363,7 +352,7 @@ export class AdmissionControl {
   ): Promise<Refusal | null> {
     const joinerKey = remote.peer.key;
     const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
-      this.#deps.onTurnedAway(refused, remote.peer.name);
+      this.#deps.onTurnedAway(refused, remote.peer.name, remote.protocol);
       return this.#refusalWithEvidence(problem, refused);
     };
     // Another member may just have admitted it.
@@ -372,7 +361,7 @@ export class AdmissionControl {
       const problem = this.#roster.admissionProblem(admission, at);
       if (problem !== null) return refuse(problem, admission);
       if (this.#lacksRoomFor(admission)) {
-        this.#deps.onTurnedAway(admission, remote.peer.name);
+        this.#deps.onTurnedAway(admission, remote.peer.name, remote.protocol);
         return GROUP_FULL_REFUSAL;
       }
       if (!this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;

@@ -1,6 +1,6 @@
 /**
  * Collects the joining peers that were refused because one of this user's invites was expired or used up, the mailbox was
- * full, or their app was too old. They are reported in the status, and the app stores them.
+ * full, or their app has another protocol number. They are reported in the status, and the app stores them.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
@@ -14,6 +14,7 @@ import { verifySignature } from '../keys/identity.ts';
 import type { ReadonlyRoster } from './admission-control.ts';
 
 export interface TurnedAwayLogDeps {
+  readonly protocol: () => number;
   readonly roster: () => ReadonlyRoster;
   readonly isSelfPerson: (key: PeerKey) => boolean;
   readonly isMailboxFull: () => boolean;
@@ -34,18 +35,25 @@ export class TurnedAwayLog {
   }
 
   /** Call it for every refused admission; `name` must be authenticated by the key `admission.joiner`. */
-  track(admission: Admission, name: string, isTooOld = false): void {
+  track(admission: Admission, name: string, protocol: number): void {
     const roster = this.#deps.roster();
     if (!this.#isOwnInvitation(roster, admission)) return;
     const problem = roster.unverifiedAdmissionProblem(admission, wallNow());
     if (problem !== null && problem !== 'used' && problem !== 'expired') return;
-    const why = isTooOld ? 'too-old' : (problem ?? (this.#deps.isMailboxFull() ? 'full' : null));
+    const why = problem ?? this.#obstacleFor(protocol);
     if (why === null) return;
     const guest: TurnedAway = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
     if (!isWorthAdding(this.#all, guest) || !verifyAdmission(admission, verifySignature)) return;
     this.#all = ofLatestInvites([...this.#all, guest]);
     this.#deps.onChange();
+  }
+
+  /** What keeps out a peer whose invite is valid. */
+  #obstacleFor(protocol: number): TurnedAway['why'] | null {
+    const own = this.#deps.protocol();
+    if (protocol !== own) return protocol < own ? 'too-old' : 'too-new';
+    return this.#deps.isMailboxFull() ? 'full' : null;
   }
 
   /**

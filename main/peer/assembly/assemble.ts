@@ -154,7 +154,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...runtimeParts,
     inviteStore,
     isMailboxFull: () => directories.mail.isFull(group.roster),
-    onTurnedAway: () => status.invalidate(),
+    protocol: checkedOptions.protocol,
+    onStatusChange: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalAfterHandshake(peer) !== null,
   });
   const authoriser = new ConnectionAuthoriser({ ...runtimeParts, group });

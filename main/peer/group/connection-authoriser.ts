@@ -17,17 +17,8 @@ export interface ConnectionAuthoriserDeps extends Pick<
   readonly group: GroupState;
 }
 
-const OUTDATED_MAX = 1_000;
-
-const LACKS_FEATURE: Refusal = {
-  code: 'TOO_OLD',
-  message: 'people in this group have several devices or a new one, which this app does not know',
-};
-
 export class ConnectionAuthoriser {
   readonly #deps: ConnectionAuthoriserDeps;
-  /** Joining peers whose last HELLO lacked a feature that the group needs. */
-  readonly #outdatedPeers = new Set<PeerKey>();
 
   constructor(deps: ConnectionAuthoriserDeps) {
     this.#deps = deps;
@@ -51,8 +42,9 @@ export class ConnectionAuthoriser {
   /** Authorises an authenticated peer; null accepts the connection. */
   authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { features = 0, peer } = remote;
-    const control = this.#deps.group.admissionControl;
-    this.#trackOutdated(peer.key, features);
+    const { group } = this.#deps;
+    const control = group.admissionControl;
+    if (group.roster.isAuthorised(peer.key)) group.trackProtocol(peer.key, remote.protocol);
     const hasYielded = hasStoppedFlag(features);
     this.#deps.recovery.dispatch({ kind: 'heard', by: peer.key, hasYielded });
     const ban = hasLearnerFlag(features) ? this.refusalIfBrowsersForbidden(peer.key) : null;
@@ -62,9 +54,8 @@ export class ConnectionAuthoriser {
     );
   }
 
-  /** The last check of a handshake: refuses an app that is too old, a device that a repair avoids, a taken id, and a promise that was rolled back. */
+  /** The last check of a handshake: refuses a device that a repair avoids, a taken id, and a promise that was rolled back. */
   refusalAfterHandshake(peer: ConnectedPeer): Refusal | null {
-    if (this.#outdatedPeers.has(peer.key)) return LACKS_FEATURE;
     const { group, recovery, runner } = this.#deps;
     if (recovery.avoids(peer.key, runner.commitIndex, group.roster)) return WAIT;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
@@ -72,21 +63,6 @@ export class ConnectionAuthoriser {
 
   refusalIfBrowsersForbidden(key: PeerKey): Refusal | null {
     return this.#deps.group.isForbiddenIfBrowser(key) ? BROWSERS_FORBIDDEN_REFUSAL : null;
-  }
-
-  /**
-   * Records whether a joining peer's app is too old. {@link refusalAfterHandshake} refuses it later, once this peer has authenticated itself, because
-   * the joining peer does not show the reason of an unauthenticated refusal.
-   */
-  #trackOutdated(key: PeerKey, features: number): void {
-    const { admissionControl, roster } = this.#deps.group;
-    if (roster.isAuthorised(key) || admissionControl?.isTooOld(features) !== true) {
-      this.#outdatedPeers.delete(key);
-      return;
-    }
-    // Bound the set, because any holder of an invite can connect with any number of keys.
-    if (this.#outdatedPeers.size >= OUTDATED_MAX) this.#outdatedPeers.clear();
-    this.#outdatedPeers.add(key);
   }
 
   isMemberBySignatures(remote: AuthenticatedPeer): boolean {

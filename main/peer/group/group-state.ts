@@ -43,7 +43,9 @@ export interface GroupStateDeps extends Pick<
 > {
   readonly inviteStore: InviteStore;
   readonly isMailboxFull: () => boolean;
-  readonly onTurnedAway: () => void;
+  readonly protocol: number;
+  /** A joining peer was turned away, or a member has named another protocol number. */
+  readonly onStatusChange: () => void;
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
 }
 
@@ -65,7 +67,8 @@ export class GroupState {
     roster: () => this.roster,
     isSelfPerson: (key) => this.isSelfPerson(key),
     isMailboxFull: () => this.#deps.isMailboxFull(),
-    onChange: () => this.#deps.onTurnedAway(),
+    protocol: () => this.#deps.protocol,
+    onChange: () => this.#deps.onStatusChange(),
   });
   readonly #deps: GroupStateDeps;
   #knownGroup: KnownGroup | null = null;
@@ -73,6 +76,7 @@ export class GroupState {
   #firstEntryHash: Uint8Array | null = null;
   #founderId: PeerId | null = null;
   #joinCredentials: Credentials | null = null;
+  readonly #protocols = new Map<PeerKey, number>();
 
   constructor(deps: GroupStateDeps) {
     this.#deps = deps;
@@ -82,6 +86,22 @@ export class GroupState {
     const joinCredentials = decodeCredentials(stored.credentials);
     if (joinCredentials.ok) this.#joinCredentials = joinCredentials.value;
     this.initialise(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
+  }
+
+  /** This peer's protocol number. */
+  get protocol(): number {
+    return this.#deps.protocol;
+  }
+
+  /** The highest protocol number in a member's HELLOs and letters; 0 if there were none. */
+  protocolOf(key: PeerKey): number {
+    return key === this.self ? this.protocol : (this.#protocols.get(key) ?? 0);
+  }
+
+  trackProtocol(member: PeerKey, protocol: number): void {
+    if (protocol <= this.protocolOf(member)) return;
+    this.#protocols.set(member, protocol);
+    this.#deps.onStatusChange();
   }
 
   /** Null until the peer has founded, resumed or joined a group. */
@@ -250,7 +270,8 @@ export class GroupState {
       isMailboxFull: this.#deps.isMailboxFull,
       wouldBeRefused: this.#deps.wouldBeRefused,
       writeRecord: (type, content, sentAt) => outbox.sendWithoutEvent(type, content, sentAt),
-      onTurnedAway: (admission, name) => this.turnedAway.track(admission, name),
+      protocol: this.#deps.protocol,
+      onTurnedAway: (admission, name, protocol) => this.turnedAway.track(admission, name, protocol),
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);
     const verifier = new RecordVerifier(group.origin);

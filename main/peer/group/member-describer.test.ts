@@ -25,7 +25,13 @@ function olgas(
     heirs: new Map(),
     heirClaimOf: () => undefined,
   };
-  const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
+  const group = {
+    self: keyOf(1),
+    personOf,
+    roster,
+    learners: { has: () => isLearner },
+    protocolOf: () => 0,
+  };
   const directories = new Directories(group);
   const memberDescriber = new MemberDescriber({
     directories,

@@ -70,6 +70,7 @@ export class MemberDescriber {
       : null;
     const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
     const features = this.#featuresOf(key);
+    const protocol = Math.max(group.protocolOf(key), profiles.appOf(key)?.protocol ?? 0);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     const foundedAs = key === group.knownGroup?.roots.founder ? group.founderId : null;
     return {
@@ -81,6 +82,7 @@ export class MemberDescriber {
       ...profiles.seniorityOf(person),
       ...(joinSeq !== null && { joinSeq }),
       ...(features !== 0 && { features }),
+      ...(protocol !== 0 && { protocol }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
       ...(!isConnected &&
@@ -92,7 +94,7 @@ export class MemberDescriber {
   peopleWithoutInheritance(members: readonly MemberDevice[]): readonly PersonKey[] {
     const { directories, onlinePeers } = this.#deps;
     const hasAnnounced = ({ key }: MemberDevice): boolean =>
-      onlinePeers.featuresOf(key) !== undefined || directories.profiles.featuresOf(key) !== 0;
+      onlinePeers.featuresOf(key) !== undefined || directories.profiles.appOf(key) !== null;
     return [
       ...new Set(membersWithout(FEATURE.people, members).filter(hasAnnounced).map(personKeyOf)),
     ];
@@ -106,7 +108,7 @@ export class MemberDescriber {
     // An older app writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
     // status imply `FEATURES_OF_MAIL_APPS`.
     const isMailCapable = directories.mail.hasKeys(key) || this.isLearner(key);
-    return directories.profiles.featuresOf(key) || (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
+    return directories.profiles.appOf(key)?.features ?? (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {

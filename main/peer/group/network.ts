@@ -207,6 +207,7 @@ export class PeerNetwork {
             ? options.onInviteRequest(requester)
             : err('closed'),
         handlers: this.#handlers(),
+        protocol: checkedOptions.protocol,
         features: this.isLearner ? asLearner(features) : features,
         hasStopped: () => hasYielded(this.#deps.recovery.current, runner.commitIndex, wallNow()),
         frames: this.#deps.events().frames,

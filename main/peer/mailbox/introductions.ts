@@ -119,7 +119,7 @@ export class Introductions {
 
   /** Introductions have no feature of their own. The first release that reads them is the first with this one. */
   #readsIntroductions(device: PeerKey): boolean {
-    return hasFeature(this.#deps.directories.profiles.featuresOf(device), FEATURE.people);
+    return hasFeature(this.#deps.directories.profiles.appOf(device)?.features ?? 0, FEATURE.people);
   }
 
   #start(device: MailDevice): void {

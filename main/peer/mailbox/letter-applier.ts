@@ -76,8 +76,14 @@ export class LetterApplier {
   }
 
   /** The caller has authenticated the senders. */
-  async apply(received: readonly ReceivedLetter[]): Promise<void> {
-    const { accessEnforcer, group, mailedLog } = this.#deps;
+  async apply(all: readonly ReceivedLetter[]): Promise<void> {
+    const { accessEnforcer, group, mailedLog, mailStore } = this.#deps;
+    // This app might come to another result from a newer app's letter. After its update it asks for what it has skipped.
+    const received = all.filter(({ letter }) => letter.protocol <= group.protocol);
+    for (const { protocol, sender } of all.map(({ letter }) => letter)) {
+      group.trackProtocol(sender.key, protocol);
+      mailStore.trackProtocol(sender.key, protocol);
+    }
     const valid = received
       .flatMap((mail) => this.#inOwnFork(mail) ?? [])
       .filter(({ letter }) => this.#isWithinRate(letter) && this.#isIntact(letter));

@@ -10,7 +10,6 @@ import {
 import type { PlannerDecision, PlannerInput } from '../../../shared/mailbox/planner.ts';
 import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
@@ -107,6 +106,7 @@ export class LetterComposer {
       fork: current.roots.fork === null ? new Uint8Array(0) : current.forkEvidence.encode(),
       welcome: null,
       ...(pendingReads && { pendingReads }),
+      protocol: group.protocol,
     };
     const trailing = history.trailingEntries().slice(-TRAILING_ENTRIES_MAX);
     await Promise.all([runner.whenDurable(), detachedMessages.flush()]);
@@ -158,8 +158,7 @@ export class LetterComposer {
       LETTER_OVERHEAD +
       encodeLetter(blank).length +
       SEGMENT_OVERHEAD +
-      (blank.pendingReads === undefined ? 0 : pendingReadsBytes(blank.pendingReads)) +
-      (topology.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
+      (topology.fileServers.length > 0 ? BLOB_LISTS_BYTES : 0) +
       PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
@@ -218,8 +217,7 @@ export class LetterComposer {
 const SEGMENT_OVERHEAD = 272;
 /** Bytes per device in a push section, which may list the device in `pushedTo` and its subscription in `held`. */
 const PUSH_BYTES_EACH = 8;
-const EMPTY_BLOB_SECTION_BYTES = 9;
-const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);
+const BLOB_LISTS_BYTES = 4 * (HAS_MAX + WANTS_MAX);
 
 /**
  * Erases the content of deleted pending messages, which the replica keeps until they are final, so that no letter reposts it. A deletion

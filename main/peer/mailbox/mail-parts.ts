@@ -1,4 +1,5 @@
 /** Builds the parts of a running mailbox, and connects them. `RunningMailbox` decides when each of them acts. */
+import type { PeerError } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { Greetings } from '../commands/greetings.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
@@ -210,11 +211,9 @@ function assembleAdmission(
       if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
     },
     onBrowserBanned: () => bans.post(),
-    onTooOld: ({ admission, keys }) =>
-      common.group.turnedAway.track(admission, keys.member.name, true),
-    onTurnedAway: (request, isFull) => {
-      refusals.add(request.admission, request.groupId, isFull);
-      common.group.turnedAway.track(request.admission, request.keys.member.name);
+    onTurnedAway: (request, why) => {
+      refusals.add(request, request.groupId, why);
+      common.group.turnedAway.track(request.admission, request.keys.member.name, request.protocol);
     },
   });
   const previewPoster = new InvitePreviewPoster({
@@ -234,7 +233,8 @@ export function joinerOf(
 ): MailJoiner | null {
   const stage = context.topology.relays.length === 0 ? joinStageOf(deps) : null;
   const { joinPushes } = context.pushSender;
-  return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
+  const onWarning = (error: PeerError): void => deps.lifecycle.emit({ kind: 'error', error });
+  return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, onWarning, stage });
 }
 
 function joinStageOf(deps: RunningMailboxDeps): JoinStage | null {

@@ -20,6 +20,7 @@ import {
   stateAfterFork,
 } from '../../../shared/mailbox/state.ts';
 import type { InviteKey, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
+import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import {
   fromFormat,
@@ -83,8 +84,8 @@ const STATE = v.object({
     v.object({
       relays: v.array(v.string()),
       requestedAt: count,
-      /** The features that the posted request names. */
-      features: v.optional(count),
+      /** The protocol number that the posted request names. */
+      protocol: v.optional(count),
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
       isFull: v.optional(v.literal(true)),
@@ -106,6 +107,12 @@ const STATE = v.object({
   invitedTo: v.optional(v.record(key, hex), () => ({})),
   /** For each excluded device that this one has told so, when a member last did. */
   toldAt: v.optional(v.record(key, count), () => ({})),
+  /** The protocol number of the app that has last read the mail. */
+  protocol: v.optional(count, UNNAMED_PROTOCOL),
+  /** This device has written the group's UPDATE_NOTICE. */
+  hasAskedToUpdate: v.optional(v.boolean(), false),
+  /** The highest protocol number in each device's letters. */
+  protocols: v.optional(v.record(key, count), () => ({})),
 });
 
 /** Maps field names of the state, a member and a deposit to their keys in the file, which released versions read. */
@@ -166,6 +173,9 @@ function fresh(groupId: string): MailData {
     isUnconfirmed: false,
     invitedTo: {},
     toldAt: {},
+    protocol: 0,
+    protocols: {},
+    hasAskedToUpdate: false,
   };
 }
 
@@ -323,6 +333,24 @@ export class MailStore {
   /** The tag under which a device awaits its welcome. */
   welcomeTagFor({ box, member }: MailDevice): string {
     return welcomeTagOf(bytesOfHex(this.#data.invitedTo[member.key] ?? this.#data.group), box);
+  }
+
+  trackProtocol(device: PeerKey, protocol: number): void {
+    const { protocols } = this.#data;
+    if (protocol > (protocols[device] ?? 0))
+      this.#update({ protocols: { ...protocols, [device]: protocol } });
+  }
+
+  trackAskedToUpdate(): void {
+    this.#update({ hasAskedToUpdate: true });
+  }
+
+  /** Call with this app's protocol number. After an update it asks for the letters that the earlier app could not apply. */
+  readAs(protocol: number): void {
+    const before = this.#data.protocol;
+    this.#data.protocol = protocol;
+    const hasReadMail = Object.keys(this.#data.cursors).length > 0;
+    if (before < protocol && hasReadMail) this.requireReceipt('refill');
   }
 
   trackTold(device: PeerKey, at: number): void {

@@ -138,7 +138,7 @@ export class MailTopology {
       [...group.roster.excluded].some(
         ([key, removal]) =>
           (key === group.knownGroup?.roots.founder || group.roster.appointedAt(key) > 0) &&
-          hasFeature(directories.profiles.featuresOf(key), LIMITATION.oneGroup) &&
+          hasFeature(directories.profiles.appOf(key)?.features ?? 0, LIMITATION.oneGroup) &&
           by.some(({ sentAt }) => sentAt <= removal.sentAt),
       )
     );

@@ -23,6 +23,7 @@ import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
+import { writeUpdateNoticeIfFirst } from './update-notice.ts';
 import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
@@ -164,6 +165,7 @@ export class MailboxLifecycle {
     this.#releaseReplica();
     if (this.#isFetching && this.#mailStore?.hasReadRelay === true) {
       this.#isFetching = false;
+      writeUpdateNoticeIfFirst(this.#deps, this.#mailStore);
       this.#context.onChange();
     }
     if (this.#deps.recovery.current.doubt !== null) this.#deps.runner.schedule();
@@ -193,6 +195,9 @@ export class MailboxLifecycle {
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
     this.#mailStore ??= mailStore;
+    this.#mailStore.readAs(group.protocol);
+    for (const [device, protocol] of Object.entries(mailStore.data.protocols))
+      group.trackProtocol(device, protocol);
     return this.#mailStore;
   }
 

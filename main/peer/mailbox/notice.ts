@@ -50,6 +50,7 @@ export function sealNotice(
     messages: records.map(messageOf),
     fork: new Uint8Array(0),
     welcome: null,
+    protocol: group.protocol,
   };
   const capacity = envelopeCapacity(boxes.length);
   const [content, ...overflow] = fragmentsOf(notice, keys.identity, capacity);

@@ -2,6 +2,7 @@
  * The `ConnectionManager` contract over TCP, and what needs real sockets: malformed input, idle and half-open connections,
  * network cuts and slow readers.
  */
+import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { formatAddress } from '../../util/addresses.ts';
@@ -10,13 +11,7 @@ import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
 import { ConnectionManager } from './connection-manager.ts';
 import { FRAME_HEADER_BYTES, writeFrameHeader } from './connection/frame-codec.ts';
-import {
-  FRAME,
-  helloFrame,
-  type ProofContent,
-  VERSIONS,
-  CONFIRM_FRAME,
-} from './connection/handshake.ts';
+import { FRAME, helloFrame, type ProofContent, CONFIRM_FRAME } from './connection/handshake.ts';
 import {
   fullMessage,
   describeConnectionsContract,
@@ -268,10 +263,9 @@ describe('a client that knows the group id', () => {
     'and whose protocol version differs by %d is refused, and the owner is notified',
     async (by, code) => {
       const a = await listening({ id: 1 });
-      const version = VERSIONS.highest + by;
       const other = await raw(a, {
         id: 2,
-        hello: { versions: { lowest: version, highest: version } },
+        hello: { protocol: PROTOCOL + by },
       });
       await other.prove();
       expect(await other.outcome()).toBe(code);

@@ -39,8 +39,7 @@ import {
   type Hello,
   JOINING_REFUSAL,
   type HandshakeSide,
-  VERSIONS,
-  versionRefusal,
+  protocolRefusal,
 } from './connection/handshake.ts';
 import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
 import {
@@ -353,7 +352,7 @@ export class ConnectionManager {
   #hello(): Hello {
     const { features, hasStopped, self, nonce, promised } = this.#deps;
     return {
-      versions: VERSIONS,
+      protocol: this.#deps.protocol,
       features: hasStopped?.() === true ? asStopped(features) : features,
       groupId: this.#group?.id ?? null,
       id: self.id,
@@ -408,8 +407,9 @@ export class ConnectionManager {
     const { credentials, features, hello, knock, peer } = connection;
     const remoteGroupId = hello?.groupId ?? null;
     const groupId = this.#group?.id ?? remoteGroupId;
-    if (credentials === null || groupId === null || knock === null || peer === null) return null;
-    return { peer, credentials, features, knock, groupId, remoteGroupId };
+    if (credentials === null || groupId === null || knock === null) return null;
+    if (hello === null || peer === null) return null;
+    return { peer, credentials, features, protocol: hello.protocol, knock, groupId, remoteGroupId };
   }
 
   /**
@@ -436,12 +436,13 @@ export class ConnectionManager {
     await this.#confirmOrRefuse(connection);
   }
 
-  /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
+  /** Refuses a member with another protocol number, or that is on the other side of a fork. */
   #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
     const forkId = this.#otherForkIdIn(hello);
     return (
-      versionRefusal(VERSIONS, hello.versions) ?? (forkId && this.#deps.forkRefusalFor(forkId))
+      protocolRefusal(this.#deps.protocol, hello.protocol) ??
+      (forkId && this.#deps.forkRefusalFor(forkId))
     );
   }
 

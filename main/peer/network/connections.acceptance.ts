@@ -17,6 +17,7 @@ import { ConnectionManager } from './connection-manager.ts';
 import type { ConnectionRefused, ConnectionManagerDeps, Refusal } from './connections.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { PeerInfo } from '../../../shared/model.ts';
+import { PROTOCOL } from '../../../shared/protocol-number.ts';
 
 /** Creates connection managers that can reach each other. */
 export type CreateConnections = (options: ConnectionManagerDeps) => ConnectionManager;
@@ -112,6 +113,7 @@ export class TestPeer {
         onAddressChanged: () => undefined,
         onDhtReachability: () => undefined,
       },
+      protocol: PROTOCOL,
       features: options.features ?? OWN_FEATURES,
       frames: options.frames ?? new Map(),
       logger: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),

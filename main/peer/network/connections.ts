@@ -20,9 +20,9 @@ import type { TransportOwner } from './transport.ts';
 
 /** Why a connection is refused. */
 export type ConnectionRefusalCode =
-  /** The program that is refused speaks older versions of the protocol only, and needs an update. */
+  /** The peer that is refused has a lower protocol number, and needs an update. */
   | 'TOO_OLD'
-  /** The other side speaks only newer versions: the peer that refuses it needs an update. */
+  /** The peer that is refused has a higher protocol number: the one that refuses it needs an update. */
   | 'TOO_NEW'
   /**
    * The two have no group in common, a signature does not match its key, or the other side has no proof of admission.
@@ -71,6 +71,8 @@ export interface AuthenticatedPeer {
   readonly credentials: Credentials;
   /** The feature bits in its HELLO; absent means none. */
   readonly features?: Features;
+  /** The protocol number in its HELLO. */
+  readonly protocol: number;
   /** The key that both KNOCKs proved: a group id, or the key of a join code. */
   readonly knock: Uint8Array;
   /** The id of the group that the connection is for. */
@@ -197,6 +199,8 @@ export interface ConnectionManagerDeps {
   readonly pages?: AttachEndpoint | undefined;
   readonly onInviteRequest?: TransportOwner['onInviteRequest'];
   readonly handlers: ConnectionHandlers;
+  /** The protocol number in this peer's HELLO. A peer with another one is refused. */
+  readonly protocol: number;
   /** The features that this peer announces in its HELLO. */
   readonly features: Features;
   /** Whether the HELLO says that this peer has stopped. */

@@ -1,8 +1,9 @@
-/** Writes this build's FEATURES record, from which members that are never connected to it learn what it understands. */
+/** Writes this build's FEATURES record, from which members that are never connected to it learn its protocol number and limitations. */
 import { recordFeaturesIn } from '../../../shared/features.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { encodeFeatures } from '../../../shared/record/contents.ts';
+import { type AppAnnouncement, encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import { wouldShowPlaceholder } from '../group/first-release.ts';
 import type { GroupParts } from '../group/parts.ts';
 
@@ -10,6 +11,10 @@ export type FeatureAnnouncerDeps = Pick<
   GroupParts,
   'checkedOptions' | 'directories' | 'group' | 'onlinePeers' | 'outbox' | 'status'
 >;
+
+export function ownAnnouncementOf({ features, protocol }: AppAnnouncement): AppAnnouncement {
+  return { features: recordFeaturesIn(features), protocol };
+}
 
 export class FeatureAnnouncer {
   readonly #deps: FeatureAnnouncerDeps;
@@ -22,14 +27,14 @@ export class FeatureAnnouncer {
   afterTurn({ status }: Ready): void {
     if (status === null || status.progress !== null) return;
     const { checkedOptions, directories, group, outbox } = this.#deps;
-    const own = recordFeaturesIn(checkedOptions.features);
-    if (this.#hasAnnounced || directories.profiles.featuresOf(group.self) === own) return;
+    const own = ownAnnouncementOf(checkedOptions);
+    if (this.#hasAnnounced || isDeepEqual(directories.profiles.appOf(group.self), own)) return;
     if (!status.established && !this.#announcesByMail()) return;
     this.#hasAnnounced = true;
     void outbox.sendWithoutEvent(FEATURES, encodeFeatures(own));
   }
 
-  /** A phone may never see a quorum. In a direct chat nothing depends on a later feature than those that mail implies. */
+  /** A phone may never see a quorum. In a direct chat, the letters' protocol number is enough. */
   #announcesByMail(): boolean {
     const { directories, group } = this.#deps;
     const { roster } = group;

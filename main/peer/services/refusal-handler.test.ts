@@ -96,10 +96,16 @@ describe('fatalErrorFor', () => {
     ['a caller with a wrong key', refused('NOT_INVITED', { by: 'us' }), 'joining', null],
     ['another version, as a member', refused('TOO_OLD', { seed: true }), 'bound', null],
     [
-      'another version at the seed',
-      refused('TOO_NEW', { seed: true, isVerifiedMember: true }),
+      'a newer app at the seed',
+      refused('TOO_OLD', { seed: true, isVerifiedMember: true }),
       'joining',
       'VERSION',
+    ],
+    [
+      'an older app at the seed',
+      refused('TOO_NEW', { seed: true, isVerifiedMember: true }),
+      'joining',
+      null,
     ],
     ['another version, says a stranger', refused('TOO_OLD', { seed: true }), 'joining', null],
     ['garbage', refused('BAD_FRAME', { seed: true }), 'joining', null],

@@ -129,7 +129,8 @@ export function fatalErrorFor(
   if (joining && meansInvalidInvite(code) && (isInviteInvalid || isConclusive))
     return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
-  return mismatch === null ? null : { ...mismatch, fatal: true };
+  // A newer guest keeps trying: another member may have updated, and this one may have written the admission already.
+  return mismatch?.outdated === 'this' ? { ...mismatch, fatal: true } : null;
 }
 
 /** The error that says which of two apps needs an update; null for other refusals. */
@@ -138,10 +139,15 @@ export function versionError(refused: ConnectionRefused): PeerError | null {
   if (!isVerifiedMember || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
   const isThisOutdated = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
-  const message = isThisOutdated
-    ? `This Lockstep is too old to talk with ${who}. Update it.`
-    : `The Lockstep of ${who} is too old to talk with this one. It needs an update.`;
-  const outdated = isThisOutdated ? 'this' : 'other';
+  return mismatchError(isThisOutdated ? 'this' : 'other', who);
+}
+
+/** The warning that this app, or that of `who`, needs an update. */
+export function mismatchError(outdated: 'this' | 'other', who: string): PeerError {
+  const message =
+    outdated === 'this'
+      ? `This Lockstep is too old to talk with ${who}. Update it.`
+      : `The Lockstep of ${who} is too old to talk with this one. It needs an update.`;
   return { code: 'VERSION', message, fatal: false, about: who, outdated };
 }
 

@@ -1,5 +1,4 @@
 /** Turns what connections and letters show of the other members' logs into events for shared/recovery/recovery.ts. */
-import { recordFeaturesIn } from '../../../shared/features.ts';
 import { isSigner } from '../../../shared/mailbox/finality.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import {
@@ -18,6 +17,7 @@ import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { ownAnnouncementOf } from './feature-announcer.ts';
 
 type TestimonyDeps = Pick<
   GroupParts,
@@ -43,7 +43,7 @@ export class Testimony {
   challenge(): void {
     const { checkedOptions, outbox, recovery } = this.#deps;
     recovery.dispatch({ kind: 'challenged', challenge: UNWRITTEN });
-    const content = encodeFeatures(recordFeaturesIn(checkedOptions.features));
+    const content = encodeFeatures(ownAnnouncementOf(checkedOptions));
     outbox.enqueue(
       { type: FEATURES, content, sentAt: wallNow() },
       {

@@ -33,9 +33,10 @@ function Notice() {
   const status = useChat((state) => state.status);
   const [step, setStep] = useState<'asking' | 'making' | 'copied'>('asking');
   const outside = stillOutside({ app, status });
-  // A new invitation would not help those with an old app, so they are named only when nobody else is left.
-  const isTooOld = outside.every(({ why }) => why === 'too-old');
-  const people = outside.filter(({ why }) => isTooOld || why !== 'too-old');
+  // A new invitation would not help where an update is needed, so those guests are named only when nobody else is left.
+  const invitable = outside.filter(({ why }) => why !== 'too-old' && why !== 'too-new');
+  const mismatch = invitable.length === 0 ? outside[0]?.why : undefined;
+  const people = mismatch === undefined ? invitable : outside.filter(({ why }) => why === mismatch);
   const names = people
     .slice(0, NAMES_MAX)
     .map(({ name }) => sanitizeLine(name) || t.common.somebody);
@@ -56,10 +57,10 @@ function Notice() {
     openDialog({ kind: 'invite' });
   }
 
-  if (isTooOld) {
+  if (mismatch !== undefined) {
     return (
       <NoticeBanner kind="turned-away" Icon={UserX} role="status">
-        <p>{texts.tooOld(who, people.length)}</p>
+        <p>{texts[mismatch === 'too-old' ? 'tooOld' : 'tooNew'](who, people.length)}</p>
         <DismissButton onClick={() => void dismissTurnedAway({ state: 'answered' })} />
       </NoticeBanner>
     );

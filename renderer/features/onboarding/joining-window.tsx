@@ -183,6 +183,13 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
       </AdviceHeading>
     );
   }
+  if (phase.needsUpdate === true && phase.hint !== null) {
+    return (
+      <AdviceHeading sign={<CircleAlert size={24} />} title={t.update.first}>
+        {phase.hint}
+      </AdviceHeading>
+    );
+  }
   if (phase.isFull === true)
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.full} />;
   if (phase.mail === 'refused')

@@ -27,6 +27,7 @@ import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import { isServerMember } from '../../../shared/mailbox/server-member.ts';
+import { olderMembersOf } from '../../../shared/protocol-number.ts';
 import { describeLockOut } from './lock-out-mark.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
@@ -275,8 +276,18 @@ function PersonHints({ person }: { readonly person: Person }) {
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const lockOut = useChat(({ status }) => describeLockOut(status, key));
   const state = lockOut || (isOnline ? t.status.online : lastSeen);
+  const mustUpdate = useChat(
+    ({ status }) =>
+      status !== null && olderMembersOf(status).some((device) => personKeyOf(device) === key),
+  );
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
-  const lines = [useIsTouch() ? '' : ids, state, membership, namesake];
+  const lines = [
+    useIsTouch() ? '' : ids,
+    state,
+    mustUpdate ? t.update.mark : '',
+    membership,
+    namesake,
+  ];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

@@ -31,10 +31,14 @@ import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { UninformedNotice } from '../reach/uninformed.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
+import { newerMembersText, OutdatedNotice } from './outdated-notice.tsx';
 import { ClubServerNotice } from '../mailbox/club-server-notice.tsx';
 
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
-  const warning = useChat((state) => state.warning);
+  // `OutdatedNotice` says the same, and lasts.
+  const warning = useChat((state) =>
+    state.warning?.outdated === 'this' && newerMembersText(state) !== '' ? null : state.warning,
+  );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRepaired = useChat(({ status }) => status?.isRepaired === true);
   const { dismissWarning, forkGroup, run } = useActions();
@@ -67,6 +71,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
           <DismissButton onClick={dismissWarning} />
         </NoticeBanner>
       )}
+      <OutdatedNotice />
       <ClubServerNotice />
       <ConnectionNotice />
       <AdmittingNotice />

@@ -93,6 +93,13 @@ export const app = {
   },
 
   update: {
+    first: 'Zuerst ist ein Update nötig',
+    needed: (who) =>
+      `Aktualisiere Lockstep: Deins ist zu alt, um mit ${who} zu reden. Was du bis dahin schreibst, geht nicht verloren.`,
+    take: 'Aktualisieren',
+    mark: 'muss Lockstep aktualisieren',
+    awaited: (who, people) =>
+      `${who} ${people === 1 ? 'muss' : 'müssen'} zuerst Lockstep aktualisieren.`,
     line: (version) => `Version ${version} ist da`,
     title: (version) => `Neu in ${version}`,
     ready:

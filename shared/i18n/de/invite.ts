@@ -81,6 +81,8 @@ export const invite = {
         `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Die Gruppe war voll.`,
       tooOld: (who, people) =>
         `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Die App ist zu alt für diese Gruppe. Bitte ${who}, Lockstep zu aktualisieren.`,
+      tooNew: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Dein Lockstep ist dafür zu alt. Aktualisiere es.`,
       inviteAgain: 'Neu einladen',
       makeRoom: 'Platz schaffen',
       copied: (who) => `Eine neue Einladung ist kopiert. Schick sie an ${who}.`,

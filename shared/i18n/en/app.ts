@@ -102,6 +102,13 @@ export const app = {
     later: 'Later',
     restart: 'Start it now',
     open: 'Open the page',
+    first: 'An update is needed first',
+    needed: (who: string) =>
+      `Update Lockstep: yours is too old to talk with ${who}. Nothing that you write is lost meanwhile.`,
+    take: 'Update',
+    /** Below a member's name. */
+    mark: 'needs to update Lockstep',
+    awaited: (who: string, _people: number) => `${who} must update Lockstep first.`,
   },
 
   settings: {

@@ -82,6 +82,8 @@ export const invite = {
       full: (who: string, _people: number) => `${who} could not join: the group was full.`,
       tooOld: (who: string, _people: number) =>
         `${who} could not join: their Lockstep is too old for this group. Ask them to update it.`,
+      tooNew: (who: string, _people: number) =>
+        `${who} could not join: your Lockstep is too old for theirs. Update it.`,
       inviteAgain: 'Invite again',
       makeRoom: 'Make room',
       copied: (who: string) => `A new invitation is copied. Send it to ${who}.`,

@@ -1,21 +1,36 @@
 /**
- * Tells joining peers by mail that their invite has ended, or the mailbox is full. This refusal mail is a list of the refused requests' 32-byte ids
+ * Tells joining peers by mail that their invite has ended, the mailbox is full, or an app must update. This refusal mail is a list of the refused requests' 32-byte ids
  * (`refusalIdOf`), padded with random bytes.
  */
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
-import type { Admission } from '../../../../shared/record/membership.ts';
 import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { RefusalPoster } from '../refusal-poster.ts';
-import { fullIdOf, refusalIdOf, refusalTagOf } from './join-request.ts';
+import {
+  fullIdOf,
+  type JoinRequest,
+  mismatchIdOf,
+  refusalIdOf,
+  refusalTagOf,
+} from './join-request.ts';
 
 /** A burst of three posts, then one per ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const REFUSAL_RATE = { rate: 1 / 600, capacity: 3 };
 const ID_BYTES = 32;
 const IDS_MAX = 128;
+
+/** The invite has ended, the mailbox is full, or the app of the guest or of the member must update first. */
+export type MailRefusal = 'refused' | 'full' | 'guest' | 'member';
+
+function idsFor(why: MailRefusal, refusalId: Uint8Array, protocol: number): readonly Uint8Array[] {
+  if (why === 'refused') return [refusalId];
+  return why === 'full'
+    ? [refusalId, fullIdOf(refusalId)]
+    : [mismatchIdOf(refusalId, protocol, why)];
+}
 
 /** Whether refusal mail lists the request with this id. */
 export function listsRefusal(refusalMail: Uint8Array, refusalId: Uint8Array): boolean {
@@ -39,12 +54,11 @@ export class JoinRefusalMail {
     this.#deps = deps;
   }
 
-  add({ invite, joiner }: Admission, groupId: Uint8Array, isFull: boolean): void {
+  add({ admission, protocol }: JoinRequest, groupId: Uint8Array, why: MailRefusal): void {
     if (!this.#deps.topology.isPoster) return;
     const ids = this.#refusalIds.get(hexOf(groupId)) ?? new Set();
-    const refusalId = refusalIdOf(groupId, invite.key, joiner);
-    for (const id of isFull ? [refusalId, fullIdOf(refusalId)] : [refusalId])
-      if (ids.size < IDS_MAX) ids.add(hexOf(id));
+    const refusalId = refusalIdOf(groupId, admission.invite.key, admission.joiner);
+    for (const id of idsFor(why, refusalId, protocol)) if (ids.size < IDS_MAX) ids.add(hexOf(id));
     this.#refusalIds.set(hexOf(groupId), ids);
   }
 

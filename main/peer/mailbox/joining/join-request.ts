@@ -3,10 +3,11 @@
  * the members and the holders of the link both know.
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
- *                   signed subscriptions · pushed at 8 · features 4 · padding)
+ *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
-import type { Features, InviteKey, PeerKey } from '../../../../shared/model.ts';
+import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
+import { UNNAMED_PROTOCOL } from '../../../../shared/protocol-number.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
@@ -44,7 +45,9 @@ import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 /** A longer subscription is left out. */
 const SUBSCRIPTION_BYTES_MAX = 2_048;
 const TIME_BYTES = 8;
-const FEATURES_BYTES = 4;
+const UNUSED_BYTES = 4;
+/** The time, the unused bytes and the protocol number. */
+const TRAILER_BYTES = TIME_BYTES + UNUSED_BYTES + 2;
 /** All requests have one size. */
 const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX + GREETINGS_BYTES_MAX;
 
@@ -60,8 +63,7 @@ export interface JoinRequest {
   readonly greetings: readonly Message[];
   /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
   readonly pushedAt?: number | undefined;
-  /** Those of the joining peer's app. Older apps have padding here too. */
-  readonly features?: Features | undefined;
+  readonly protocol: number;
 }
 
 /** Where an invite's join requests are posted, and the key that encrypts them. */
@@ -106,6 +108,15 @@ export function fullIdOf(refusalId: Uint8Array): Uint8Array {
   return derive(refusalId, 'full', '');
 }
 
+/** The identifier that refusal mail lists in place of `refusalId` if the app `outdated` must update before a request with `protocol` is answered. */
+export function mismatchIdOf(
+  refusalId: Uint8Array,
+  protocol: number,
+  outdated: 'guest' | 'member',
+): Uint8Array {
+  return derive(refusalId, `outdated ${outdated} ${protocol}`, '');
+}
+
 /** The tag of ban mail, which says that browsers are forbidden. */
 export function banTagOf(groupId: Uint8Array): string {
   return hexOf(derive(groupId, 'ban tag', ''));
@@ -115,10 +126,10 @@ export function banTagOf(groupId: Uint8Array): string {
 export function sealJoinRequest(
   {
     admission,
-    features = 0,
     greetings,
     isLearner,
     keys,
+    protocol,
     pushedAt = 0,
     signed,
     subscription,
@@ -135,12 +146,11 @@ export function sealJoinRequest(
   if (subscriptionFits) w.bytes(encoded);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
-  const room = REQUEST_BYTES - w.length - 1 - TIME_BYTES - FEATURES_BYTES;
+  const room = REQUEST_BYTES - w.length - 1 - TRAILER_BYTES;
   writeSubscriptions(w, subscriptionsWithin(room, signed ? [signed] : []));
-  if (room >= 0) {
-    w.u53(pushedAt);
-    w.u32(features);
-  }
+  w.u53(pushedAt);
+  w.bytes(new Uint8Array(UNUSED_BYTES));
+  w.u16(protocol);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -157,15 +167,18 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.joiner) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
   const signed = readSubscriptions(r).find(({ owner }) => owner === admission.joiner);
-  const pushedAt = r.remaining < TIME_BYTES ? 0 : r.u53();
-  const features = r.remaining < FEATURES_BYTES ? 0 : r.u32();
+  // A stored request may have padding in place of the trailer, or no room for it.
+  const trailer = r.remaining < TRAILER_BYTES ? new ByteReader(new Uint8Array(TRAILER_BYTES)) : r;
+  const pushedAt = trailer.u53();
+  trailer.bytes(UNUSED_BYTES);
+  const protocol = trailer.u16() || UNNAMED_PROTOCOL;
   if (r.error !== null || keys.member.key !== admission.joiner) return null;
   if (
     greetings.some(({ author, body }) => author !== admission.joiner || recordTypeOf(body) !== TEXT)
   )
     return null;
   return verifySignature(admission.joiner, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, features, greetings, isLearner, keys, pushedAt, signed, subscription }
+    ? { admission, greetings, isLearner, keys, protocol, pushedAt, signed, subscription }
     : null;
 }
 

@@ -26,7 +26,7 @@ const RETRY_MS = 60_000;
 
 export interface JoinRequesterDeps {
   readonly guard: Guard;
-  readonly checkedOptions: Pick<CheckedOptions, 'features'>;
+  readonly checkedOptions: Pick<CheckedOptions, 'protocol'>;
   readonly admission: Admission;
   readonly groupId: Uint8Array;
   readonly origin: Uint8Array;
@@ -63,11 +63,11 @@ export class JoinRequester {
     this.#alarm.set(monotonicNow() + Math.max(SEED_TIMEOUT_MS, waitMs));
   }
 
-  /** Whether the posted request lacks a greeting, or is from before an update: members leave a too old app's request unanswered. */
+  /** Whether the posted request lacks a greeting, or is from before an update: members admit no app with a lower protocol number. */
   get #isOutdated(): boolean {
     const { checkedOptions, greetings, mailStore } = this.#deps;
-    const { features, invite } = mailStore.data.joining ?? {};
-    return greetings.isDue || (invite !== undefined && features !== checkedOptions.features);
+    const { invite, protocol } = mailStore.data.joining ?? {};
+    return greetings.isDue || (invite !== undefined && protocol !== checkedOptions.protocol);
   }
 
   /** No relay has the request, or its newest greeting. */
@@ -130,7 +130,7 @@ export class JoinRequester {
         signed,
         subscription: signed && legacySubscriptionOf(signed),
         greetings: records,
-        features: this.#deps.checkedOptions.features,
+        protocol: this.#deps.checkedOptions.protocol,
         pushedAt: mailStore.data.joining?.pushedAt,
       };
       return { signer: keys.signer, tag, content: sealJoinRequest(request, key) };
@@ -147,7 +147,7 @@ export class JoinRequester {
     this.#hasFailed = copies < Math.min(2, relays.length);
     this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;
-    mailStore.updateJoin({ requestedAt: wallNow(), features: this.#deps.checkedOptions.features });
+    mailStore.updateJoin({ requestedAt: wallNow(), protocol: this.#deps.checkedOptions.protocol });
     this.#deps.onPosted(this.#hasFailed ? [] : greetings.markPosted(records.length));
   }
 }

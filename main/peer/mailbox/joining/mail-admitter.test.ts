@@ -18,7 +18,10 @@ function request() {
     address: '',
   });
   const admission = admissionFor(bearerInviteOf(ada, invite), guest);
-  const content = sealJoinRequest({ admission, keys, isLearner: false, greetings: [] }, key);
+  const content = sealJoinRequest(
+    { admission, keys, isLearner: false, greetings: [], protocol: 5 },
+    key,
+  );
   return { author: keys.nostr, content, createdAt: Date.now(), tag };
 }
 
@@ -27,8 +30,9 @@ test('the last of 25 devices waits for its turn, except with a request that it f
   const admitter = new MailAdmitter({
     runner: { commitIndex: 1, isCaughtUp: true },
     group: {
+      protocol: 5,
       knownGroup: { id, roots: { fork: null } },
-      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }), isTooOld: () => false },
+      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
       roster: {
         admittedDevices: new Map(),
         invites: new Map([[invite.key, invite]]),

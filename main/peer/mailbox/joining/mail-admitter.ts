@@ -1,5 +1,4 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
-import { FEATURES_OF_MAIL_APPS } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../../shared/invites/grace.ts';
 import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
@@ -16,6 +15,7 @@ import { lineageOf } from '../../keys/group-id.ts';
 import type { RelayEvent } from '../../network/nostr-relays.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
+import type { MailRefusal } from './join-refusal-mail.ts';
 import {
   isAuthenticRequest,
   type JoinRequest,
@@ -41,10 +41,8 @@ export interface MailAdmitterDeps extends Pick<
   readonly mailStore: Pick<MailStore, 'data' | 'trackInvitedTo'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBrowserBanned: () => void;
-  /** A request was refused, because its invite is no longer valid or the mailbox is full. */
-  readonly onTurnedAway: (request: ReceivedRequest, isFull: boolean) => void;
-  /** A request is left unanswered, because its app is too old for the group. */
-  readonly onTooOld: (request: JoinRequest) => void;
+  /** A request was refused. */
+  readonly onTurnedAway: (request: ReceivedRequest, why: MailRefusal) => void;
   /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
@@ -162,8 +160,7 @@ export class MailAdmitter {
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(skipsDelays: boolean): Promise<number | null> {
-    const { group, onAdmitted, onBrowserBanned, onTooOld, onTurnedAway, outbox, runner } =
-      this.#deps;
+    const { group, onAdmitted, onBrowserBanned, onTurnedAway, outbox, runner } = this.#deps;
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
@@ -180,10 +177,10 @@ export class MailAdmitter {
         onBrowserBanned();
         continue;
       }
-      // Mail has no refusal that says so. The request is repeated, and succeeds once the app is updated.
-      if (this.#isTooOld(request)) {
+      const mismatch = this.#mismatchOf(request);
+      if (mismatch !== null) {
         this.#requests.delete(admission.joiner);
-        onTooOld(request);
+        onTurnedAway(request, mismatch);
         continue;
       }
       const verdict = this.#openInvites.has(admission.invite.key)
@@ -194,7 +191,7 @@ export class MailAdmitter {
       // An earlier request of this peer, or a connection, may have admitted it.
       const isAdmitted = group.roster.admittedDevices.has(admission.joiner);
       if (verdict === 'full' || (verdict === 'refused' && !isAdmitted)) {
-        onTurnedAway(request, verdict === 'full');
+        onTurnedAway(request, verdict);
         continue;
       }
       this.#deps.mailStore.trackInvitedTo(admission.joiner, request.groupId);
@@ -216,11 +213,13 @@ export class MailAdmitter {
     return nextDueAt;
   }
 
-  #isTooOld({ admission, features = 0 }: JoinRequest): boolean {
-    const { admissionControl, roster } = this.#deps.group;
-    const isWelcome =
-      this.#openInvites.has(admission.invite.key) && !roster.admittedDevices.has(admission.joiner);
-    return isWelcome && admissionControl?.isTooOld(features || FEATURES_OF_MAIL_APPS) === true;
+  /** Which app must update before a guest with an open invite is admitted; null if neither. The guest then repeats its request. */
+  #mismatchOf({ admission, protocol }: JoinRequest): 'guest' | 'member' | null {
+    const { group } = this.#deps;
+    const own = group.protocol;
+    const isAdmitted = group.roster.admittedDevices.has(admission.joiner);
+    if (protocol === own || isAdmitted || !this.#openInvites.has(admission.invite.key)) return null;
+    return protocol < own ? 'guest' : 'member';
   }
 
   /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */

@@ -4,6 +4,8 @@
  */
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
+import { invitingPersonOf } from '../../../../shared/mailbox/server-member.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
@@ -17,10 +19,11 @@ import {
   verifyMemberCredentials,
 } from '../../network/connection/credentials.ts';
 import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
+import { mismatchError } from '../../services/refusal-handler.ts';
 import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
 import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
 import type { JoinPushes } from '../mail-push-sender.ts';
-import { fullIdOf, refusalIdOf, refusalTagOf } from './join-request.ts';
+import { fullIdOf, mismatchIdOf, refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './join-refusal-mail.ts';
 
@@ -44,6 +47,7 @@ export interface MailJoinerDeps extends Pick<
   readonly joinPushes: Pick<JoinPushes, 'notifyGuests' | 'send'>;
   readonly relays: Relays;
   readonly onChange: () => void;
+  readonly onWarning: (warning: PeerError) => void;
 }
 
 export class MailJoiner {
@@ -64,6 +68,8 @@ export class MailJoiner {
   readonly #startedAt = wallNow();
   #pushing: Promise<void> | null = null;
   #hasRefusalMail = false;
+  /** What refusal mail has said about the protocol numbers, until it is reported. */
+  #mismatch: PeerError | null = null;
   #isUnanswered = false;
   #hasTriedPush = false;
   #areRelaysRead = false;
@@ -145,6 +151,11 @@ export class MailJoiner {
     this.#hasRefusalMail ||= listsRefusal(content, refusalId);
     if (listsRefusal(content, fullIdOf(refusalId)))
       this.#deps.mailStore.updateJoin({ isFull: true });
+    const { protocol } = this.#deps.checkedOptions;
+    const inviter = invitingPersonOf(this.#inviteLink) || this.#inviteLink.groupName;
+    for (const outdated of ['guest', 'member'] as const)
+      if (listsRefusal(content, mismatchIdOf(refusalId, protocol, outdated)))
+        this.#mismatch = mismatchError(outdated === 'guest' ? 'this' : 'other', inviter);
     return true;
   }
 
@@ -153,6 +164,8 @@ export class MailJoiner {
    */
   trackUnanswered(isComplete: boolean): void {
     this.#isUnanswered = true;
+    if (this.#mismatch !== null) this.#deps.onWarning(this.#mismatch);
+    this.#mismatch = null;
     if (isComplete && (this.#hasRefusalMail || this.requester.hasExpiredUnposted))
       this.#deps.mailStore.updateJoin({ isRefused: true });
     this.#onChange();

@@ -1,4 +1,5 @@
 /** Encoding and verification of the handshake frames. */
+import { PROTOCOL } from '../../../../shared/protocol-number.ts';
 import {
   createIdentity,
   identityFromPrivateKey,
@@ -18,9 +19,8 @@ import {
   type ProofContent,
   proofFrame,
   refuseFrame,
-  VERSIONS,
   verifyProof,
-  versionRefusal,
+  protocolRefusal,
 } from './handshake.ts';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -30,7 +30,7 @@ const binding = secureRandomBytes(32);
 
 function hello(change: Partial<Hello> = {}): Hello {
   return {
-    versions: VERSIONS,
+    protocol: PROTOCOL,
     features: 5,
     groupId: secureRandomBytes(16),
     id: 2,
@@ -58,7 +58,7 @@ describe('HELLO', () => {
   });
 
   test('of a later version, with appended fields, is decoded', () => {
-    const sent = hello({ versions: { lowest: 3, highest: 9 } });
+    const sent = hello({ protocol: 9 });
     const payload = Buffer.concat([payloadOf(helloFrame(sent)), secureRandomBytes(20)]);
     expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
   });
@@ -93,12 +93,11 @@ describe('HELLO', () => {
 });
 
 test.each([
-  [{ lowest: 3, highest: 3 }, null],
-  [{ lowest: 5, highest: 9 }, null],
-  [{ lowest: 1, highest: 2 }, 'TOO_OLD'],
-  [{ lowest: 6, highest: 6 }, 'TOO_NEW'],
-])('versions 3 to 5 meet %j: %s', (them, code) => {
-  expect(versionRefusal({ lowest: 3, highest: 5 }, them)?.code ?? null).toBe(code);
+  [5, null],
+  [4, 'TOO_OLD'],
+  [6, 'TOO_NEW'],
+])('protocol 5 meets %d: %s', (them, code) => {
+  expect(protocolRefusal(5, them)?.code ?? null).toBe(code);
 });
 
 describe('KNOCK', () => {

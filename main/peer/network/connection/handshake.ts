@@ -72,18 +72,10 @@ const REASON_BYTES_MAX = 500;
 /** Every KNOCK and PROOF covers its sender's side, which prevents reflection attacks. */
 export type HandshakeSide = 'dialler' | 'acceptor';
 
-/** The range of protocol versions that an app supports, inclusive. */
-export interface VersionRange {
-  readonly lowest: number;
-  readonly highest: number;
-}
-
-/** The supported protocol versions, which cover everything after the KNOCK. */
-export const VERSIONS: VersionRange = { lowest: 4, highest: 4 };
-
 /** A peer's self-description. Later versions only append fields, in which 0 means absent. */
 export interface Hello {
-  readonly versions: VersionRange;
+  /** See protocol-number.ts. It covers everything after the handshake. */
+  readonly protocol: number;
   readonly features: Features;
   /** Null for a joining peer, which learns its group from the other side. */
   readonly groupId: Uint8Array | null;
@@ -169,8 +161,9 @@ export function helloFrame(hello: Hello): Uint8Array {
 
 function encodeHello(hello: Hello, zeros: number): Uint8Array {
   return buildFrame(FRAME.hello, (w) => {
-    w.u16(hello.versions.lowest);
-    w.u16(hello.versions.highest);
+    // The format has room for a range.
+    w.u16(hello.protocol);
+    w.u16(hello.protocol);
     w.u32(hello.features);
     w.u8(hello.groupId === null ? 0 : 1);
     if (hello.groupId !== null) w.bytes(hello.groupId);
@@ -193,8 +186,10 @@ function encodeHello(hello: Hello, zeros: number): Uint8Array {
 export function decodeHello(payload: Uint8Array): Result<Hello, string> {
   const r = new ByteReader(payload);
   r.u8();
+  const protocol = r.u16();
+  if (r.u16() !== protocol) r.fail('two protocol numbers');
   const hello: Hello = {
-    versions: { lowest: r.u16(), highest: r.u16() },
+    protocol,
     features: r.u32(),
     groupId: r.flag() ? r.bytes(GROUP_ID_BYTES) : null,
     id: r.peer(),
@@ -208,19 +203,11 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
   return r.error === null ? ok(hello) : err(r.error);
 }
 
-/**
- * The refusal for incompatible protocol versions; null if the ranges overlap, in which case the highest common version
- * is used.
- */
-export function versionRefusal(us: VersionRange, them: VersionRange): Refusal | null {
-  const isTooOld = them.highest < us.lowest;
-  if (!isTooOld && us.highest >= them.lowest) return null;
-  const message = `protocol ${rangeOf(them)} is incompatible with ${rangeOf(us)}`;
-  return { code: isTooOld ? 'TOO_OLD' : 'TOO_NEW', message };
-}
-
-function rangeOf({ lowest, highest }: VersionRange): string {
-  return lowest === highest ? `${highest}` : `${lowest}–${highest}`;
+/** The refusal for a peer with another protocol number; null if the two are equal. */
+export function protocolRefusal(us: number, them: number): Refusal | null {
+  if (us === them) return null;
+  const message = `protocol ${them} is incompatible with ${us}`;
+  return { code: them < us ? 'TOO_OLD' : 'TOO_NEW', message };
 }
 
 export function badFrame(what: string): Refusal {

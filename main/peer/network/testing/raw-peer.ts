@@ -3,6 +3,7 @@
  * step only when the test asks.
  */
 import type { PeerKey } from '../../../../shared/model.ts';
+import { PROTOCOL } from '../../../../shared/protocol-number.ts';
 import type { ProtocolFrame } from '../../../../shared/protocol/frames.ts';
 import { encodeProtocolFrame } from '../../../../shared/protocol/wire/codec.ts';
 import { TlsTransport } from '../../../platform/network/tls-transport.ts';
@@ -22,7 +23,6 @@ import {
   type ProofContent,
   proofFrame,
   refuseFrame,
-  VERSIONS,
   verifyProof,
   CONFIRM_FRAME,
 } from '../connection/handshake.ts';
@@ -74,7 +74,7 @@ export class RawPeer {
     this.#binding = binding;
     this.#identity = options.identity ?? createIdentity();
     this.hello = {
-      versions: VERSIONS,
+      protocol: PROTOCOL,
       features: 0,
       groupId: options.groupId,
       id: options.id,
