@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { directObstacle } from './direct-partner.ts';
-import { LIMITATION, OWN_FEATURES } from './features.ts';
+import { LIMITATION } from './features.ts';
 import { BROWSER_CAPABILITIES } from './ipc/capabilities.ts';
 
 const [PAGE, SERVER] = [1 << LIMITATION.noRelays, 1 << LIMITATION.oneGroup];
@@ -12,7 +12,7 @@ test.each([
   ['to a page that this computer serves', { listens: true, servesPage: true }, PAGE, null],
   ['to the server', {}, SERVER, 'server'],
 ])('a chat %s, with the mailbox on', (_, host, bits, obstacle) => {
-  const members = [{ key: 'a' }, { key: 'b', features: OWN_FEATURES | bits }];
+  const members = [{ key: 'a' }, { key: 'b', features: bits }];
   const status = { key: 'a', members, mailbox: { state: 'on' } };
   expect(directObstacle(status, 'b', { ...BROWSER_CAPABILITIES, ...host })).toBe(obstacle);
 });

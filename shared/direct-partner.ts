@@ -1,5 +1,5 @@
 /** Direct chats: finds the other person, and decides whether a chat with a member can begin. Pure. */
-import { FEATURE, hasFeature, LIMITATION } from './features.ts';
+import { hasFeature, LIMITATION } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
 import {
   isCurrentMember,
@@ -31,20 +31,13 @@ export function currentDevicesOf(
 /**
  * Why no direct chat can begin.
  * - `gone`: the user or the addressee is not a current member, or both are the same person.
- * - `too-old`: the addressee's app cannot read the invitation.
  * - `needs-mailbox`: a browser accepts no connections, so it can be reached only through the mailbox, or by the computer that
  *   serves its page.
  * - `no-relays`: one of the two uses a page that reaches no relay, so only the computer that serves it can begin a chat.
  * - `server`: the addressee is a headless peer.
  * - `keeps-nothing`: this browser would lose the only copy of the chat at a reload.
  */
-export type DirectObstacle =
-  | 'gone'
-  | 'too-old'
-  | 'needs-mailbox'
-  | 'no-relays'
-  | 'server'
-  | 'keeps-nothing';
+export type DirectObstacle = 'gone' | 'needs-mailbox' | 'no-relays' | 'server' | 'keeps-nothing';
 
 export function directObstacle(
   status: PeerStatus,
@@ -55,15 +48,13 @@ export function directObstacle(
   const devices = currentDevicesOf(addressee, status);
   const isSelfMember = currentDevicesOf(self, status).some(({ key }) => key === status.key);
   if (addressee === self || devices.length === 0 || !isSelfMember) return 'gone';
-  const capableDevices = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));
-  if (capableDevices.length === 0) return 'too-old';
   const allHave = (bit: number): boolean =>
-    capableDevices.every(({ features = 0 }) => hasFeature(features, bit));
+    devices.every(({ features = 0 }) => hasFeature(features, bit));
   if (allHave(LIMITATION.oneGroup)) return 'server';
   if (host.retention !== 'everything') return 'keeps-nothing';
   const mayServePage = host.listens && host.servesPage;
   if (host.relays === 'none' || (allHave(LIMITATION.noRelays) && !mayServePage)) return 'no-relays';
   if (status.mailbox?.state === 'on') return null;
-  const hasComputer = capableDevices.some(({ learner }) => learner !== true);
+  const hasComputer = devices.some(({ learner }) => learner !== true);
   return host.listens && (hasComputer || host.servesPage) ? null : 'needs-mailbox';
 }

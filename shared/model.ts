@@ -493,8 +493,6 @@ export const REJECTION_REASONS = [
   'self-target',
   'direct-chat',
   'needed-for-quorum',
-  'older-app',
-  'first-release',
   'fork-refused',
   'still-joining',
   'not-listening',

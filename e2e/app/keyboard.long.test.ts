@@ -230,7 +230,6 @@ test('a released peer reads a spoiler between bars, and its own bars and dashes 
   cy.send({ cmd: 'send', text: '- a ||b|| c\n- d' });
   await app.conversation.getByText('- a ||b|| c').waitFor();
   await app.composer.fill('||No||');
-  await app.page.getByText(t.formatting.uncovered(1)).waitFor();
   await app.composer.press('Enter');
   await cy.until('the spoiler', () => cy.texts().includes(asSpoiler('No')));
 });

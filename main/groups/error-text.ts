@@ -97,7 +97,6 @@ export function reasonText(reason: RejectionReason): string {
     'earlier-admin': t.errors.earlierAdmin,
     'info-restricted': t.groupInfo.adminsOnly,
     'too-many-pins': t.pins.tooMany(PINS_MAX),
-    'first-release': t.groupInfo.firstRelease,
     'still-joining': t.errors.stillJoining,
     'not-listening': t.errors.notListening,
     'needed-for-quorum': t.errors.isNeeded,

@@ -1,5 +1,4 @@
 /** A user with three groups, and the people of those, for tests and the gallery. */
-import { OWN_FEATURES } from '../../shared/features.ts';
 import type { AppView } from '../../shared/ipc/contract.ts';
 import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from '../../shared/model.ts';
@@ -20,7 +19,6 @@ export function statusWithAdmin(admin: number, newest: Partial<MemberDevice> = {
     ...member(id),
     voter: id < 4,
     nameSeq: id,
-    features: OWN_FEATURES,
     ...(id === admin && { admin: true as const, foundedAs: APP_FOUNDER_ID }),
     ...(id === 4 && newest),
   }));
@@ -46,7 +44,7 @@ export function contacts(): readonly ContactView[] {
   const memberships = ['choir', 'board'].map((group) => ({ group, who: keyOf(2) }));
   return [
     contact(2, { memberships, names: ['Ben Okafor', 'Treasurer'] }),
-    contact(3, { adding: 'too-old' }),
+    contact(3, { adding: 'unreachable' }),
     contact(4, { adding: 'lost' }),
     contact(5),
     contact(6, { adding: 'unreachable' }),
@@ -65,12 +63,11 @@ export function standings(): readonly StandingView[] {
     isLockedOut: false,
     isAdmin: false,
     isVoteNeeded: false,
-    olderApps: [],
     invited: [],
     appointed: [],
   } as const;
   return [
-    { ...plain, group: 'here', invited: ['Chiara'], olderApps: ['Farid'] },
+    { ...plain, group: 'here', invited: ['Chiara'] },
     { ...plain, group: 'board', isAdmin: true, isVoteNeeded: true, appointed: ['Edda'] },
     { ...plain, group: 'choir', name: 'Benny', reach: 'other-admins', admins: ['Grete'] },
   ];

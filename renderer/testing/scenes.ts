@@ -330,10 +330,6 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     ...sceneOf('dialog-coming-back'),
     dialog: { kind: 'lost-device', who: keyOf(2) },
   }),
-  'coming-back-too-old': () => ({
-    ...sceneOf('dialog-coming-back-who'),
-    ...talk(14, { status: statusWithAdmin(1, { features: 0 }) }),
-  }),
   'person-namesake': () =>
     over(
       { kind: 'person', who: keyOf(4) },

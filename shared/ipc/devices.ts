@@ -36,10 +36,10 @@ export interface DeviceView {
 }
 
 /** A group that the user's other devices do not get. */
-export type LeftOutGroup = { readonly name: string } & (
-  | { readonly why: 'too-old'; readonly members: readonly string[] }
-  | { readonly why: 'no-browsers' | 'no-mailbox' | 'not-open' }
-);
+export interface LeftOutGroup {
+  readonly name: string;
+  readonly why: 'no-browsers' | 'no-mailbox' | 'not-open';
+}
 
 /** The device links with which a new device joins the user's groups if it cannot be online at the same time as this one. */
 export interface DeviceLinks {

@@ -33,7 +33,6 @@ export interface ProfileView {
 
 /**
  * Whether a contact can be added to a group.
- * - `too-old`: their app can't read the invitation. A link works.
  * - `no-browsers`: they have only browsers, which an admin has forbidden.
  * - `unreachable`: without a mailbox, their devices and this one can't meet in that group.
  * - `lost`: another group has retired all the devices that they have here.
@@ -42,7 +41,6 @@ export type AddingState =
   | 'possible'
   | 'member'
   | 'invited'
-  | 'too-old'
   | 'no-browsers'
   | 'unreachable'
   | 'lost';
@@ -70,8 +68,6 @@ export interface StandingView extends PersonInGroup {
   readonly isAdmin: boolean;
   /** Without their devices the group has no quorum, and has to go on as a fork. */
   readonly isVoteNeeded: boolean;
-  /** The members whose apps would show other seats. If there is any, their seats are freed, and not inherited. */
-  readonly olderApps: readonly string[];
   /** The names of the current members whom they have invited, and of the admins whom they have appointed. */
   readonly invited: readonly string[];
   readonly appointed: readonly string[];

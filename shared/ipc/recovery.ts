@@ -5,15 +5,6 @@ export const RECOVERY_FILE_BYTES_MAX = 4 * 1024 * 1024;
 export const RECOVERY_GROUPS_MAX = 500;
 export const RECOVERY_FILE_NAME = 'Lockstep recovery.txt';
 
-/**
- * A group that a recovery file cannot restore. `alone`: no other reachable device could admit the restored one and send
- * it the history. `too-old`: the apps of these `members` don't support linked devices.
- */
-export type UncoveredGroup = { readonly name: string } & (
-  | { readonly why: 'alone' }
-  | { readonly why: 'too-old'; readonly members: readonly string[] }
-);
-
 export interface RecoveryView {
   /**
    * The recovery file that this device has made or was restored from, with the names of the groups that it `opens`.
@@ -22,7 +13,8 @@ export interface RecoveryView {
   readonly file: { readonly madeAt: number; readonly opens: readonly string[] } | null;
   /** The names of the groups that a new recovery file would restore. */
   readonly coverable: readonly string[];
-  readonly uncovered: readonly UncoveredGroup[];
+  /** The names of the others: no other reachable device could admit the restored one and send it the history. */
+  readonly uncovered: readonly string[];
   /** Some group has a valid recovery invite from another file, made on another of the user's devices, possibly by a thief. */
   readonly hasOtherFiles: boolean;
   readonly isOfferDismissed: boolean;

@@ -1,6 +1,5 @@
 /** One person with several devices, in the situations in which that is hard. Whole apps run in this process. */
 import { network } from '#platform/network';
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { err } from '../../../shared/util/result.ts';
 import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
@@ -264,9 +263,7 @@ describe('linking', () => {
     await desktop.join(await linkOf(ben), 'Choir', 'Ada at home');
     await desktop.startGroup('Diary');
     await laptop.startGroup('Family');
-    await friendOf(laptop, 'Old club', { features: OWN_FEATURES & ~(1 << FEATURE.devices) });
     await laptop.link(desktop);
-    expect(laptop.view.leftOut).toEqual([{ name: 'Old club', why: 'too-old', members: ['Ben'] }]);
     await until(() => expect(desktop.groupNames).toEqual(['Choir', 'Diary', 'Family']));
     await desktop.untilSettled('Family');
     expect(desktop.view.responder).toEqual({ kind: 'sharing' });
@@ -275,7 +272,7 @@ describe('linking', () => {
 
     await desktop.devices.requests.shareGroups();
     await until(() => {
-      expect(laptop.groupNames).toEqual(['Choir', 'Diary', 'Family', 'Old club']);
+      expect(laptop.groupNames).toEqual(['Choir', 'Diary', 'Family']);
       expect(desktop.groupNames).toEqual(['Choir', 'Diary', 'Family']);
       for (const app of [laptop, desktop]) expect(app.people('Choir')).toEqual(['Ada', 'Ben']);
     });

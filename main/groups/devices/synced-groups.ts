@@ -1,5 +1,4 @@
 /** The user's open groups as the device code sees them: which member is which of the user's devices. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { InstallationId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../../shared/model.ts';
@@ -117,8 +116,6 @@ export function joinObstacleFor(
   { session, status }: SyncedGroup,
 ): LeftOutGroup | null {
   const { name } = session.card();
-  const members = membersWithout(FEATURE.devices, status.members).map((member) => member.name);
-  if (members.length > 0) return { name, why: 'too-old', members };
   if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };
   return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
 }

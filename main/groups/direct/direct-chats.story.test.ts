@@ -1,5 +1,4 @@
 import { partnerOf } from '../../../shared/direct-partner.ts';
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
@@ -261,12 +260,9 @@ test('an ignored invitation stays away after a restart, and writing to its sende
   await untilChatting(ada, ben, ['hello?']);
 });
 
-test('the invitation is withdrawn with its chat, and none goes to an app that is too old', async () => {
+test('the invitation is withdrawn with its chat', async () => {
   const [ada, ben] = await openApps('Ada', 'Ben');
-  const old = await TestApp.open('Olga', { features: OWN_FEATURES & ~(1 << FEATURE.direct) });
-  await meet('Choir', ada, ben, old);
-  const message = t.direct.obstacles['too-old']('Olga');
-  expect(await writeTo(ada, 'Choir', 'Olga')).toMatchObject({ error: { message } });
+  await meet('Choir', ada, ben);
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   await ada.user.leaveGroup({ group: ada.group('Ben').ref });

@@ -62,7 +62,7 @@ export class DirectInbox {
   spreadBlocks(): void {
     if (this.#directStore.blocks.size === 0) return;
     const finder = this.#finder();
-    // An older app proves no device id, but the aliases in its invitations say who it is.
+    // A sender may have proved no device id, but the aliases in its invitations say who it is.
     for (const contacts of finder.received.map((received) => finder.sendersOf(received))) {
       const choices = contacts.flatMap((contact) => finder.book.blockOf(contact) ?? []);
       for (const contact of contacts)

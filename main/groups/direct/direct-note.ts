@@ -39,10 +39,10 @@ export const directNote = v.variant('kind', [
       v.array(v.pipe(v.string(), v.maxLength(FIRST_TEXT_LENGTH_MAX))),
       v.maxLength(FIRST_TEXTS_MAX),
     ),
-    /** When each text was written. Earlier releases leave it out. */
+    /** When each text was written. A note in an old log may lack it. */
     times: v.optional(v.pipe(v.array(time), v.maxLength(FIRST_TEXTS_MAX))),
   }),
-  /** The sender has deleted the chat. Older apps send and apply this note only until the other person has joined. */
+  /** The sender has deleted the chat. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
   /** The sender's mail keys in the chat, in base64url: see chat-reach.ts. */
   v.object({

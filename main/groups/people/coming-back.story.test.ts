@@ -1,6 +1,5 @@
 /** Ben loses his phone, which stays switched on, and comes back on a new one. */
 import { expect, test } from 'vitest';
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { copyApp } from '../../backup/snapshot.ts';
@@ -19,8 +18,6 @@ import {
   requestsOf,
   untilContacts,
 } from './testing/people.ts';
-
-const OLDER = { features: OWN_FEATURES & ~(1 << FEATURE.people) };
 
 /** A list with one seat, which the first of `people` gets. The others wait in line. */
 async function signUp(host, group, ...people) {
@@ -146,10 +143,6 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
       expect.objectContaining({ kind: 'seat-notice', who: keyIn(cleo, 'Committee') }),
     ),
   );
-  const older = await TestApp.open('Otto', OLDER);
-  const form = { id: null, name: 'Otto', host: '127.0.0.1', port: 0, seed: '', code: '' };
-  await older.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') });
-  await until(() => expect(older.session.startScreen.view.error?.code).toBe('VERSION'));
 });
 
 /** Ben has a picture in these groups, and loses his phone. Ada confirms his new one, which has not answered yet. */
@@ -258,19 +251,6 @@ test('a tap counts for the groups that were shown, also if another has just arri
   valueOf(await answerInvitation(ben, ['Committee']));
   await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
   expect(ben.groupNames).toEqual(['Club', 'Committee']);
-});
-
-test('beside an older app the seat is freed, as the dialog says', async () => {
-  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
-  const otto = await TestApp.open('Otto', OLDER);
-  await meet('Club', ada, lost, otto, ben);
-  const message = await signUp(ada, 'Club', lost, otto);
-  expect(await confirm(ada, placeOf(lost, 'Club', ada), ben)).toMatchObject([
-    { olderApps: ['Otto'] },
-  ]);
-  valueOf(await answerInvitation(ben, ['Club']));
-  for (const app of [ada, otto, ben]) await untilLine(app, 'Club', message, [keyIn(otto, 'Club')]);
-  expect(ada.people('Club')).toEqual(['Ada', 'Ben', 'Otto']);
 });
 
 test('two admins who confirm at once bring him back once', async () => {

@@ -1,6 +1,5 @@
 /** The list of people that a window shows, with whether each can be added to a group. */
 import { currentDevicesOf, directObstacle } from '../../../shared/direct-partner.ts';
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { AddingState, ContactView } from '../../../shared/ipc/people.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
@@ -52,7 +51,6 @@ function obstacleFor(
   target: ActiveMembership | null,
 ): AddingState | null {
   const devices = currentDevicesOf(person, carrier.status);
-  if (!devices.some(({ features = 0 }) => hasFeature(features, FEATURE.people))) return 'too-old';
   if (target?.status.browsersForbidden === true && devices.every(({ learner }) => learner))
     return 'no-browsers';
   const { mailbox: _, ...status } = carrier.status;

@@ -52,8 +52,7 @@ export function standingViewsOf(book: AddressBook, contact: Contact): readonly S
 
 function standingViewOf(contact: Contact): StandingView {
   const { carrier, person } = contact;
-  const { appointed, invited, isAdmin, isVoteNeeded, olderApps } =
-    carrier.peer.persons.standingOf(person);
+  const { appointed, invited, isAdmin, isVoteNeeded } = carrier.peer.persons.standingOf(person);
   const namesOf = (people: readonly PersonKey[]): string[] =>
     people.map((who) => nameOf({ carrier, person: who }));
   const admins = otherAdminsOf(contact);
@@ -65,7 +64,6 @@ function standingViewOf(contact: Contact): StandingView {
     isLockedOut: isLockedOut(person, carrier.status),
     isAdmin,
     isVoteNeeded,
-    olderApps: namesOf(olderApps),
     invited: namesOf(invited),
     appointed: namesOf(appointed),
   };
@@ -132,7 +130,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     if (!mayRemove(contact)) return null;
     const { isAdmin } = carrier.peer.persons.standingOf(person);
     const name = recordedNameOf(contact) ?? '';
-    const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
+    const earlier = { person, name, passesRights: args.passesRights && isAdmin };
     store.data.lockOuts.push({ ...storedPlaceOf(contact), until: wallNow() + LIFETIME_MS });
     const isOriginal = heir !== null && originalIn(carrier, lost) === contact;
     const invitation = isOriginal ? addInvitation(context, carrier, heir, earlier).id : undefined;

@@ -45,7 +45,7 @@ const sent = v.object({
       person: key,
       name: v.string(),
       passesRights: v.boolean(),
-      /** This device has removed the person at once, because the group could not retire a device. */
+      /** Only in an old file: this device has removed the person at once, in place of retiring their devices. */
       isRemoved: v.optional(v.boolean()),
     }),
   ),

@@ -1,6 +1,5 @@
 /** One profile, one list of people, and adding them to a group. */
 import { expect, onTestFinished, test } from 'vitest';
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
@@ -170,13 +169,12 @@ test('two people’s invitations to one group are one card, and one Ignore ends 
 
 test('an invitation can be taken back or ignored, and is bounded; a blocked person adds nobody', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
-  const otto = await TestApp.open('Otto', { features: OWN_FEATURES & ~(1 << FEATURE.people) });
+  const otto = await TestApp.open('Otto');
   await meet('Club', ada, ben, otto);
   await meet('Chess', ada, ben);
   const tablet = await linkedApp('Tablet', ben);
   await untilContacts(ben, ['Ada 2', 'Otto 1']);
   const start = async (groupName, people) => requestsOf(ada).startGroupWith({ groupName, people });
-  expect((await start('No', [placeOf(otto, 'Club', ada)])).ok).toBe(false);
   const people = [placeOf(ben, 'Club', ada)];
 
   valueOf(await start('A', people));
@@ -184,7 +182,7 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
   expect(ben.ringing.get(ben.group('Club').ref).body).toBe('Ada invites you to a group.');
   expect(ben.groupNames).toEqual(['Chess', 'Club']);
   const contacts = await requestsOf(ada).getContacts({ to: ada.group('A').ref });
-  expect(contacts.map(({ adding }) => adding)).toEqual(['invited', 'too-old']);
+  expect(contacts.map(({ adding }) => adding)).toEqual(['invited', 'possible']);
   valueOf(await requestsOf(ada).withdrawInvitation({ id: peopleViewOf(ada).sent[0].id }));
   expect([awaited(ada), peerIn(ada, 'A').membership.invites()]).toMatchObject([
     [],

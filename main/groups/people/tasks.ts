@@ -85,18 +85,13 @@ async function retireDevices(
   { carrier, person }: Contact,
   invitation?: string,
 ): Promise<boolean> {
-  const { membership, persons } = carrier.peer;
-  const retired = await persons.lockOut(person);
-  if (retired.ok) return true;
-  const isRemoved =
-    retired.error.code === 'VERSION' && (await membership.removeMember({ who: person })).ok;
+  if ((await carrier.peer.persons.lockOut(person)).ok) return true;
   store.data.lockOuts = store.data.lockOuts.filter(
     (job) => job.group !== carrier.origin || job.person !== person,
   );
   const sent = store.data.sent.find(({ id }) => id === invitation);
-  if (sent?.earlier !== undefined) sent.earlier.isRemoved = isRemoved;
-  if (sent !== undefined && !isRemoved) sent.isWithdrawn = true;
-  return isRemoved;
+  if (sent !== undefined) sent.isWithdrawn = true;
+  return false;
 }
 
 export function otherAdminsOf({ carrier: { status }, person }: Contact): readonly PersonKey[] {

@@ -92,7 +92,7 @@ test('what a leader has committed stays known if it goes before its next heartbe
   expect(stored).toMatchObject({ people: { ben: { storedTo: 7, confirmedTo: 0 } } });
 });
 
-test('messages keep the ticks that an older app has stored, up to a fork', () => {
+test('messages keep the ticks of an old settings file, up to a fork', () => {
   const presence = trackerOf({ stored: { people: { ben: { at: 1, storedTo: 7, readTo: 0 } } } });
   expect(presence.view.lastSeen['ben'].confirmedTo).toBe(7);
   presence.rewindTo(5);

@@ -1,5 +1,4 @@
 /** Turns a copied data folder into a new device of the user, after an id conflict with the original. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
@@ -16,8 +15,6 @@ export async function rekeyCopy(
   const { lastStatus: last, phase, ref, settings: stored } = session;
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
-  const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
-  if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await session.opener.stopPeer();
   const id = await rekeyFolder(settingsStore.folderOf(ref), personKeyOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));

@@ -1,24 +1,18 @@
 /** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
-import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type ActiveMembership, revokeDeviceInvites } from '../user/active-membership.ts';
 import type { KnownRecoveryFile } from './recovery-file-store.ts';
 
-/**
- * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
- * admit it and send it the history, and all other devices must support `FEATURE.devices`.
- */
-export function obstacleToRecovery({ session, status }: ActiveMembership): UncoveredGroup | null {
-  const { name } = session.card();
-  const others = status.members.filter(
-    (member) => member.key !== status.key && isCurrentMember(member),
-  );
+/** Whether a recovery file could restore this group. A restored device needs another device to admit it and send it the history. */
+export function isCoverable({ status }: ActiveMembership): boolean {
   const hasMailbox = status.mailbox?.state === 'on';
-  if (!others.some(({ learner }) => learner !== true || hasMailbox)) return { name, why: 'alone' };
-  const members = membersWithout(FEATURE.devices, others).map((member) => member.name);
-  return members.length > 0 ? { name, why: 'too-old', members } : null;
+  return status.members.some(
+    (member) =>
+      member.key !== status.key &&
+      isCurrentMember(member) &&
+      (member.learner !== true || hasMailbox),
+  );
 }
 
 function isValidRecoveryInvite(invite: InviteView): boolean {

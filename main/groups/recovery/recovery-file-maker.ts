@@ -13,7 +13,7 @@ import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import { groupTitleOf } from '../group-title.ts';
 import { rankedForDelivery, type ActiveMembership } from '../user/active-membership.ts';
-import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
+import { holdsInvite, isCoverable, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.ts';
@@ -38,7 +38,7 @@ export class RecoveryFileMaker {
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;
-    for (const group of all.filter((candidate) => obstacleToRecovery(candidate) === null)) {
+    for (const group of all.filter(isCoverable)) {
       const made =
         groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#deps) : null;
       if (made === null) continue;

@@ -11,7 +11,7 @@ import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
   isRevokedIn,
-  obstacleToRecovery,
+  isCoverable,
   recoveryInvitesIn,
   restorableGroups,
   revokeRecoveryInvites,
@@ -177,13 +177,11 @@ export class RecoveryService {
     if (file === null) return;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
-    const covered = all.filter(
-      (group) => restorable.has(group.origin) && obstacleToRecovery(group)?.why !== 'alone',
-    );
+    const covered = all.filter((group) => restorable.has(group.origin) && isCoverable(group));
     for (const group of all) {
       // During a restore, a missing carrier group may still arrive.
       const isCovered = restorable.has(group.origin) || group.origin in (restoring?.groups ?? {});
-      if (isCovered || isRevokedIn(file, group) || obstacleToRecovery(group) !== null) continue;
+      if (isCovered || isRevokedIn(file, group) || !isCoverable(group)) continue;
       if (file.withheld?.includes(group.session.ref) === true) continue;
       if (covered.length > 0) await (await this.#maker()).addGroup(file, group, covered);
     }
@@ -200,10 +198,8 @@ export class RecoveryService {
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
     const view: RecoveryView = {
       file: file === null || restorable.size === 0 ? null : { madeAt: file.madeAt, opens },
-      coverable: namesOf(all.filter((group) => obstacleToRecovery(group) === null)),
-      uncovered: all
-        .flatMap((group) => obstacleToRecovery(group) ?? [])
-        .sort((a, b) => (a.name < b.name ? -1 : 1)),
+      coverable: namesOf(all.filter(isCoverable)),
+      uncovered: namesOf(all.filter((group) => !isCoverable(group))),
       hasOtherFiles: all.some((group) =>
         recoveryInvitesIn(group).some(({ key }) => !holdsInvite(file, group.origin, key)),
       ),

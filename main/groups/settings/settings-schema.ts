@@ -143,7 +143,7 @@ export const groupSchema = v.object({
       readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),
       activeAt: v.optional(number),
-      /** See `LastSeen.confirmedTo`. Older apps stored only `storedTo`. */
+      /** See `LastSeen.confirmedTo`. An old settings file has only `storedTo`. */
       confirmedTo: v.optional(number),
       holds: v.optional(v.array(v.string())),
     }),

@@ -21,12 +21,11 @@ import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { errorForOlderApps } from './device-commands.ts';
 
 export type CascadingDeletionDeps = Pick<
   ServiceParts,
@@ -106,9 +105,7 @@ export class CascadingDeletion implements MessageListener {
 
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
   #deletionFor(author: PeerKey, messageId: MessageId): Result<DeletionRecord, PeerError> {
-    const { group, status } = this.#deps;
-    const unsupported = errorForOlderApps(status.current().members);
-    if (unsupported !== null) return err(unsupported);
+    const { group } = this.#deps;
     const chainOf = (device: PeerKey): readonly Admission[] =>
       group.roster.admissionChainOf(device) ?? [];
     const path = devicePathBetween(chainOf(group.self), chainOf(author));

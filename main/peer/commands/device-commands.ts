@@ -1,5 +1,4 @@
 /** The user's commands about their own devices in one group: invites for another device, and retirement. */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import {
   type DeviceInviteKind,
   type InviteTerms,
@@ -11,7 +10,6 @@ import {
   type PeerKey,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { displayNamesOf } from '../../../shared/names.ts';
 import { encodeInvite, encodeKey, type SignedTerms } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
@@ -46,16 +44,6 @@ export interface DeviceDescendants {
   readonly invites: readonly InviteView[];
 }
 
-/** The error that names the members whose apps don't support linked devices; null if all apps do. */
-export function errorForOlderApps(members: readonly MemberDevice[]): PeerError | null {
-  const names = displayNamesOf(members);
-  const outdatedNames = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
-  if (outdatedNames.length === 0) return null;
-  const about = [...new Set(outdatedNames)].join(', ');
-  const message = `The Lockstep of ${about} is too old for several devices. Ask them to update, or remove them.`;
-  return { code: 'VERSION', message, fatal: false, about, outdated: 'other' };
-}
-
 export class DeviceCommands {
   readonly #deps: DeviceCommandsDeps;
 
@@ -70,10 +58,8 @@ export class DeviceCommands {
   async makeInvite(
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
-    const { group, membership, outbox, status } = this.#deps;
+    const { group, membership, outbox } = this.#deps;
     if (!group.roster.isAuthorised(group.self)) return err(STILL_JOINING);
-    const olderAppsError = errorForOlderApps(status.current().members);
-    if (olderAppsError !== null) return err(olderAppsError);
     const defaults =
       terms.kind === 'link'
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }
@@ -108,7 +94,7 @@ export class DeviceCommands {
    * durable, or with the rejection.
    */
   async retire({ device, force = false }: RetireRequest): Promise<SendOutcome> {
-    const { group, outbox, runner, status } = this.#deps;
+    const { group, outbox, runner } = this.#deps;
     if (device === group.self)
       return badCommand('self-target', 'a device can not retire itself: leave the group on it');
     if (!group.roster.isAuthorised(device))
@@ -116,10 +102,6 @@ export class DeviceCommands {
     if (!group.roster.mayRetire(group.self, device)) {
       return badCommand('not-owner', 'only its owner and admins can retire a device');
     }
-    const olderAppsError = errorForOlderApps(
-      status.current().members.filter(({ key }) => key !== device),
-    );
-    if (olderAppsError !== null) return err(olderAppsError);
     if (!force && runner.replica?.canDecideWithout(device) !== true) {
       return badCommand(
         'needed-for-quorum',

@@ -1,5 +1,4 @@
 /** The traps of several devices in one group, with real peers. */
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { DEVICE_LINK_AS_INVITE } from '../../../shared/invites/link.ts';
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { encodeDeviceDeletion } from '../../../shared/record/device-deletion.ts';
@@ -225,20 +224,9 @@ test('a recovery link works twice and after its maker’s retirement, and the th
   await until(() => expect(errorsOf(late)).toMatchObject([{ code: 'NOT_INVITED' }]));
 });
 
-test('an older app is named while it is a member, and is refused with the reason once a device can come', async () => {
-  const features = (OWN_FEATURES & ~(1 << FEATURE.devices)) >>> 0;
+test('a device link is no invitation, and an invitation is no device link', async () => {
   const ada = await startPeer(3);
-  const ben = await startVoter(1, { inviteLink: await linkOf(ada.peer), name: 'Ben', features });
-  expect(await ada.peer.devices.makeInvite({ kind: 'link' })).toMatchObject({
-    error: { code: 'VERSION', about: 'Ben' },
-  });
-  await finalAt(ada.peer, ada.peer.membership.removeMember({ who: keyOf(ben) }));
   const { link } = valueOf(await ada.peer.devices.makeInvite({ kind: 'link' }));
-  const cleo = await openTestPeer(2, { inviteLink: await linkOf(ada.peer), features });
-  await until(() =>
-    expect(errorsOf(cleo)).toMatchObject([{ code: 'VERSION', outdated: 'this', fatal: true }]),
-  );
-  expect(ada.peer.membership.invites().at(-1)?.used).toBe(0);
   await expect(openTestPeer(4, { inviteLink: link })).rejects.toThrow(DEVICE_LINK_AS_INVITE);
   await expect(openTestPeer(4, { deviceLink: await linkOf(ada.peer) })).rejects.toThrow(
     'a device link begins',

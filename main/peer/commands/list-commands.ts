@@ -1,8 +1,7 @@
 /** Commands on existing lists (polls, tasks, queues, events). */
-import { changeNoticeOf, datedText } from '../../../shared/event-records.ts';
-import { mentionsIn } from '../../../shared/mentions.ts';
+import { changeNoticeOf } from '../../../shared/event-records.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
-import { encodeEdit, encodeText } from '../../../shared/record/contents.ts';
+import { encodeText } from '../../../shared/record/contents.ts';
 import {
   type Closing,
   encodeClosing,
@@ -16,7 +15,6 @@ import {
 import {
   ADMIN_LIST_CLOSING,
   ADMIN_SCHEDULE,
-  EDIT,
   LIST,
   LIST_CLOSING,
   LIST_OPTION,
@@ -32,7 +30,6 @@ import {
   scheduleProblem,
 } from '../../../shared/record/schedule.ts';
 import { badCommand } from '../command-errors.ts';
-import type { RecordRequest } from '../record/record-writer.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
@@ -148,25 +145,17 @@ export class ListCommands {
       return badCommand('no-change', 'the event has that time and place');
     const { members } = status.current();
     const change = { message, schedule: movedTo ?? event, isCancelled: movedTo === null };
-    const title = datedText(
-      { text: result.text, mentions: mentionsIn(result.text, members) },
-      change.schedule,
-    );
-    // Older apps ignore the schedule. They get the closing, or the new date line, which only the author can write.
-    const forOlderApps: Pick<RecordRequest, 'content' | 'type'>[] = [];
-    if (change.isCancelled)
-      forOlderApps.push({
-        type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
-        content: encodeClosing({ message }),
-      });
-    else if (isOwn && title !== null)
-      forOlderApps.push({ type: EDIT, content: encodeEdit({ message, ...title }) });
+    const closing = {
+      type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
+      content: encodeClosing({ message }),
+    };
     const followUps: SendCompletion['followUps'] = (notice) => [
       {
         type: isOwn ? SCHEDULE : ADMIN_SCHEDULE,
         content: encodeScheduleChange({ ...change, notice }),
       },
-      ...forOlderApps,
+      // A schedule never affects who is on the list: only a closing ends the picks.
+      ...(change.isCancelled ? [closing] : []),
     ];
     const content = encodeText(
       changeNoticeOf(change, result.list, { members, selfPerson: group.selfPerson }),

@@ -82,7 +82,6 @@ export type MembershipCommandsDeps = Pick<
   | 'directories'
   | 'group'
   | 'identity'
-  | 'memberDescriber'
   | 'network'
   | 'options'
   | 'outbox'
@@ -93,7 +92,7 @@ export type MembershipCommandsDeps = Pick<
 interface Removal {
   readonly who: DeviceOrPersonKey;
   readonly revokesInvites?: boolean | undefined;
-  /** As whom the member has joined again: a namesake, or somebody who claims to be them. That one inherits, if all apps support it. */
+  /** As whom the member has joined again: a namesake, or somebody who claims to be them. That one inherits. */
   readonly replacedBy?: PersonKey | undefined;
 }
 
@@ -221,8 +220,7 @@ export class MembershipCommands {
       );
     }
     this.#revokeInvitesOf(person, revokesInvites);
-    const older = this.#deps.memberDescriber.peopleWithoutInheritance(members);
-    const type = isClaimed && older.every((who) => who === person) ? INHERITANCE : REPLACEMENT;
+    const type = isClaimed ? INHERITANCE : REPLACEMENT;
     if (replacedBy !== undefined) void outbox.sendWithoutEvent(type, encodeKey(replacedBy));
     return outbox.send(REMOVAL, encodeKey(person));
   }

@@ -5,7 +5,6 @@
  */
 import { runtime } from '#platform/runtime';
 import { datedText } from '../../../shared/event-records.ts';
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import {
   type Attachment,
   isValidReducedPicture,
@@ -216,27 +215,17 @@ export class MessageCommands {
     return edited;
   }
 
-  /**
-   * Attaches a link preview to one of the user's messages. Rejected without a
-   * quorum if a member has an older app, which would show a placeholder row for the pending record.
-   */
+  /** Attaches a link preview to one of the user's messages. */
   async addLinkPreview(added: AddedLinkPreview): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
-    const { established, members } = this.#deps.status.current();
-    if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
-      return badCommand(
-        'older-app',
-        'not everybody can read previews until messages are final again',
-      );
-    }
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }
 
   /** Adds or removes a reaction. */
   async react(reaction: Reaction): Promise<SendOutcome> {
-    // Allow several emoji when removing a reaction, because the first release could write such reactions.
+    // Allow several emoji when removing a reaction, because an old log may hold such a reaction.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji))
       return badCommand('invalid-argument', 'a reaction is one emoji');

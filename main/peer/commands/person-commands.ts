@@ -12,14 +12,13 @@ import { encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_PROOF, HEIR_CLAIM } from '../../../shared/record/record-types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import { wouldShowPlaceholder } from '../group/first-release.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { DeviceCommands } from './device-commands.ts';
 import type { MembershipCommands } from './membership-commands.ts';
 
 export interface PersonCommandsDeps extends Pick<
   ServiceParts,
-  'directories' | 'group' | 'memberDescriber' | 'onlinePeers' | 'outbox' | 'runner' | 'status'
+  'group' | 'outbox' | 'runner' | 'status'
 > {
   readonly devices: Pick<DeviceCommands, 'retire'>;
   readonly membership: Pick<MembershipCommands, 'revokeInvite'>;
@@ -29,8 +28,6 @@ export interface PersonCommandsDeps extends Pick<
 export interface Standing {
   readonly isAdmin: boolean;
   readonly isVoteNeeded: boolean;
-  /** The other members with an app that knows no inheritance. */
-  readonly olderApps: readonly PersonKey[];
   /** The current members whom the person has invited, and the admins whom they have appointed. */
   readonly invited: readonly PersonKey[];
   readonly appointed: readonly PersonKey[];
@@ -44,14 +41,12 @@ export class PersonCommands {
   }
 
   /** Resolves with whether the record was stored. Try again later if not. */
-  async publishDeviceProof(proof: DeviceProofRecord): Promise<boolean> {
-    if (wouldShowPlaceholder(this.#deps)) return false;
+  publishDeviceProof(proof: DeviceProofRecord): Promise<boolean> {
     return this.#deps.outbox.sendWithoutEvent(DEVICE_PROOF, encodeDeviceProof(proof));
   }
 
   /** Says that the user is this earlier member, which lets an admin pass that member's seats on to them. Resolves like {@link publishDeviceProof}. */
-  async claimToBe(earlier: PersonKey): Promise<boolean> {
-    if (wouldShowPlaceholder(this.#deps)) return false;
+  claimToBe(earlier: PersonKey): Promise<boolean> {
     return this.#deps.outbox.sendWithoutEvent(HEIR_CLAIM, encodeKey(earlier));
   }
 
@@ -65,12 +60,10 @@ export class PersonCommands {
     const { roster } = group;
     const { members } = status.current();
     const others = personsOf(members).filter((one) => one.key !== person && isCurrentMember(one));
-    const older = this.#deps.memberDescriber.peopleWithoutInheritance(members);
     const devices = roster.unretiredDevicesOf(person);
     return {
       isAdmin: roster.isAdminPerson(person),
       isVoteNeeded: devices.length > 0 && runner.replica?.canDecideWithout(...devices) !== true,
-      olderApps: older.filter((who) => who !== person),
       invited: others.filter(({ invitedBy }) => invitedBy === person).map(({ key }) => key),
       appointed: others
         .filter(({ admin, key }) => admin === true && roster.appointerOf(key) === person)

@@ -1,5 +1,4 @@
 /** When a reduced picture is written, and which bytes count as one. */
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import { REDUCED_BYTES_MAX } from '../../../shared/files/attachment.ts';
 import { webpOfSize } from '../../../shared/files/testing/samples.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
@@ -15,12 +14,9 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 const picture = webpOfSize(1024, 768, REDUCED_BYTES_MAX);
-const [ada, ben] = [
-  { key: 'ada', features: OWN_FEATURES },
-  { key: 'ben', features: OWN_FEATURES },
-];
+const [ada, ben] = [{ key: 'ada' }, { key: 'ben' }];
 const connected = [{ key: 'ben', connected: true }];
-const withOlderApp = {
+const withUnreachable = {
   members: [ada, ben, { key: 'olga' }],
   mailbox: { state: 'on', unreachable: ['olga'] },
 };
@@ -64,14 +60,8 @@ test.each([
   ],
   ['all are connected computers', { peers: connected }, 0],
   ['the mailbox is off', { mailbox: undefined }, 0],
-  ['mail does not reach the one who is away', { ...withOlderApp, peers: connected }, 0],
-  ['the first release is in the group, with a quorum', withOlderApp, 1],
-  ['the first release would show it as pending', { ...withOlderApp, established: false }, 0],
-  [
-    'features are unknown, but all have mail keys',
-    { members: [ada, { key: 'ben' }], established: false },
-    1,
-  ],
+  ['mail does not reach the one who is away', { ...withUnreachable, peers: connected }, 0],
+  ['there is no quorum', { ...withUnreachable, established: false }, 1],
 ])('%s: pictures written', async (_, change, count) => {
   const { offer, written } = adaWith(change);
   await offer(1);

@@ -4,7 +4,6 @@
  * Nostr relays are rate-limited: this lets the messages that the user writes meanwhile overtake the delayed pictures. Delayed pictures
  * are dropped when the peer closes.
  */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/files/attachment.ts';
 import { isFormerMember, type MessageId } from '../../../shared/model.ts';
 import { encodeReducedPicture } from '../../../shared/record/contents.ts';
@@ -68,13 +67,10 @@ export class ReducedPictures {
   }
 }
 
-function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatus): boolean {
+function isWorthWriting({ key, mailbox, members, peers }: PeerStatus): boolean {
   if (mailbox?.state !== 'on') return false;
   const hasMail = (member: { readonly key: string }): boolean =>
     !mailbox.unreachable.includes(member.key);
-  // Without a quorum, write only if all members can ignore the pending record: the first release shows a placeholder row for it. Link
-  // previews or mail keys prove a newer app. Mail keys are checked too because a peer without the history knows no features.
-  if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
   const current = members.filter((member) => !isFormerMember(member));
   const connected = new Set([
     key,

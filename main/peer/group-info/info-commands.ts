@@ -28,13 +28,12 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
-import { wouldShowPlaceholder } from '../group/first-release.ts';
 import { memberNameError, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 export interface InfoCommandsDeps extends Pick<
   ServiceParts,
-  'directories' | 'files' | 'group' | 'history' | 'metadata' | 'onlinePeers' | 'outbox' | 'status'
+  'files' | 'group' | 'history' | 'metadata' | 'outbox'
 > {
   readonly info: GroupInfo;
 }
@@ -42,10 +41,6 @@ export interface InfoCommandsDeps extends Pick<
 const ADMINS_ONLY = badCommand(
   'info-restricted',
   'in this group only admins can pin, and change its description and picture',
-);
-const FIRST_RELEASE = badCommand(
-  'first-release',
-  'a member has the first Lockstep, which can not take this until messages are final again',
 );
 const DESCRIPTION_TOO_LONG = badCommand(
   'text-too-long',
@@ -135,7 +130,7 @@ export class InfoCommands {
       const picture = stored.value;
       const sent = await (of === 'group'
         ? this.#change({ verb: 'picture', picture })
-        : this.#send(MEMBER_PICTURE, encodePicture(picture)));
+        : this.#deps.outbox.send(MEMBER_PICTURE, encodePicture(picture)));
       if (!sent.ok && picture !== null) await this.#deps.files.dropUnsent(picture.digest);
       return sent;
     });
@@ -168,11 +163,10 @@ export class InfoCommands {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
     if (needsAdmin && !group.isAdmin) return ADMINS_ONLY;
-    return this.#send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, encodeInfoChange(change));
-  }
-
-  async #send(type: number, content: Uint8Array): Promise<SendOutcome> {
-    return wouldShowPlaceholder(this.#deps) ? FIRST_RELEASE : this.#deps.outbox.send(type, content);
+    return this.#deps.outbox.send(
+      needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO,
+      encodeInfoChange(change),
+    );
   }
 
   #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {

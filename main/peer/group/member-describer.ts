@@ -1,20 +1,13 @@
 /** Describes each member for the status, from the roster, the directories and the connections. */
-import {
-  FEATURE,
-  FEATURES_OF_MAIL_APPS,
-  membersWithout,
-  recordFeaturesIn,
-} from '../../../shared/features.ts';
+import { FEATURES_OF_MAIL_APPS, recordFeaturesIn } from '../../../shared/features.ts';
 import {
   type Features,
   firstDeviceOf,
   isLive,
   type MemberDevice,
   type PeerKey,
-  type PersonKey,
   type ReplicaStatus,
 } from '../../../shared/model.ts';
-import { personKeyOf } from '../../../shared/persons.ts';
 import { RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
@@ -88,16 +81,6 @@ export class MemberDescriber {
       ...(!isConnected &&
         onlinePeers.isHeardByOthers(id) && { isHeardOnlyByOthers: true as const }),
     };
-  }
-
-  /** The people with an app that has said that it knows no inheritance. One that has said nothing yet is more likely new than old. */
-  peopleWithoutInheritance(members: readonly MemberDevice[]): readonly PersonKey[] {
-    const { directories, onlinePeers } = this.#deps;
-    const hasAnnounced = ({ key }: MemberDevice): boolean =>
-      onlinePeers.featuresOf(key) !== undefined || directories.profiles.appOf(key) !== null;
-    return [
-      ...new Set(membersWithout(FEATURE.people, members).filter(hasAnnounced).map(personKeyOf)),
-    ];
   }
 
   #featuresOf(key: PeerKey): Features {

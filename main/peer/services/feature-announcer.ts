@@ -4,12 +4,11 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import { type AppAnnouncement, encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { wouldShowPlaceholder } from '../group/first-release.ts';
 import type { GroupParts } from '../group/parts.ts';
 
 export type FeatureAnnouncerDeps = Pick<
   GroupParts,
-  'checkedOptions' | 'directories' | 'group' | 'onlinePeers' | 'outbox' | 'status'
+  'checkedOptions' | 'directories' | 'group' | 'outbox'
 >;
 
 export function ownAnnouncementOf({ features, protocol }: AppAnnouncement): AppAnnouncement {
@@ -39,6 +38,6 @@ export class FeatureAnnouncer {
     const { directories, group } = this.#deps;
     const { roster } = group;
     if (roster.direct !== null || !roster.isAuthorised(group.self)) return false;
-    return directories.mail.relays(roster).length > 0 && !wouldShowPlaceholder(this.#deps);
+    return directories.mail.relays(roster).length > 0;
   }
 }

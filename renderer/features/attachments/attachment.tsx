@@ -49,7 +49,7 @@ function Picture(props: AttachmentStateProps) {
   const dragOut = useDragOut(props);
   // Too large to show inline; the lightbox still shows it.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
-  // Older headless peers send neither dimensions nor a thumbnail.
+  // A picture in an old log may have neither dimensions nor a thumbnail.
   const isUnsized = file.width === 0 || file.height === 0;
   const address = attachmentUrl(group, messageId, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);

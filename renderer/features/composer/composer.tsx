@@ -32,7 +32,7 @@ import { PopoverButton } from '../../ui/popover-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
-import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
+import { FormatHelp } from '../formatting/format-help.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OfferedLinkPreview } from '../link-preview/link-preview.tsx';
 import { Quote } from '../message-text/quote.tsx';
@@ -382,8 +382,8 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
 }
 
 /**
- * Fixed-height status line, usually empty. In order of priority, it shows: an error, the text's size near the limit, a spoiler
- * warning, the typing indicator, why messages are pending, or formatting help.
+ * Fixed-height status line, usually empty. In order of priority, it shows: an error, the text's size near the limit, the typing
+ * indicator, why messages are pending, or formatting help.
  */
 function StatusLine(props: {
   readonly error: string | null;
@@ -391,7 +391,6 @@ function StatusLine(props: {
   readonly bytes: number;
   readonly text: string;
 }) {
-  const warning = useSpoilerWarning(props.text);
   const typingText = useChat(describeTyping);
   if (props.error !== null) {
     return (
@@ -403,7 +402,6 @@ function StatusLine(props: {
   if (props.bytes > LENGTH_WARNING_BYTES) {
     return <p>{t.composer.bytes(props.bytes, TEXT_BYTES_MAX)}</p>;
   }
-  if (warning !== '') return <p role="status">{warning}</p>;
   if (typingText !== '') return <p>{typingText}</p>;
   if (props.hint !== '')
     return (

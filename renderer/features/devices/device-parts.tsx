@@ -35,13 +35,7 @@ export function LeftOutGroups({ groups }: { readonly groups: readonly LeftOutGro
     <ul className="dialog-note device-notes">
       {groups.map((group, index) => {
         const name = sanitizeLine(group.name);
-        return (
-          <li key={`${index} ${name}`}>
-            {group.why === 'too-old'
-              ? leftOut.tooOld(name, group.members.map(sanitizeLine))
-              : leftOut[group.why](name)}
-          </li>
-        );
+        return <li key={`${index} ${name}`}>{leftOut[group.why](name)}</li>;
       })}
     </ul>
   );

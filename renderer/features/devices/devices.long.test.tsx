@@ -75,13 +75,13 @@ test('the list names members whose apps are too old; retiring takes along what t
     device('Phone', { isVouched: true }),
     device('stranger', { name: '', kind: null }),
   ];
-  const leftOut = [{ name: 'Old club', why: 'too-old', members: ['Ben', 'Cleo'] }] as const;
+  const leftOut = [{ name: 'Old club', why: 'no-browsers' }] as const;
   const fake = createFakeBridge({ app: { ...appView(), devices: devices({ list, leftOut }) } });
   renderApp(fake);
   await press(t.settings.title);
   await userEvent.click(screen.getByRole('tab', { name: t.settings.pages.data }));
   await press(t.devices.open);
-  await screen.findByText(/Old club.*Ben and Cleo is too old/);
+  await screen.findByText(t.devices.leftOut['no-browsers']('Old club'));
   await press(t.devices.retire.label('Laptop'));
   await screen.findByText(/Its 2 open invitations end/);
   await screen.findByRole('checkbox', { name: t.devices.unnamed, checked: true });

@@ -32,29 +32,21 @@ export function DirectChatButton(props: {
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage });
   if (status.direct !== undefined || obstacle === 'gone' || obstacle === 'server') return null;
   // This device cannot start a direct chat. A chat that the other person has started is in the group list.
-  if (obstacle !== null && obstacle !== 'too-old' && !isBlocked)
+  if (obstacle !== null && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
-  const isTooOld = obstacle === 'too-old' && !isBlocked;
-
-  async function write(): Promise<void> {
-    if (!isTooOld) await run(() => openDirectChat({ who }), onClose);
-  }
-
-  const note = isTooOld
-    ? t.direct.obstacles['too-old'](name)
-    : isBlocked && t.direct.isBlocked(name);
+  const write = () => run(() => openDirectChat({ who }), onClose);
   return (
     <div className="write-to">
       <Button
-        look={isBlocked || isTooOld ? 'plain' : 'primary'}
-        aria-disabled={isBusy || isTooOld}
-        aria-describedby={note === false ? undefined : noteId}
+        look={isBlocked ? 'plain' : 'primary'}
+        aria-disabled={isBusy}
+        aria-describedby={isBlocked ? noteId : undefined}
         onClick={() => void (isBlocked ? unblock({ who }) : write())}
       >
         <MessageCircle size={16} aria-hidden />
         <span>{isBlocked ? t.direct.unblock(name) : t.direct.write(name)}</span>
       </Button>
-      {note !== false && <p id={noteId}>{note}</p>}
+      {isBlocked && <p id={noteId}>{t.direct.isBlocked(name)}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
     </div>
   );

@@ -2,7 +2,7 @@
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
+import { LIMITATION } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -37,7 +37,7 @@ function show(part: Partial<PeerStatus>, app = appView()) {
 }
 
 test('a slow answer to a closed dialog leaves the next dialog open', async () => {
-  const { bridge } = show({ members: [ann, { ...ben, features: OWN_FEATURES }, chiara] });
+  const { bridge } = show({ members: [ann, ben, chiara] });
   const answer = Promise.withResolvers();
   bridge.openDirectChat = () => answer.promise;
   await userEvent.click(await button(ben.name));
@@ -49,20 +49,15 @@ test('a slow answer to a closed dialog leaves the next dialog open', async () =>
   expect(screen.queryByRole('dialog')).not.toBeNull();
 });
 
-test('the button on a card writes to that member, or says that their app is too old', async () => {
-  const { asked } = show({ members: [ann, { ...ben, features: OWN_FEATURES }, chiara] });
+test('the button on a card writes to that member', async () => {
+  const { asked } = show({ members: [ann, ben, chiara] });
   await userEvent.click(await button(ben.name));
   await userEvent.click(await button(t.direct.write(ben.name)));
-  await userEvent.click(await button(chiara.name));
-  const description = t.direct.obstacles['too-old'](chiara.name);
-  await userEvent.click(
-    await screen.findByRole('button', { name: t.direct.write(chiara.name), description }),
-  );
   expect(asked('openDirectChat')).toMatchObject([{ who: keyOf(2) }]);
 });
 
 test.each([true, false])('a served page can be written to only by its host: %s', async (isHost) => {
-  const page = { ...ben, learner: true, features: OWN_FEATURES | (1 << LIMITATION.noRelays) };
+  const page = { ...ben, learner: true, features: 1 << LIMITATION.noRelays };
   show(
     { members: [ann, page] },
     appView({ servedGroups: [isHost ? appView().selected : 'other'] }),

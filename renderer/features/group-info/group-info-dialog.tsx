@@ -17,7 +17,6 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupPortrait } from './avatars.tsx';
 import { BrowsersToggle } from './browsers-toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
-import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -63,7 +62,6 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       {problem !== null && <p role="alert">{problem}</p>}
       {listens && <BrowsersToggle />}
-      <OlderAppsHint />
     </Dialog>
   );
 }

@@ -1,8 +1,7 @@
-/** What the window offers to whom, and what it says about older apps and refusals. */
+/** What the window offers to whom, and what it says about refusals. */
 import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -35,19 +34,14 @@ test('a click on the bar jumps to its pin, and turns to the next one, round and 
   expect(jumps).toMatchObject([2, 1, 2].map((seq) => ({ args: { seq } })));
 });
 
-test('in a restricted group a member is offered nothing, and is told why and who has an older app', async () => {
-  const members = status().members.map((member) => ({
-    ...member,
-    features: member.id === 2 ? 0xff : OWN_FEATURES,
-  }));
-  const { bar } = await open({ infoRestricted: true, members });
+test('in a restricted group a member is offered nothing, and is told why', async () => {
+  const { bar } = await open({ infoRestricted: true });
   fireEvent.contextMenu(within(screen.getByRole('log')).getByText('3 July'));
   await screen.findByRole('menu');
   expect(screen.queryByRole('menuitem', { name: t.pins.unpin })).toBeNull();
   await userEvent.click(bar.getByText('Hut 4'));
   const dialog = within(await screen.findByRole('dialog'));
   expect(dialog.getByText(t.groupInfo.adminsOnly)).toBeTruthy();
-  expect(dialog.getByText(t.groupInfo.olderApps([members[1]!.name]))).toBeTruthy();
   for (const name of [t.pictures.add, t.groupInfo.editDescription])
     expect(dialog.queryByRole('button', { name })).toBeNull();
 });

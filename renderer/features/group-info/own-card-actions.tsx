@@ -6,7 +6,6 @@ import { memberPictureOf } from '../../store/group-info.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
 
@@ -22,7 +21,6 @@ export function OwnCardActions({ status }: { readonly status: PeerStatus }) {
         <Button onClick={() => run('name-self')}>{t.pictures.changeName}</Button>
       </div>
       {hasSeveralGroups && <p className="portrait info-small">{t.profile.onePicture}</p>}
-      <OlderAppsHint />
     </>
   );
 }

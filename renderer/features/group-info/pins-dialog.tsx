@@ -13,7 +13,6 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMessage } from '../message-text/quote.tsx';
 import { MemberAvatar } from './avatars.tsx';
-import { OlderAppsHint } from './older-apps-hint.tsx';
 import './dialogs.css';
 
 export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
@@ -33,7 +32,6 @@ export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
       <p className="info-small">
         {isRestricted ? t.groupInfo.adminsOnly : t.groupInfo.everybodyMay}
       </p>
-      <OlderAppsHint />
     </Dialog>
   );
 }

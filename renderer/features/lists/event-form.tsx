@@ -21,7 +21,7 @@ import {
   withStartDate,
 } from './event-draft.ts';
 import { validateOptions } from './list-draft.ts';
-import { Form, OlderAppsHint, SeatsField } from './list-form.tsx';
+import { Form, SeatsField } from './list-form.tsx';
 import { useListDraft } from './use-list-draft.ts';
 
 interface EventDraft extends ScheduleDraft {
@@ -68,7 +68,6 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
       <Field label={form.title} value={typed.title} onChange={(title) => change({ title })} />
       <ScheduleFields typed={typed} onChange={change} />
       <SeatsField value={typed.seats} onChange={(seats) => change({ seats })} />
-      <OlderAppsHint />
     </Form>
   );
 }

@@ -1,6 +1,5 @@
 /** The form for polls, tasks, lists and queues, each with its own defaults, and the form that adds an option. */
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
-import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import {
   type List,
@@ -15,7 +14,6 @@ import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions } from './list-draft.ts';
 import type { ListFormDraft, OptionDraft } from '../../store/chat-state.ts';
-import { namesWithOlderApps } from '../../store/group-info.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -105,7 +103,6 @@ export function ListForm(props: {
           onChange={(next) => draft.change({ isSingle: next })}
         />
       )}
-      <OlderAppsHint />
     </Form>
   );
 }
@@ -207,14 +204,6 @@ function Options(props: {
       {props.hasSeats && <p className="field-hint">{form.seatsHint}</p>}
     </div>
   );
-}
-
-/** Names the members whose app is too old to display lists. */
-export function OlderAppsHint() {
-  const status = useChat((state) => state.status);
-  const older = namesWithOlderApps(status, FEATURE.lists);
-  if (older.length === 0) return null;
-  return <p className="field-hint">{t.lists.form.older(older)}</p>;
 }
 
 /**

@@ -37,14 +37,13 @@ export function LockOutDialog(props: {
   const texts = heir === null ? lost.lockOut : lost.comeBack;
 
   function notesOn(standing: StandingView): readonly string[] {
-    const { appointed, invited, isVoteNeeded, olderApps, reach } = standing;
+    const { appointed, invited, isVoteNeeded, reach } = standing;
     if (!isTicked(standing) && standing.isLockedOut) return [lost.readsNoMore];
     // Without a ticked group nothing is sent.
     if (!isTicked(standing))
       return [lost.readsOn, ...(reach === 'other-admins' && ticked.length > 0 ? [lost.told] : [])];
     return [
       standing.isUncertain === true && lost.uncertain(name),
-      olderApps.length > 0 && texts.olderApps(standing.name, olderApps),
       isVoteNeeded && lost.voteNeeded(standing.name),
       invited.length > 0 && lost.invited(standing.name, invited),
       appointed.length > 0 && lost.appointed(standing.name, appointed),

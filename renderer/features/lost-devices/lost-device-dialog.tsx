@@ -1,7 +1,6 @@
 /** “Lost their device?” for an admin: locks the member's devices out and, if she says so, gives their place to a newcomer. */
 import { useState } from 'react';
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { plainName } from '../../../shared/names.ts';
@@ -44,13 +43,6 @@ export function LostDeviceDialog(props: {
     setPicking(false);
   }
 
-  if (heir !== undefined && !canAnswer(status, heir)) {
-    return (
-      <Dialog title={texts.who(name)} onBack={() => pick(undefined)} onClose={onClose}>
-        <p className="dialog-note">{texts.tooOld(authorName(status, heir))}</p>
-      </Dialog>
-    );
-  }
   // A lock-out that is done leaves only the question who the person is now.
   const isDone = isLockedOut(who, status);
   if (isPicking || (isDone && heir === undefined)) {
@@ -84,12 +76,6 @@ export function LostDeviceDialog(props: {
         </Button>
       )}
     </LockOutDialog>
-  );
-}
-
-function canAnswer(status: PeerStatus, heir: PersonKey): boolean {
-  return currentDevicesOf(heir, status).some(({ features = 0 }) =>
-    hasFeature(features, FEATURE.people),
   );
 }
 

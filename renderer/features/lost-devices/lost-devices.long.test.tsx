@@ -44,7 +44,6 @@ test('an admin picks the newcomer, and reads what happens in each group', async 
   await press(/^Dmitri/);
   await userEvent.click(await checkbox(lost.comeBack.passRights(['Committee'])));
   for (const sentence of [
-    lost.comeBack.olderApps(BEN, ['Farid']),
     lost.invited(BEN, ['Chiara']),
     lost.voteNeeded(BEN),
     lost.appointed(BEN, ['Edda']),
@@ -63,14 +62,6 @@ test('a namesake is proposed, and an unticked group is left out', async () => {
   await userEvent.click(await checkbox(standing.as('Committee', BEN)));
   await press(lost.comeBack.confirm);
   expect(asked('lockOut')).toMatchObject([{ people: benIn('here'), passesRights: false }]);
-});
-
-test('a newcomer with an older app has to update first', async () => {
-  open({}, { features: 0 });
-  await press(BEN, lost.open, lost.comeBack.open);
-  await screen.findByText(lost.comeBack.pick(BEN));
-  await press(/^Dmitri/);
-  expect(await screen.findByText(lost.comeBack.tooOld('Dmitri'))).toBeDefined();
 });
 
 test('an invitation to come back is taken back in all its groups', async () => {

@@ -2,7 +2,6 @@
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
@@ -41,7 +40,6 @@ function alone(part: Partial<PeerStatus> = {}, admin = 1): PeerStatus {
   const members = status().members.map((one) => ({
     ...one,
     ...(one.id === admin && { admin: true }),
-    ...(one.id !== 3 && { features: OWN_FEATURES }),
   }));
   return status({ established: false, leader: null, peers: [], members, ...part });
 }

@@ -2,7 +2,6 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { FEATURE } from '../../../shared/features.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
@@ -147,18 +146,17 @@ test('a message’s popup closes when its author deletes it', async () => {
   expect(screen.queryByRole('menu')).toBeNull();
 });
 
-test('an admin hides another member’s message, and is told who can still see it', async () => {
+test('an admin hides another member’s message, and is told that it stays on the devices', async () => {
   const members = status().members.map((one) => ({
     ...one,
     ...(one.id === 1 && { admin: true as const }),
-    ...(one.id !== 3 && { features: 1 << FEATURE.hidings }),
   }));
   await lineOf('Who drives?');
   act(() => fake.emit('status-changed', status({ members })));
   await userEvent.pointer({ keys: '[MouseRight]', target: await lineOf('Who drives?') });
   await userEvent.click(screen.getByRole('menuitem', { name: 'Hide for everybody…' }));
   const dialog = screen.getByRole('dialog', { name: 'Hide this message?' });
-  expect(dialog.textContent).toMatch(/until Ben Okafor deletes it.*Chiara has an older Lockstep/);
+  expect(dialog.textContent).toMatch(/until Ben Okafor deletes it/);
   await userEvent.click(within(dialog).getByRole('button', { name: 'Hide for everybody' }));
   expect(asked('hideMessage')).toEqual([{ group: 'here', message: 'm41', isHidden: true }]);
   const { text: _, ...row } = rows[0] as (typeof rows)[0] & { text: string };

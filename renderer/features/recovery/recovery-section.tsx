@@ -1,7 +1,6 @@
 /** The part of *My devices* that lists the groups that the user's recovery file can restore. */
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatDateTime } from '../../text/dates.ts';
@@ -27,9 +26,7 @@ export function RecoverySection() {
           ? texts.offer
           : texts.opens(formatDateTime(file.madeAt), file.opens.map(sanitizeLine))}
       </p>
-      <UncoveredGroups
-        groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)}
-      />
+      <UncoveredGroups groups={uncovered.filter((name) => file?.opens.includes(name) !== true)} />
       <div className="recovery-buttons">
         {coverable.length > 0 && (
           <Button onClick={() => openDialog({ kind: 'recovery' })}>
@@ -54,14 +51,7 @@ export function RecoverySection() {
   );
 }
 
-export function UncoveredGroups({ groups }: { readonly groups: readonly UncoveredGroup[] }) {
-  const texts = t.recovery.uncovered;
-  const alone = groups.filter(({ why }) => why === 'alone').map(({ name }) => sanitizeLine(name));
-  const lines = groups.flatMap((group) =>
-    group.why === 'too-old'
-      ? texts['too-old'](sanitizeLine(group.name), group.members.map(sanitizeLine))
-      : [],
-  );
-  if (alone.length > 0) lines.push(texts.alone(alone));
-  return lines.length > 0 && <p className="field-hint">{lines.join(' ')}</p>;
+export function UncoveredGroups({ groups }: { readonly groups: readonly string[] }) {
+  if (groups.length === 0) return null;
+  return <p className="field-hint">{t.recovery.uncovered(groups.map(sanitizeLine))}</p>;
 }

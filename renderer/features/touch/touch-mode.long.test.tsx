@@ -2,7 +2,6 @@
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
@@ -322,7 +321,7 @@ describe('a browser', () => {
   test.each(['everything', 'membership'] as const)(
     'that keeps %s offers no chat of two that it cannot begin',
     async (retention) => {
-      const ben = { ...member(2), features: OWN_FEATURES };
+      const ben = member(2);
       const scene = { snapshot: snapshot({ status: status({ members: [member(1), ben] }) }) };
       onTouchScreen({ ...BROWSER_CAPABILITIES, retention }, scene);
       await openPeople();

@@ -170,10 +170,6 @@ export const conversation = {
     body: 'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
     stays: (author: string) =>
       `Sie bleibt auf den Geräten aller Mitglieder, bis ${author} sie löscht.`,
-    older: (names: readonly string[]) =>
-      names.length > 3
-        ? `${count(names.length)} Leute haben ein älteres Lockstep und sehen sie weiterhin.`
-        : `${and(names)} ${plural(names.length, { one: 'hat', other: 'haben' })} ein älteres Lockstep und ${plural(names.length, { one: 'sieht', other: 'sehen' })} sie weiterhin.`,
     hide: 'Für alle ausblenden',
     showAgain: 'Wieder anzeigen',
   },

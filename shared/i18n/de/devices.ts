@@ -30,8 +30,6 @@ export const devices = {
     needsGroup: 'Gründe erst eine Gruppe oder tritt einer bei. Dann kannst du Geräte verknüpfen.',
     needsComputer: 'Weitere Geräte verknüpfst du in Lockstep auf einem Computer.',
     leftOut: {
-      tooOld: (group: string, members: readonly string[]) =>
-        `„${group}“ bleibt vorerst auf diesem Gerät: Die App von ${and(members)} ist zu alt für mehrere Geräte. Bitte um ein Update, oder entferne sie aus der Gruppe.`,
       'no-browsers': (group: string) => `„${group}“ lässt keine Handys und Browser zu.`,
       'no-mailbox': (group: string) =>
         `„${group}“ erreicht dein Handy erst, wenn dort der Briefkasten an ist.`,

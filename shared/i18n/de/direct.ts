@@ -8,8 +8,6 @@ export const direct = {
       `Du hast ${name} blockiert. ${name} kann keinen Chat mit dir beginnen und erfährt das nicht.`,
     obstacles: {
       gone: (name: string) => `Du und ${name} seid nicht mehr beide in dieser Gruppe.`,
-      'too-old': (name: string) =>
-        `Das Lockstep von ${name} ist zu alt für einen Chat zu zweit. Bitte um ein Update.`,
       'needs-mailbox': (name: string) =>
         `Du bist im Browser dabei, oder ${name}. Ein Chat zu zweit braucht dann den Briefkasten, den ein Admin dieser Gruppe einschalten kann.`,
       'no-relays': (name: string) =>

@@ -1,7 +1,4 @@
 /** German texts of the composer's formatting, and of spoilers. */
-import { grammarOf } from '../grammar.ts';
-
-const { count, plural } = grammarOf('de');
 
 export const formatting = {
   formatting: {
@@ -16,10 +13,5 @@ export const formatting = {
     },
     help: 'Markiere Text zum Formatieren, oder tippe **fett**  _kursiv_  ~~gestrichen~~  ||Spoiler||  - Liste',
     reveal: 'Spoiler zeigen',
-    uncovered: (members: number) =>
-      plural(members, {
-        one: 'Ein Mitglied hat eine ältere App, die Spoiler nicht verdeckt.',
-        other: `${count(members)} Mitglieder haben eine ältere App, die Spoiler nicht verdeckt.`,
-      }),
   },
 };

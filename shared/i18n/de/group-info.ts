@@ -1,8 +1,5 @@
 /** German texts about pins, the group's description, and pictures of members and groups. */
 import type { groupInfo as english } from '../en/group-info.ts';
-import { grammarOf } from '../grammar.ts';
-
-const { and, plural } = grammarOf('de');
 
 export const groupInfo: typeof english = {
   groupInfo: {
@@ -18,10 +15,6 @@ export const groupInfo: typeof english = {
     everybodyMay: 'Alle Mitglieder können Nachrichten anheften und Beschreibung und Bild ändern.',
     adminsOnly: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
     restrict: 'Das dürfen nur Admins',
-    olderApps: (names) =>
-      `${and(names)} ${plural(names.length, { one: 'sieht', other: 'sehen' })} angeheftete Nachrichten, Beschreibung und Bilder erst nach einem Update von Lockstep.`,
-    firstRelease:
-      'Jemand hier hat das allererste Lockstep. Bitte um ein Update, oder versuche es wieder, wenn die meisten online sind.',
     rows: {
       pin: (who) => `${who} hat eine Nachricht angeheftet`,
       unpin: (who) => `${who} hat eine angeheftete Nachricht gelöst`,

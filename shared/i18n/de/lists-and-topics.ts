@@ -2,7 +2,7 @@
 import type { listsAndTopics as english } from '../en/lists-and-topics.ts';
 import { grammarOf } from '../grammar.ts';
 
-const { and, count, countUpTo, plural } = grammarOf('de');
+const { count, countUpTo, plural } = grammarOf('de');
 
 export const listsAndTopics = {
   lists: {
@@ -74,8 +74,6 @@ export const listsAndTopics = {
       noLimit: 'beliebig',
       seatsHint: 'Die Ersten bekommen die Plätze. Die Nächsten warten und rücken nach.',
       isSingle: 'Jede Person wählt nur eins',
-      older: (people: readonly string[]) =>
-        `${and(people)} ${plural(people.length, { one: 'braucht', other: 'brauchen' })} dafür ein neueres Lockstep.`,
       send: 'Senden',
       add: 'Hinzufügen',
       noQuestion: 'Schreib die Frage.',

@@ -92,7 +92,7 @@ export const mailbox = {
         other: `${count(messages)} deiner Nachrichten liegen noch nicht darin.`,
       }),
     unreachable: (names: readonly string[]) =>
-      `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, braucht ein aktuelles Lockstep und muss einmal mit einem anderen Mitglied online sein.`,
+      `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, muss einmal mit einem anderen Mitglied online sein.`,
     servers: 'Server',
     replaced: 'ersetzt, bleibt noch für die, die das nicht wissen',
     relay: {

@@ -32,7 +32,6 @@ export const people = {
     startWith: (n: number) => `Mit ${persons(n)} gründen`,
     add: (n: number) => (n === 0 ? 'Zum Einladen ankreuzen' : `${persons(n)} einladen`),
     obstacles: {
-      'too-old': 'Hat eine ältere App. Schick einen Link.',
       unreachable: 'So nicht erreichbar. Schick einen Link.',
       'no-browsers': 'Nutzt einen Browser, was diese Gruppe nicht erlaubt.',
       lost: 'Dieses Gerät ist vielleicht verloren.',
@@ -98,8 +97,6 @@ export const people = {
         `Prüfe, wen ${name} zum Admin gemacht hat: ${and(people)}.`,
       lockOut: {
         outlook: (name: string) => `${name} bleibt Mitglied und kann mit neuem Link zurückkommen.`,
-        olderApps: (name: string, people: readonly string[]) =>
-          `Wegen der älteren App von ${and(people)} wird ${name} hier vielleicht entfernt und verliert die Plätze.`,
         confirm: 'Sperren',
       },
       comeBack: {
@@ -107,13 +104,9 @@ export const people = {
         who: (name: string) => `Wer ist jetzt ${name}?`,
         pick: (name: string) =>
           `Wähle das Mitglied, das ${name} mit neuem Gerät ist. Frag zur Sicherheit persönlich nach.`,
-        tooOld: (newcomer: string) =>
-          `Das Lockstep von ${newcomer} ist dafür zu alt. Bitte zuerst um ein Update.`,
         becomes: (newcomer: string, name: string) => `${newcomer} tritt an die Stelle von ${name}`,
         outlook: (name: string) =>
           `${name} bekommt Namen und Plätze nach dem Annehmen zurück, sobald deine App davon erfährt.`,
-        olderApps: (name: string, people: readonly string[]) =>
-          `Hier werden die Plätze von ${name} stattdessen frei, wegen der älteren App von ${and(people)}.`,
         passRights: (groups: readonly string[]) =>
           `Auch die Admin-Rechte in ${and(groups)} zurückgeben`,
         confirm: 'Bestätigen',

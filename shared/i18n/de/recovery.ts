@@ -91,12 +91,8 @@ export const recovery = {
     wouldOpen: (groups: readonly string[]) => `Sie wird ${and(groups)} öffnen.`,
     opens: (day: string, groups: readonly string[]) =>
       `Die Datei vom ${day} öffnet ${and(groups)}.`,
-    uncovered: {
-      alone: (groups: readonly string[]) =>
-        `${and(groups)} kann sie nicht zurückbringen: Noch hat kein anderer Computer eine Kopie.`,
-      'too-old': (group: string, members: readonly string[]) =>
-        `${group} kann sie nicht zurückbringen: Bei ${and(members)} ist Lockstep zu alt.`,
-    },
+    uncovered: (groups: readonly string[]) =>
+      `${and(groups)} kann sie nicht zurückbringen: Noch hat kein anderer Computer eine Kopie.`,
     nothingToOpen: 'Eine Rettungsdatei braucht eine Gruppe, von der noch jemand eine Kopie hat.',
     end: 'Ungültig machen',
     others: 'Eine Datei, die nicht von diesem Gerät stammt, öffnet einige deiner Gruppen.',
@@ -141,8 +137,6 @@ export const recovery = {
         `„${word}“ gehört nicht zu den Wörtern, die Lockstep verwendet.`,
     },
     copy: {
-      tooOld: (members: readonly string[]) =>
-        `Bei ${and(members)} ist Lockstep zu alt für mehrere Geräte. Bitte um ein Update.`,
       use: 'Als weiteres Gerät von mir nutzen',
     },
   },

@@ -174,10 +174,6 @@ export const conversation = {
     title: 'Hide this message?',
     body: 'Nobody in the group sees it any more. Everybody sees that you have hidden it, and every admin can show it again.',
     stays: (author: string) => `It stays on the devices of all members until ${author} deletes it.`,
-    older: (names: readonly string[]) =>
-      names.length > 3
-        ? `${count(names.length)} people have an older Lockstep, and go on seeing it.`
-        : `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} an older Lockstep, and ${plural(names.length, { one: 'goes', other: 'go' })} on seeing it.`,
     hide: 'Hide for everybody',
     showAgain: 'Show again',
   },

@@ -26,8 +26,6 @@ export const devices = {
     needsGroup: 'Start or join a group first. Then you can link other devices.',
     needsComputer: 'To link another device, use Lockstep on your computer.',
     leftOut: {
-      tooOld: (group: string, members: readonly string[]) =>
-        `“${group}” stays on this device for now: the app of ${and(members)} is too old for several devices. Ask for an update, or remove them from the group.`,
       'no-browsers': (group: string) => `“${group}” does not allow phones and browsers.`,
       'no-mailbox': (group: string) =>
         `“${group}” reaches your phone only once its mailbox is switched on.`,

@@ -9,8 +9,6 @@ export const direct = {
       `You have blocked ${name}, who can’t begin a chat with you and is not told.`,
     obstacles: {
       gone: (name: string) => `You and ${name} are no longer both in this group.`,
-      'too-old': (name: string) =>
-        `${name}’s Lockstep is too old for a chat of two. Ask for an update.`,
       'needs-mailbox': (name: string) =>
         `You or ${name} take part in a browser. A chat of two then needs the mailbox, which an admin of this group can switch on.`,
       'no-relays': (name: string) =>

@@ -1,7 +1,4 @@
 /** Texts about pins, the group's description, and pictures of members and groups. */
-import { grammarOf } from '../grammar.ts';
-
-const { and } = grammarOf('en-GB');
 
 export const groupInfo = {
   groupInfo: {
@@ -17,10 +14,6 @@ export const groupInfo = {
     everybodyMay: 'Every member can pin messages, and change the description and the picture.',
     adminsOnly: 'Only admins can pin messages, and change the description and the picture.',
     restrict: 'Only admins may do that',
-    olderApps: (names: readonly string[]) =>
-      `${and(names)} can’t see pins, descriptions or pictures until Lockstep is updated there.`,
-    firstRelease:
-      'Somebody here has the very first Lockstep. Ask them to update, or try again when most of the group is online.',
     rows: {
       pin: (who: string) => `${who} pinned a message`,
       unpin: (who: string) => `${who} unpinned a message`,

@@ -1,7 +1,7 @@
 /** Texts of lists and topics. */
 import { grammarOf } from '../grammar.ts';
 
-const { and, count, countUpTo, plural } = grammarOf('en-GB');
+const { count, countUpTo, plural } = grammarOf('en-GB');
 
 const FIRST_PLACES = ['first', 'second', 'third', 'fourth', 'fifth'];
 
@@ -67,8 +67,6 @@ export const listsAndTopics = {
       noLimit: 'any',
       seatsHint: 'The first people get the seats. The next ones wait in line and move up.',
       isSingle: 'Each person picks only one',
-      older: (people: readonly string[]) =>
-        `${and(people)} ${plural(people.length, { one: 'needs', other: 'need' })} a newer Lockstep to see it.`,
       send: 'Send',
       add: 'Add',
       noQuestion: 'Write the question.',

@@ -87,7 +87,7 @@ export const mailbox = {
         other: `${count(messages)} of your messages are not in it yet.`,
       }),
     unreachable: (names: readonly string[]) =>
-      `The mailbox doesn’t reach ${and(names)}. They may need a newer Lockstep, have chosen to stay out, or not have been online with another member yet.`,
+      `The mailbox doesn’t reach ${and(names)}. They may have chosen to stay out, or not have been online with another member yet.`,
     servers: 'Servers',
     replaced: 'replaced, and kept for those who don’t know yet',
     relay: {

@@ -30,7 +30,6 @@ export const people = {
     startWith: (n: number) => `Start and invite ${persons(n)}`,
     add: (n: number) => (n === 0 ? 'Tick people to invite' : `Invite ${persons(n)}`),
     obstacles: {
-      'too-old': 'Has an older app. Send a link instead.',
       unreachable: 'Can’t be reached this way. Send a link instead.',
       'no-browsers': 'Uses a browser, which this group doesn’t allow.',
       lost: 'This device may be lost.',
@@ -95,8 +94,6 @@ export const people = {
         `Check whom ${name} has made admin: ${and(people)}.`,
       lockOut: {
         outlook: (name: string) => `${name} stays a member, and can come back with a new link.`,
-        olderApps: (name: string, people: readonly string[]) =>
-          `${name} may be removed here and lose the seats, because of the older app of ${and(people)}.`,
         confirm: 'Lock out',
       },
       comeBack: {
@@ -104,13 +101,9 @@ export const people = {
         who: (name: string) => `Who is ${name} now?`,
         pick: (name: string) =>
           `Pick the member who is ${name} with a new device. Ask in person to be sure.`,
-        tooOld: (newcomer: string) =>
-          `${newcomer}’s Lockstep is too old for this. Ask for an update first.`,
         becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
         outlook: (name: string) =>
           `${name} gets name and seats back by accepting, when your app next hears of it.`,
-        olderApps: (name: string, people: readonly string[]) =>
-          `Here ${name}’s seats become free instead, because of the older app of ${and(people)}.`,
         passRights: (groups: readonly string[]) => `Also give back admin rights in ${and(groups)}`,
         confirm: 'Confirm',
       },

@@ -84,12 +84,8 @@ export const recovery = {
     replaces: 'Earlier files stop working when you save this one.',
     wouldOpen: (groups: readonly string[]) => `It will open ${and(groups)}.`,
     opens: (day: string, groups: readonly string[]) => `The file of ${day} opens ${and(groups)}.`,
-    uncovered: {
-      alone: (groups: readonly string[]) =>
-        `It can’t bring back ${and(groups)}: no other computer has a copy yet.`,
-      'too-old': (group: string, members: readonly string[]) =>
-        `It can’t bring back ${group}: Lockstep is too old at ${and(members)}.`,
-    },
+    uncovered: (groups: readonly string[]) =>
+      `It can’t bring back ${and(groups)}: no other computer has a copy yet.`,
     nothingToOpen: 'A recovery file needs a group in which somebody else has a copy.',
     end: 'Make it invalid',
     others: 'A file that was not made on this device opens some of your groups.',
@@ -133,8 +129,6 @@ export const recovery = {
       'unknown-word': (word: string) => `“${word}” is not one of the words that Lockstep uses.`,
     },
     copy: {
-      tooOld: (members: readonly string[]) =>
-        `Lockstep is too old for several devices at ${and(members)}. Ask for an update.`,
       use: 'Use it as another device of mine',
     },
   },
