@@ -1,4 +1,4 @@
-/** The texts that accompany an event's schedule in the log. Older apps, notifications and programs show them as they are. */
+/** The texts that accompany an event's schedule in the log. Notifications and programs show them as they are. */
 import { answerOf, describeSchedule, describeScheduleChange } from './i18n/event-text.ts';
 import { mentionCandidates, MENTIONS_MAX } from './mentions.ts';
 import { type MemberDevice, type PersonKey, TEXT_BYTES_MAX } from './model.ts';

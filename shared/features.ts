@@ -67,6 +67,8 @@ export const FEATURES_OF_MAIL_APPS = [
 
 /** Bits that travel with the features, and say what a device can't do because of where it runs. */
 export const LIMITATION = {
+  /** A page without a forwarder, which can send no Web Push. */
+  noPush: 26,
   /** A page that reaches only the peer that serves it, and no relay. */
   noRelays: 28,
   /** A headless peer that serves the page. It runs one group, and so can join no direct chat. */

@@ -14,7 +14,7 @@ const weekly = v.object({
   /** The time of the newest file, and the titles of the groups that it lacks. */
   madeAt: v.number(),
   leftOut: v.array(v.string()),
-  /** The refs of those groups. Older apps don't write them. */
+  /** The refs of those groups. An old file lacks them. */
   leftOutRefs: v.optional(v.array(v.string())),
   /** Why the last attempt has made no file. `unfinished` is stored before each attempt, so that it outlasts a crash. */
   failure: v.optional(

@@ -138,7 +138,7 @@ async function copyDatabase(folder: string, to: string, pin: DatabasePin | null)
 
 function inUseMessage(folder: string): string {
   return (
-    `A program uses ${folder} and does not answer. If it is starting, try again; if it is an older Lockstep, stop it ` +
+    `A program uses ${folder} and does not answer. If it is starting, try again; otherwise stop it ` +
     'first. For a group of the app, give --data the folder of the whole app.'
   );
 }

@@ -19,7 +19,7 @@ export class LinkedAuthors {
 
   /**
    * Call for every entry in log order; the first entry's author is the founder. If the author is a linked device and still a member,
-   * returns the person who owns it. Otherwise returns null, because the verifiers of released versions don't know the `person` field.
+   * returns the person who owns it. Otherwise returns null, and the line has no `person` field.
    */
   apply(entry: Entry): PersonKey | null {
     const hasValidSignature = (message: Message): boolean =>

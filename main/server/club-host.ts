@@ -128,13 +128,12 @@ export class ClubHost {
   /** Call once the data folder is locked, and before the peer starts. Idempotent. The error is worded for the operator. */
   async openStores(): Promise<Result<null, string>> {
     if (this.#stores !== null) return ok(null);
-    const { logger, origin, quotaBytes } = this.#options;
+    const { logger, quotaBytes } = this.#options;
     const folder = folderOf(this.#options);
     const saved = this.#isNew ? saveServerState(folder, this.#state) : ok(null);
     if (!saved.ok) return saved;
     const { pass } = this.#state;
-    const isProxied = origin.startsWith('https:');
-    const stores = await openMailStores({ folder, pass, isProxied, quotaBytes, logger });
+    const stores = await openMailStores({ folder, pass, quotaBytes, logger });
     if (!stores.ok) return stores;
     this.#stores = stores.value;
     return ok(null);

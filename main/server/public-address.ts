@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { webSockets } from '#platform/websocket';
 import type { PublicAddressFinding } from '../../shared/diagnostics/findings.ts';
-import { type ClubServer, relayUrlOf, SENDS_PASS_QUERY } from '../../shared/mailbox/club-server.ts';
+import { type ClubServer, relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import { BlossomClient } from '../peer/mailbox/file-servers/blossom-client.ts';
 import { BLOB_KEY_BYTES, SEALED_PART_BYTES_MAX } from '../peer/mailbox/file-servers/sealed-blob.ts';
 import { findObstacle } from '../peer/mailbox/nostr/server-obstacle.ts';
@@ -17,7 +17,7 @@ export async function probePublicAddress(
   const { origin } = club;
   const url = relayUrlOf(club);
   const [hasRelay, hasPeerSocket] = await Promise.all([
-    opens(url + SENDS_PASS_QUERY, origin),
+    opens(url, origin),
     opens(origin.replace(/^http/, 'ws') + PEER_SOCKET_PATH, origin),
   ]);
   if (!hasRelay)

@@ -31,7 +31,7 @@ test('no name or text can pose as another message', async () => {
   );
 });
 
-test('older apps can open an archive under any title', () => {
+test('an archive opens under any title', () => {
   for (const title of ['', '../a\u202e', '語'.repeat(200)]) {
     const name = archiveFileName(title);
     expect([isFileName(name), canBeOpened(name), archiveTitleIn(name) !== null]).toEqual([

@@ -36,7 +36,7 @@ export type PublicAddressFinding =
   | { readonly kind: 'no-peer-socket' }
   | { readonly kind: 'no-upload' }
   | { readonly kind: 'works' }
-  /** Follows `works`: a full part passes only in halves, which older apps don't send. */
+  /** Follows `works`: a full part passes only in halves. */
   | { readonly kind: 'body-limit' }
   /** Follows `works`: here the name has a private address. Members may get another one. */
   | { readonly kind: 'private-here' };

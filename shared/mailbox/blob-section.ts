@@ -1,5 +1,5 @@
 /**
- * The part of a letter that is about sealed blobs. It follows the push section, where older apps don't look.
+ * The part of a letter that is about sealed blobs. It follows the push section; an old letter lacks it.
  *
  *     has · wants · tried pointer 4 · flag 1 · [recipients · key 32 · parts · signer 32 · seq 8 · hash 32 · signature 64]
  */

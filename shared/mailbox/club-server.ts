@@ -1,7 +1,7 @@
 /**
  * The addresses of a *club server*: a peer that runs with `--serve`, and hosts the page, a relay, a file server and the forwarder on one
  * origin. Storing there takes its *pass*, a bearer secret. The pass is part of the relay's URL, so it reaches every device that learns a group's
- * relays, from an invite link or from the log, and apps of every version present it.
+ * relays, from an invite link or from the log.
  */
 import { parseSite } from '../invites/site.ts';
 
@@ -15,11 +15,6 @@ export const MOVE_PATH = '/move';
 export const PASS_TAG = 'pass';
 /** In an upload's token: the hash of a stored blob, which the server puts before the body. So a blob can be larger than a proxy's limit. */
 export const PREFIX_TAG = 'prefix';
-/**
- * An app that sends {@link PASS_TAG} appends this when it dials the relay. An older app doesn't, so the server accepts uploads from its
- * IP address while it is connected to the relay, unless that may be a shared hop.
- */
-export const SENDS_PASS_QUERY = '?uploads=pass';
 
 const RELAY_URL = new RegExp(`^ws(s?://[^/]+)${RELAY_PATH}([0-9a-f]{${2 * PASS_BYTES}})$`);
 

@@ -501,7 +501,7 @@ test.each([
 test.each([
   ['two of three relays have letters from before it', [30, 30, 1], true, false],
   ['one of three relays has', [30, 14, 14], true, true],
-  ['all have, beside an older app', [30, 30, 30], false, true],
+  ['all have, but an old letter expires earlier', [30, 30, 30], false, true],
 ])('the warning of expired mail after 30 days, if %s', (_, ages, hasPush, isShown) => {
   const cursor = { at: START, keys: [], sweptAt: 0, newest: { 22222222: START } };
   const { hear, machine, now, plan } = adaWith({ cursors: { a: cursor, b: cursor, c: cursor } });

@@ -349,7 +349,7 @@ export class MailMachine {
   }
 
   /**
-   * Reports an event under the welcome tag of `who` that this device can't open. Either an older app has posted it, or its sender did
+   * Reports an event under the welcome tag of `who` that this device can't open. Either it is an old one, sealed for the guest alone, or its sender did
    * not know this device yet.
    */
   onSealedWelcome(who: PeerKey, event: string): void {
@@ -446,7 +446,7 @@ export class MailMachine {
 
   /**
    * Whether the relays have shown that they keep letters for as long as this device was away. One relay may fall short: each letter is on two.
-   * False if an absent device runs an older app (its letters have no push section), since those request a shorter expiry.
+   * False if an absent device's newest letter has no push section, since such old letters have a shorter expiry.
    */
   #hasMailOutlastedAbsence(): boolean {
     const sufficientRetentions = [...this.#keptMs.values()].filter(

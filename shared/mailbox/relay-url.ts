@@ -1,4 +1,4 @@
-/** Compares relay URLs. Records and stored state keep a URL as it was written, because older apps compare the text. */
+/** Compares relay URLs. Records and stored state keep a URL as it was written. */
 
 /** The URL with an explicit port, and without a trailing slash or a trailing dot in the host. */
 export function canonicalRelayUrl(url: string): string {

@@ -91,7 +91,7 @@ export const DEVICE_PROGRESS = v.object({
   askedOn: v.optional(strings, []),
   /** Whether the device has finished joining: it has connected or posted a letter, so it needs no welcome. */
   hasJoined: v.boolean(),
-  /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
+  /** The push section of the device's newest letter. Null before its first letter, and if that letter is an old one without it. */
   push: v.nullish(v.object({ canPush: v.optional(v.boolean(), false), held: counts }), null),
 });
 

@@ -1,6 +1,6 @@
 /**
  * Spoilers in a stored message: `||` U+2063, the hidden text, U+2064 `||`. The invisible characters distinguish a spoiler from a
- * literal `||`, so no message written by an older app contains one, and an older app shows `||words||`. Pure.
+ * literal `||`, which stays plain text. Pure.
  */
 
 export const SPOILER_OPEN = '||\u2063';

@@ -52,8 +52,7 @@ export function payloadOfPush(
   return declarativePush(
     {
       ...subscription,
-      // A subscription without `several` comes from an older page, which can't parse a URL with a `message` parameter.
-      navigate: several === undefined ? navigate : `${navigate}&message=${shown.id}`,
+      navigate: `${navigate}&message=${shown.id}`,
       notice: previews ? notice : (summary ?? notice),
     },
     { ...names, text: previewOf(shown), summary },

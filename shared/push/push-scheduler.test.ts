@@ -197,7 +197,7 @@ test('an alert for one device rings at once when the peer stops', () => {
 test.each([
   ['this-computer', 1],
   ['another-computer', 0],
-])('an older page that is pushedTo by %s ignores claims', (pushedBy, count) => {
+])('a served page that is pushedTo by %s ignores claims', (pushedBy, count) => {
   const { ada, hear, now } = group({ pushedBy });
   ada.addTextsForElected([hear('hi')], now);
   ada.applyClaim({ at: START, claimed: [1], released: [], pushedTo: [] }, now);

@@ -87,7 +87,7 @@ export interface PushSubscriber {
   readonly person: PersonKey;
   readonly subscription: Subscription;
   /**
-   * Which peer sends the device's push notifications. If the device runs an older version of the web app, or one served by a member, only
+   * Which peer sends the device's push notifications. If the device has published its subscription only in a record, only
    * computers have its subscription. They elect one computer, which sends the pushes regardless of claims.
    */
   readonly pushedBy: 'claimant' | 'this-computer' | 'another-computer';

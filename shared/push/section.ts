@@ -1,5 +1,5 @@
 /**
- * The part of a letter that is about Web Push. It follows the other fields, where older apps don't look.
+ * The part of a letter that is about Web Push. It follows the other fields; an old letter lacks it.
  *
  *     can push 1 · time 8 · claimed · released · pushed to · held · count 1 · signed subscription …
  */

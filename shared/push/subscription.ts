@@ -22,6 +22,7 @@ const target = v.object({
   vapidKey: base64Url(43),
 });
 
+/** A subscription in an old record or letter may lack the optional texts. */
 const subscription = v.object({
   target,
   /** The web app's URL for this group, which a tap on the notification opens. */
@@ -36,17 +37,14 @@ const subscription = v.object({
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),
-  /** Localised “# new messages” and “You are in!”; absent from older web apps. */
+  /** Localised “# new messages” and “You are in!”. */
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
-  /**
-   * The localised text of the notification that an invitee is waiting to join (the join push). Absent from older web apps, which have no
-   * join push.
-   */
+  /** The localised text of the notification that an invitee is waiting to join (the join push). */
   waiting: v.optional(text(64)),
-  /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older web apps. */
+  /** The localised texts for an invitation to a direct chat, and for its acceptance. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
-  /** The localised “You are an admin now” and “The seat is yours now”; absent from older web apps. */
+  /** The localised “You are an admin now” and “The seat is yours now”. */
   personal: v.optional(v.object({ appointment: text(64), 'seat-notice': text(64) })),
 });
 

@@ -233,7 +233,7 @@ export function isOneEmoji(text: string): boolean {
 }
 
 /**
- * Whether the text is a valid reaction: emoji only. Several are allowed, because the first release sent such reactions.
+ * Whether the text is a valid reaction: emoji only. Several are allowed, because an old log may hold such a reaction.
  */
 export function isEmoji(text: string): boolean {
   const isPicture = /[\p{Extended_Pictographic}\p{Regional_Indicator}\u20e3]/u.test(text);

@@ -307,7 +307,7 @@ export function decodeContent(type: number, content: Uint8Array): Payload {
 
 /** The records about the group and its members. */
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
-  // Older apps know only INVITE and ADMISSION, so a record of those types must never link a device.
+  // Only the device types link a device. An INVITE or an ADMISSION that names one is malformed.
   const matchesType = ({ device }: Pick<RecordedInvite, 'device'>): boolean =>
     (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION);
   switch (type) {

@@ -1,5 +1,5 @@
 /**
- * An event is a list with a *schedule*: its time and place. The schedule is a record of its own, so that an older app still reads the list.
+ * An event is a list with a *schedule*: its time and place. The schedule is a record of its own.
  *
  *     a schedule   list 16 · has notice? 1 · (notice 16) · cancelled? 1 · all day? 1 · start 8 · has end? 1 · (end 8) · place
  */
@@ -94,7 +94,7 @@ export function decodeScheduleChange(content: Uint8Array): ScheduleChange | null
 
 const DATE_LINE_MARK = '\n🗓️ ';
 
-/** An event's text in the log. Its last line, the *date line*, has time and place for older apps and for notifications. */
+/** An event's text in the log. Its last line, the *date line*, has time and place as of its writing, for programs and for notifications. */
 export function withDateLine(title: string, timeAndPlace: string): string {
   return `${title}${DATE_LINE_MARK}${timeAndPlace}`;
 }

@@ -118,7 +118,7 @@ test.each([
   ['a rename', ADMIN, [closes, announces, renames], [true, true]],
   ['a reopening', ADMIN, [closes, announces, reopens], [false, undefined]],
   ['another closing', ADMIN, [closes, announces, closes], [true, undefined]],
-  ['a topic that older apps see open', ADMIN, [closes, reopens, announces], [false, undefined]],
+  ['a topic that is open', ADMIN, [closes, reopens, announces], [false, undefined]],
   ['an opener who is no admin', BEN, [closes, announces], [true, undefined]],
 ])('announcements and %s, pending or final', (_, author, actions, expected) => {
   const directory = new TopicDirectory(() => true);

@@ -1,7 +1,7 @@
 /**
  * A group's topics, derived from its control records in log order. Any member can open a topic. That member and admins
- * can rename, close and reopen it. An admin's `announce` lets admins write in a closed topic, until the next `close` or `reopen`; an
- * older app ignores that verb, and sees a closed topic. Pending records apply too, so that topics work without a quorum.
+ * can rename, close and reopen it. An admin's `announce` lets admins write in a closed topic, until the next `close` or `reopen`.
+ * Pending records apply too, so that topics work without a quorum.
  */
 import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../model.ts';
 import type { Message } from '../protocol/types.ts';

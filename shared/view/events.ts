@@ -1,4 +1,4 @@
-/** The rules of events. A schedule never affects who is on the list, so apps that don't know events have the same result. Pure. */
+/** The rules of events. A schedule never affects who is on the list. Pure. */
 import type { PersonKey } from '../model.ts';
 import type { List } from '../record/list.ts';
 import type { CalendarEvent } from '../record/schedule.ts';

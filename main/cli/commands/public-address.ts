@@ -51,12 +51,12 @@ const ADVICE: Readonly<
     'an upload of full size fails',
     `check --serve-quota and the free disk space, and ${BODIES}`,
   ],
-  'body-limit': ["older apps can't upload files over 512 KiB", BODIES],
+  'body-limit': ['an upload of full size gets through only in halves', BODIES],
   'private-address': PRIVATE,
   'private-here': PRIVATE,
 };
 
-/** Null unless a club server runs on this folder. An older one does not answer. */
+/** Null unless a club server runs on this folder. */
 export async function queryPublicAddress(folder: string): Promise<PublicAddressReport | null> {
   const report = await queryControlSocket(folder, 'address');
   return report.ok ? report.value : null;

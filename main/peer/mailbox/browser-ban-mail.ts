@@ -24,7 +24,7 @@ const BAN_MAIL_INTERVAL_MS = 60_000;
 const BAN_MAIL_BYTES = 32;
 
 /**
- * The ban mail's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the event's timestamp is used,
+ * The ban mail's time, on the same clock as a letter's `sentAt`. Old ban mail has random bytes instead; then the event's timestamp is used,
  * rounded up to the last millisecond of its second.
  */
 function timeOf({ content, createdAt }: RelayEvent): number {

@@ -50,10 +50,7 @@ export function reachesForkPoint({ segment }: Letter, { sharedTo }: OtherFork): 
 }
 
 /** The letter with all its records as pending ones, and without any seq above the fork point. */
-export function acrossFork(
-  mail: ReceivedLetter,
-  { prevails, sharedTo }: OtherFork,
-): ReceivedLetter {
+export function acrossFork(mail: ReceivedLetter, { sharedTo }: OtherFork): ReceivedLetter {
   const { letter } = mail;
   const { commit, coveredTo, readTo } = letter.receipt;
   const receipt = {
@@ -65,8 +62,6 @@ export function acrossFork(
   const messages = recordsIn(letter).map(messageOf);
   return {
     ...mail,
-    // Older apps ignore the letters of a fork that they have left, so those don't count as stored copies.
-    events: prevails ? mail.events : [],
     letter: { ...letter, receipt, messages, segment: null, checkpoints: [] },
   };
 }

@@ -3,7 +3,6 @@
  * envelope posts an introduction under that device's tag: a notice with its own mail keys, and the admissions that lead to it. So does
  * a newcomer whose letters nobody would fetch, because its inviter went before it had mail keys.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -109,17 +108,12 @@ export class Introductions {
     if (!mailStore.hasReadRelay) return;
     for (const key of mailStore.machine.strangers(topology.mailGroup, wallNow())) {
       const device = this.#deviceOf(key);
-      if (device !== undefined && this.#readsIntroductions(key)) this.#start(device);
+      if (device !== undefined) this.#start(device);
     }
   }
 
   #deviceOf(key: PeerKey): MailDevice | undefined {
     return this.#deps.topology.otherDevices.find(({ member }) => member.key === key);
-  }
-
-  /** Introductions have no feature of their own. The first release that reads them is the first with this one. */
-  #readsIntroductions(device: PeerKey): boolean {
-    return hasFeature(this.#deps.directories.profiles.appOf(device)?.features ?? 0, FEATURE.people);
   }
 
   #start(device: MailDevice): void {
@@ -145,7 +139,7 @@ export class Introductions {
     });
     if (posted === null || posted.storedAt.length === 0) return;
     const { key } = device.member;
-    if (this.#readsIntroductions(key)) mailStore.machine.onIntroduced(key, wallNow());
+    mailStore.machine.onIntroduced(key, wallNow());
     mailStore.trackIntroduced(key);
     this.#deps.onChange();
   }

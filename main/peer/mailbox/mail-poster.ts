@@ -281,12 +281,9 @@ export class MailPoster {
     // A refill request is posted even for nobody, so that members unknown here notice this device.
     if ((boxes.length === 0 && !letter.receipt.wantsRefill) || topology.relays.length === 0)
       return null;
-    const ccRecipients = new Set(
-      devices.filter((device) => !isAddressed(letter, device)).map(({ box }) => box),
-    );
     // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
     const fragment = must(fragments[index], 'the fragment index is in range');
-    const content = sealer.seal(fragment, [keys.box, ...boxes], { ccRecipients });
+    const content = sealer.seal(fragment, [keys.box, ...boxes]);
     return { signer: keys.signer, tag, content };
   }
 }

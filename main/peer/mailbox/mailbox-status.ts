@@ -1,5 +1,5 @@
 /** Builds the mailbox's part of a peer's status. */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
+import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import {
   isRelayUnavailable,
@@ -100,7 +100,7 @@ function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): 
   const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
-    if (onlinePeers.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);
+    if (onlinePeers.hasAnnouncedLearner(key)) return hasFeature(features, LIMITATION.noPush);
     const { letterAt = 0, push } = mailStore.data.members[key] ?? {};
     return letterAt > 0 && push?.canPush !== true;
   });

@@ -168,12 +168,6 @@ export class Mailbox implements StatusExtension {
     return bootstrapRecordsOf(this.#deps, { commit: log.commit, pending });
   }
 
-  /** Whether a device's mail shows that its app reads push subscriptions from letters. */
-  readsSubscriptions(key: PeerKey): boolean {
-    const data = this.#mailboxLifecycle.mailStore?.data;
-    return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
-  }
-
   /** When a device last wrote a letter, was connected or got its mail keys, milliseconds since 1970; 0 without the mailbox. */
   activeAt(key: PeerKey): number {
     const progress = this.#mailboxLifecycle.mailStore?.data.members[key];

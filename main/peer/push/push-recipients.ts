@@ -30,7 +30,7 @@ export interface PushRecipientsDeps extends Pick<
 }
 
 export class PushRecipients {
-  /** The subscriptions from join requests. A browser peer of an older version publishes no other one until it is opened again. */
+  /** See `JoinRequest.subscription`. Such a device publishes no other one until its page is opened again. */
   readonly fromJoinRequests = new Map<PeerKey, Subscription>();
   /** The subscriptions that can't be used: the push service has ended them, or their endpoint or keys are not acceptable. */
   readonly unusableSubscriptions = new WeakSet<Subscription>();
@@ -119,7 +119,7 @@ export class PushRecipients {
   }
 
   /**
-   * Elects the computer that sends a device's push notifications, by the same rule as older apps: among the connected computers, the
+   * Elects the computer that sends a device's push notifications: among the connected computers, the
    * subscriber's own come first, then the lowest key.
    */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['pushedBy'] {

@@ -1,9 +1,7 @@
 /**
- * Keeps a browser peer's push subscription in a PUSH record, for the computers that can't get it from letters. Those are the computers with
- * an older app or, if the browser peer has no push forwarder, all of them: its web app may then be served by a member, in which case it
- * reaches no relay.
+ * Keeps a browser peer's push subscription in a PUSH record if it has no push forwarder. Its web app may then be served by a member, in which
+ * case it reaches no relay, and the computers can't get the subscription from letters.
  */
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
@@ -23,7 +21,7 @@ export interface PushRecordPublisherDeps extends Pick<
   GroupParts,
   'directories' | 'group' | 'identity' | 'memberDescriber' | 'outbox' | 'status'
 > {
-  readonly mailbox: Pick<Mailbox, 'readsSubscriptions' | 'topology'>;
+  readonly mailbox: Pick<Mailbox, 'topology'>;
   readonly transport: PushTransport | null;
 }
 
@@ -50,15 +48,8 @@ export class PushRecordPublisher {
     const wanted = this.#encodedSubscription;
     const published = directories.push.all.get(group.self);
     if (this.#isWriting || !group.roster.isAuthorised(group.self)) return;
-    const olderAppKeys = new Set(
-      membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),
-    );
-    const computers = mailbox.topology.otherDevices
-      .filter(
-        ({ member: { key } }) =>
-          !memberDescriber.isLearner(key) &&
-          (transport === null || (olderAppKeys.has(key) && !mailbox.readsSubscriptions(key))),
-      )
+    const computers = (transport === null ? mailbox.topology.otherDevices : [])
+      .filter(({ member }) => !memberDescriber.isLearner(member.key))
       .slice(0, RECIPIENTS_MAX);
     if (wanted === null || computers.length === 0) {
       if (published !== undefined) void this.#write(null);

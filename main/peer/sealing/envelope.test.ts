@@ -23,20 +23,15 @@ test('only the recipients open an envelope', () => {
   expect(new Sealer(eve).open(envelope)).toEqual(err('not-for-us'));
 });
 
-test('a CC recipient opens an envelope, but not in the way of older apps', () => {
-  const ccRecipients = new Set([ben.box]);
-  const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box], { ccRecipients }));
-  expect(new Sealer(ben).open(envelope)).toEqual(ok({ box: ada.box, content: text }));
-  const [sender, nonce, box] = [
-    envelope.subarray(1, 33),
-    envelope.subarray(33, 57),
-    envelope.subarray(58, 106),
-  ];
-  const opens = () =>
-    sodium.crypto_box_open_easy(Buffer.alloc(32), box, nonce, sender, Buffer.from(ben.boxSecret));
-  expect(opens()).toBe(false);
+test('an old envelope opens whose box uses the flipped nonce', () => {
+  const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box]));
+  const [sender, box] = [envelope.subarray(1, 33), envelope.subarray(58, 106)];
+  const nonce = Buffer.from(envelope.subarray(33, 57));
+  const [key, secret] = [Buffer.alloc(32), Buffer.from(ben.boxSecret)];
+  expect(sodium.crypto_box_open_easy(key, box, nonce, sender, secret)).toBe(true);
   nonce[23] ^= 1;
-  expect(opens()).toBe(true);
+  sodium.crypto_box_easy(box, key, nonce, sender, secret);
+  expect(new Sealer(ben).open(envelope)).toEqual(ok({ box: ada.box, content: text }));
 });
 
 test('libsodium opens an envelope with crypto_box and crypto_secretbox', () => {

@@ -4,8 +4,7 @@
  *
  *     version 1 · sender's X25519 key 32 · nonce 24 · count 1 · box 48 … · secretbox of (length 4 · content · padding)
  *
- * CC recipients get an envelope only to learn what another device was sent. Their boxes use the nonce with its last bit flipped, so that
- * older apps can't open them: those apps treat every welcome that they can open as addressed to themselves.
+ * In an old envelope that waits on a relay, a box may use the nonce with its last bit flipped.
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -40,15 +39,13 @@ function uint32sOf(bytes: Uint8Array): Uint32Array {
   return new Uint32Array(Uint8Array.from(bytes).buffer);
 }
 
-function ccNonce(nonce: Uint8Array): Uint8Array {
+function flippedNonce(nonce: Uint8Array): Uint8Array {
   return nonce.map((byte, index) => (index === NONCE_BYTES - 1 ? byte ^ 1 : byte));
 }
 
 export interface SealOptions {
   /** The least size of the envelope, bytes. */
   readonly smallest?: number;
-  /** The recipients who get the envelope only to learn what another device was sent. */
-  readonly ccRecipients?: ReadonlySet<string>;
 }
 
 export interface OpenedEnvelope {
@@ -88,12 +85,9 @@ export class Sealer {
   seal(
     content: Uint8Array,
     recipients: readonly string[],
-    { ccRecipients, smallest = SMALLEST_BYTES }: SealOptions = {},
+    { smallest = SMALLEST_BYTES }: SealOptions = {},
   ): Uint8Array {
-    const shared = recipients.flatMap((box) => {
-      const secret = this.#sharedKey(box);
-      return secret === null ? [] : [{ secret, isCc: ccRecipients?.has(box) === true }];
-    });
+    const shared = recipients.map((box) => this.#sharedKey(box)).filter((key) => key !== null);
     assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
     let size = smallest;
     while (envelopeCapacity(shared.length, size) < content.length) size *= 2;
@@ -107,8 +101,7 @@ export class Sealer {
     w.key(this.#ownKeys.box);
     w.bytes(nonce);
     w.u8(shared.length);
-    for (const { isCc, secret } of shared)
-      w.bytes(secretbox(secret, isCc ? ccNonce(nonce) : nonce).seal(key));
+    for (const secret of shared) w.bytes(secretbox(secret, nonce).seal(key));
     w.bytes(secretbox(key, nonce).seal(padded));
     return w.take();
   }
@@ -122,7 +115,7 @@ export class Sealer {
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
     const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
     if (shared === null) return err('malformed');
-    for (const boxNonce of [nonce, ccNonce(nonce)]) {
+    for (const boxNonce of [nonce, flippedNonce(nonce)]) {
       for (const boxedKey of boxes) {
         const key = openSecretbox(shared, boxNonce, boxedKey);
         if (key === null) continue;

@@ -59,7 +59,6 @@ export interface FileServerDeps {
   readonly folder: string;
   readonly pass: string | null;
   readonly thread: StoreThread;
-  readonly hasOlderAppAt: (address: string) => boolean;
 }
 
 interface Exchange {
@@ -150,7 +149,7 @@ export class FileServer {
     const { request, response, signal } = exchange;
     const token = parseToken(request.headers.authorization, 'upload', secondsOf(Date.now()));
     if (!token.ok) return [401, token.error];
-    if (!this.#mayUpload(token.value, exchange.address)) return REFUSALS['no-pass'];
+    if (!this.#mayUpload(token.value)) return REFUSALS['no-pass'];
     const { prefix } = token.value;
     const stored =
       prefix === null ? { size: 0 } : await stat(this.#fileOf(prefix)).catch(() => null);
@@ -168,11 +167,9 @@ export class FileServer {
     return null;
   }
 
-  #mayUpload({ event }: BlossomToken, address: string): boolean {
-    const { hasOlderAppAt, pass } = this.#deps;
-    return (
-      pass === null || isPass(tagValueOf(event, PASS_TAG) ?? '', pass) || hasOlderAppAt(address)
-    );
+  #mayUpload({ event }: BlossomToken): boolean {
+    const { pass } = this.#deps;
+    return pass === null || isPass(tagValueOf(event, PASS_TAG) ?? '', pass);
   }
 
   #fileOf(hash: string): string {

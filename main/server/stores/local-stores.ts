@@ -23,7 +23,6 @@ export async function serveLocalStores(
     folder,
     logger,
     pass: null,
-    isProxied: false,
     quotaBytes: QUOTA_BYTES,
     ...options,
   });

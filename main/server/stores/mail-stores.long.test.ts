@@ -179,34 +179,10 @@ describe('the file server', () => {
     expect(files()).toEqual([blob.hash]);
   });
 
-  test('takes an upload without the pass only while an older app is on the relay', async () => {
+  test('takes no upload without the pass, even from an address that is on the relay', async () => {
     const server = await start();
-    const probe = async () => (await probeFileServer(server.origin, [server.origin])).result;
     await dial(server);
-    expect(await probe()).toBe('refusing');
-    const { socket } = await dial(server, '');
-    expect(await probe()).toBe('keeps');
-    socket.close();
-    await expect.poll(probe).toBe('refusing');
-  });
-
-  test.each([
-    [{ 'x-forwarded-for': '93.184.215.1' }, 200],
-    [{}, 403],
-    [{ 'x-forwarded-for': '127.0.0.1' }, 403],
-    [{ 'x-forwarded-for': '10.0.0.1' }, 403],
-    [{ 'x-forwarded-for': '93.184.215.1, 93.184.215.2' }, 403],
-    [{ 'x-forwarded-for': '93.184.215.1', 'cf-connecting-ip': '93.184.215.2' }, 403],
-  ])('lets an older app vouch for no shared hop: %j', async (hops, status) => {
-    const warn = vi.fn();
-    const server = await start({ isProxied: true, logger: { ...silentLogger, warn } });
-    await dial(server, '', hops);
-    const { body, hash } = blobOf();
-    const headers = { ...hops, authorization: tokenOf({ x: hash }) };
-    expect((await fetch(`${server.origin}/upload`, { method: 'PUT', headers, body })).status).toBe(
-      status,
-    );
-    expect(warn).toHaveBeenCalledTimes(status === 200 ? 0 : 1);
+    expect((await probeFileServer(server.origin, [server.origin])).result).toBe('refusing');
   });
 });
 

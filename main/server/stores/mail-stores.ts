@@ -13,8 +13,6 @@ import { StoreThread } from './store-thread.ts';
 export interface MailStoresOptions extends StoreOptions {
   /** Hex. Null is for trials on loopback: everybody may store, and the relay answers on every path. */
   readonly pass: string | null;
-  /** Whether clients connect through a reverse proxy. */
-  readonly isProxied: boolean;
   readonly logger: Logger;
 }
 
@@ -28,16 +26,15 @@ export interface MailStores {
 export async function openMailStores(
   options: MailStoresOptions,
 ): Promise<Result<MailStores, string>> {
-  const { folder, isProxied, logger, pass, quotaBytes } = options;
+  const { folder, logger, pass, quotaBytes } = options;
   const thread = new StoreThread({ folder, quotaBytes }, logger);
   const failure = await thread.open();
   if (failure !== null)
     return err(`${join(folder, RELAY_DATABASE_FILE)} can't be opened: ${failure}.`);
   await thread.call('deleteExpired', []);
   const sweeps = setInterval(() => void thread.call('deleteExpired', []), SWEEP_INTERVAL_MS);
-  const relay = new Relay(thread, pass, isProxied);
-  const hasOlderAppAt = (address: string): boolean => relay.hasOlderAppAt(address);
-  const files = new FileServer({ folder, pass, thread, hasOlderAppAt });
+  const relay = new Relay(thread, pass);
+  const files = new FileServer({ folder, pass, thread });
   let closing: Promise<void> | null = null;
   const close = async (): Promise<void> => {
     clearInterval(sweeps);

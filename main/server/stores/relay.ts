@@ -2,11 +2,10 @@
 import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { RELAY_PATH, SENDS_PASS_QUERY } from '../../../shared/mailbox/club-server.ts';
+import { RELAY_PATH } from '../../../shared/mailbox/club-server.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
 import { ConnectionLimiter, sourceNameOf } from '../../peer/network/connection-limiter.ts';
-import { isSharedHop } from '../../platform/pages/client-address.ts';
 import {
   EVENTS_PER_SOURCE,
   FRAME_BYTES_MAX,
@@ -22,10 +21,7 @@ import type { StoreThread } from './store-thread.ts';
 export class Relay {
   readonly #thread: StoreThread;
   readonly #pass: string | null;
-  readonly #isProxied: boolean;
   readonly #clients = new Set<RelayClient>();
-  /** The address of each connected app whose uploads lack the pass. */
-  readonly #olderApps = new Map<Duplex, string>();
   readonly #limiter = new ConnectionLimiter(() => performance.now(), RELAY_CONNECTIONS);
   readonly #events = new KeyedTokenBuckets<string>(EVENTS_PER_SOURCE);
   readonly #webSockets = new WebSocketServer({
@@ -38,10 +34,9 @@ export class Relay {
     for (const client of this.#clients) client.ping();
   }, PING_INTERVAL_MS);
 
-  constructor(thread: StoreThread, pass: string | null, isProxied: boolean) {
+  constructor(thread: StoreThread, pass: string | null) {
     this.#thread = thread;
     this.#pass = pass;
-    this.#isProxied = isProxied;
   }
 
   /** Tells a client whose WebSocket has failed whether its pass or the upgrade is at fault. A browser sees that only over plain HTTP. */
@@ -60,16 +55,8 @@ export class Relay {
     if (slot === null) return refuse(socket, 429);
     socket.once('close', () => slot.release());
     const source = sourceNameOf(address);
-    if (!url.endsWith(SENDS_PASS_QUERY) && this.#checkAddress(request)) {
-      this.#olderApps.set(socket, source);
-      socket.once('close', () => this.#olderApps.delete(socket));
-    }
     this.#webSockets.handleUpgrade(request, socket, head, (opened) => this.#accept(opened, source));
     return true;
-  }
-
-  hasOlderAppAt(address: string): boolean {
-    return [...this.#olderApps.values()].includes(sourceNameOf(address));
   }
 
   close(): void {
@@ -81,16 +68,6 @@ export class Relay {
   #admits(url: string): boolean {
     const [presented = ''] = url.slice(RELAY_PATH.length).split(/[/?]/);
     return this.#pass === null || isPass(presented, this.#pass);
-  }
-
-  /** False, with a warning, if strangers may share the client's address. */
-  #checkAddress({ headers, socket }: IncomingMessage): boolean {
-    if (!this.#isProxied || !isSharedHop(socket.remoteAddress ?? '', headers)) return true;
-    this.#thread.warn(
-      'client-address-unknown',
-      'older apps can upload only through a single proxy on loopback that puts their public address into X-Forwarded-For',
-    );
-    return false;
   }
 
   #accept(socket: WebSocket, source: string): void {

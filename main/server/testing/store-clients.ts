@@ -4,11 +4,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import {
-  type ClubServer,
-  relayUrlOf,
-  SENDS_PASS_QUERY,
-} from '../../../shared/mailbox/club-server.ts';
+import { type ClubServer, relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 import {
   BLOSSOM_TOKEN_KIND,
   eventOf,
@@ -62,11 +58,8 @@ export function upload({ origin, pass }: ClubServer, { body, hash }: ReturnType<
   return status;
 }
 
-export async function dial(server: ClubServer, query = SENDS_PASS_QUERY, headers = {}) {
-  const socket = new WebSocket(relayUrlOf(server) + query, { headers }).on(
-    'error',
-    () => undefined,
-  );
+export async function dial(server: ClubServer) {
+  const socket = new WebSocket(relayUrlOf(server)).on('error', () => undefined);
   onTestFinished(() => socket.terminate());
   const closed = new Promise<number>((resolve) => void socket.once('close', resolve));
   /** The ids of the events that have arrived. */

@@ -36,7 +36,7 @@ export interface PartPosition {
 }
 
 /**
- * Derives a file's blob key with HKDF. The salt and the digest are in the file's record, which every released app erases when the message
+ * Derives a file's blob key with HKDF. The salt and the digest are in the file's record, which every member erases when the message
  * is deleted. Including the message id keeps a member from referring to the same blob in another message, and so getting it deleted.
  */
 export function fileKeyOf({

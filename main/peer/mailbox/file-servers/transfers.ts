@@ -167,7 +167,7 @@ export class FileServerTransfers implements FileServerPort {
     this.#announceCounts.composed = isForAll
       ? this.#announceCounts.made
       : this.#announceCounts.posted;
-    // Send the FILE_SERVERS record with a history pointer, because a welcome from an older app does not name the servers.
+    // Send the FILE_SERVERS record with a history pointer, because an old welcome that waits on a relay does not name the servers.
     const serverChoiceRecord =
       blobs.pointer === null ? [] : (topology.fileServerChoice?.record ?? []);
     return { ...letter, blobs, messages: letter.messages.concat(serverChoiceRecord) };

@@ -2,7 +2,7 @@
  * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
  * the members and the holders of the link both know.
  *
- *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
+ *     secretbox of (admission · mail keys · is a learner 1 · length 2 · unsigned subscription · has greetings 1 · greetings ·
  *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
@@ -19,11 +19,7 @@ import {
   subscriptionsWithin,
   writeSubscriptions,
 } from '../../../../shared/push/section.ts';
-import {
-  decodeSubscription,
-  encodeSubscription,
-  type Subscription,
-} from '../../../../shared/push/subscription.ts';
+import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
 import {
   type MailKeys,
   mailKeysSignedBytes,
@@ -42,14 +38,12 @@ import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
 import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 
-/** A longer subscription is left out. */
-const SUBSCRIPTION_BYTES_MAX = 2_048;
 const TIME_BYTES = 8;
 const UNUSED_BYTES = 4;
 /** The time, the unused bytes and the protocol number. */
 const TRAILER_BYTES = TIME_BYTES + UNUSED_BYTES + 2;
 /** All requests have one size. */
-const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX + GREETINGS_BYTES_MAX;
+const REQUEST_BYTES = 2_816 + GREETINGS_BYTES_MAX;
 
 export interface JoinRequest {
   readonly admission: Admission;
@@ -57,11 +51,11 @@ export interface JoinRequest {
   readonly isLearner: boolean;
   /** The push subscription with which every member can send push notifications to the browser, once it is admitted. */
   readonly signed?: SignedSubscription | undefined;
-  /** The unsigned subscription that older apps use in place of `signed`. It serves only for the push notification about the admission. */
+  /** The unsigned subscription that an old request has in place of `signed`. It is never written, and serves only for the push notification about the admission. */
   readonly subscription?: Subscription | undefined;
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];
-  /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
+  /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. An old request has padding here. */
   readonly pushedAt?: number | undefined;
   readonly protocol: number;
 }
@@ -103,7 +97,7 @@ export function refusalIdOf(groupId: Uint8Array, invite: InviteKey, joiner: Peer
   return derive(groupId, 'refusal', invite + joiner);
 }
 
-/** The identifier that refusal mail lists beside `refusalId` if the cause is a full mailbox. Older apps take it for padding. */
+/** The identifier that refusal mail lists beside `refusalId` if the cause is a full mailbox. */
 export function fullIdOf(refusalId: Uint8Array): Uint8Array {
   return derive(refusalId, 'full', '');
 }
@@ -132,18 +126,15 @@ export function sealJoinRequest(
     protocol,
     pushedAt = 0,
     signed,
-    subscription,
-  }: JoinRequest,
+  }: Omit<JoinRequest, 'subscription'>,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
   writeAdmission(w, admission);
   writeMailKeys(w, keys);
   w.u8(isLearner ? 1 : 0);
-  const encoded = subscription && encodeSubscription(subscription, admission.joiner);
-  const subscriptionFits = encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX;
-  w.u16(subscriptionFits ? encoded.length : 0);
-  if (subscriptionFits) w.bytes(encoded);
+  // No unsigned subscription.
+  w.u16(0);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
   const room = REQUEST_BYTES - w.length - 1 - TRAILER_BYTES;

@@ -2,8 +2,6 @@
 import { files } from '#platform/files';
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { type SignedSubscription, subscriptionIn } from '../../../../shared/push/section.ts';
-import type { Subscription } from '../../../../shared/push/subscription.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -128,7 +126,6 @@ export class JoinRequester {
         keys: signedMailKeys(keys, network.member),
         isLearner: network.isLearner,
         signed,
-        subscription: signed && legacySubscriptionOf(signed),
         greetings: records,
         protocol: this.#deps.checkedOptions.protocol,
         pushedAt: mailStore.data.joining?.pushedAt,
@@ -150,20 +147,4 @@ export class JoinRequester {
     mailStore.updateJoin({ requestedAt: wallNow(), protocol: this.#deps.checkedOptions.protocol });
     this.#deps.onPosted(this.#hasFailed ? [] : greetings.markPosted(records.length));
   }
-}
-
-/** The subscription as older apps read it in a join request. */
-function legacySubscriptionOf(signed: SignedSubscription): Subscription | undefined {
-  const subscription = subscriptionIn(signed);
-  if (subscription === null) return undefined;
-  const { admitted, navigate, notice, tag, target } = subscription;
-  return {
-    target,
-    navigate,
-    tag,
-    level: 'all',
-    muted: [],
-    previews: false,
-    notice: admitted ?? notice,
-  };
 }

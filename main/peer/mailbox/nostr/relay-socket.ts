@@ -1,7 +1,6 @@
 /** One WebSocket to a relay. It parses replies within the relay's budget, a few per turn of the event loop. */
 import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
-import { clubServersIn, SENDS_PASS_QUERY } from '../../../../shared/mailbox/club-server.ts';
 import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { ServerTiming } from '../../network/server-timing.ts';
@@ -54,7 +53,7 @@ export class RelaySocket {
     this.#frames = frames;
     this.#listener = listener;
     this.#client = webSockets.connect(
-      clubServersIn([url]).length > 0 ? url + SENDS_PASS_QUERY : url,
+      url,
       { isPublicOnly, messageBytesMax: MESSAGE_BYTES_MAX },
       {
         opened: listener.onOpen,
