@@ -50,6 +50,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['peer/'],
     ['view/'],
     ['groups/', 'platform/'],
+    ['user/'],
     ['backup/', 'export/', 'lab/', 'link-preview/', 'server/'],
     ['app/', 'cli/'],
   ],
@@ -79,8 +80,10 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['opener/', 'reading/'],
     ['session/'],
     ['group-manager.ts'],
-    ['draft-manager/', 'overview/', 'forward-file.ts', 'joins.ts'],
-    ['user/'],
+    ['draft-manager/', 'overview/', 'joins.ts'],
+  ],
+  'main/user/': [
+    ['common/', 'forward-file.ts'],
     ['devices/'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],
@@ -90,7 +93,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
 };
 
 /**
- * What `main/groups/` and `main/view/` may import from `main/peer/`: its API, its libraries (the entries below `runtime/`), and the clients
+ * What `main/groups/`, `main/user/` and `main/view/` may import from `main/peer/`: its API, its libraries (the entries below `runtime/`), and the clients
  * of relays and file servers, which all groups share. The parts of a running peer are private.
  */
 const PEER_LAYERS = LAYERS['main/peer/'] ?? [];
@@ -131,7 +134,7 @@ function overridesFor(path: string): OxlintOverride[] {
   const regex = `^${isFolder ? '(\\.\\./)+' : '[./]+'}(${forbidden.join('|')})`;
   const patterns = [
     { regex, message: 'This import points up or sideways: see oxlint.layers.ts.' },
-    ...(/^main\/(groups|view)\//.test(path) ? [PRIVATE_IN_PEER] : []),
+    ...(/^main\/(groups|user|view)\//.test(path) ? [PRIVATE_IN_PEER] : []),
   ];
   return [
     {

@@ -27,7 +27,7 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
     // The services that load after the first screen share these small modules.
     {
       name: 'services',
-      test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|active-membership)\.ts$/,
+      test: /[\\/]user[\\/].*\b(?:coverage|reconciler|active-membership)\.ts$/,
     },
     { name: chunkByPrograms(roots), debugName: 'programs' },
   ];

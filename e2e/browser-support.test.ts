@@ -31,11 +31,18 @@ const root = new URL('..', import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, root), 'utf8');
 
 function sourcesOfPage(kind: RegExp): Map<string, string> {
-  const files = ['web/peer', 'main/groups', 'main/peer', 'main/util', 'renderer', 'shared'].flatMap(
-    (folder) =>
-      readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map(
-        (file) => `${folder}/${file.replaceAll('\\', '/')}`,
-      ),
+  const files = [
+    'web/peer',
+    'main/groups',
+    'main/user',
+    'main/peer',
+    'main/util',
+    'renderer',
+    'shared',
+  ].flatMap((folder) =>
+    readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map(
+      (file) => `${folder}/${file.replaceAll('\\', '/')}`,
+    ),
   );
   const isShipped = (file: string): boolean =>
     !/\.(test|acceptance)\.|\/(testing|sim)\//.test(file);

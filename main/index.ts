@@ -89,7 +89,7 @@ import { Notifier } from './groups/notifier.ts';
 import { NewerSettingsError } from './groups/settings/settings-file.ts';
 import { openSettingsStore, type SettingsStore } from './groups/settings/settings-store.ts';
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
-import { WindowController } from './groups/window/window-controller.ts';
+import { WindowController } from './user/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
@@ -104,7 +104,7 @@ import { setSystemProxyResolver } from './platform/proxy.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
 import { computerName } from './platform/computer-name.ts';
 import type { PeerStatus } from '../shared/status/peer.ts';
-import { assembleGroups } from './groups/assemble.ts';
+import { assembleGroups } from './user/assemble.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');

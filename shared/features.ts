@@ -28,7 +28,7 @@ export const FEATURE = {
   devices: 9,
   /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
   notes: 10,
-  /** Answers invitations to a direct chat (main/groups/direct/). */
+  /** Answers invitations to a direct chat (main/user/direct/). */
   direct: 11,
   /** Reads ENTRIES frames in their compact encoding (main/peer/network/compact-entries.ts). */
   compactEntries: 16,
@@ -47,7 +47,7 @@ export const FEATURE = {
   succession: 18,
   /** Tells an author which messages are on its disk (main/peer/services/storage-receipts.ts). */
   storageReceipts: 15,
-  /** Answers invitations to a group, and lets an heir have a removed person's seats (main/groups/people/). Older apps would free them. */
+  /** Answers invitations to a group, and lets an heir have a removed person's seats (main/user/people/). Older apps would free them. */
   people: 19,
   /** Follows an admin's word that the group works from anywhere (record/reach.ts). Older apps use only its mailbox. */
   reach: 20,

@@ -4,12 +4,12 @@
  */
 import { loadavg } from 'node:os';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { assembleGroups } from '../../main/groups/assemble.ts';
+import { assembleGroups } from '../../main/user/assemble.ts';
 import { Notifier } from '../../main/groups/notifier.ts';
 import { SuspendablePeers } from '../../main/groups/peer-handle/suspendable-peer.ts';
 import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
 import { localViews } from '../../main/groups/testing/local-views.ts';
-import { allActiveMemberships } from '../../main/groups/user/active-membership.ts';
+import { allActiveMemberships } from '../../main/user/common/active-membership.ts';
 import { openPeer } from '../../main/peer/assembly/peer.ts';
 import { createLogger } from '../../main/platform/logger.ts';
 import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { Cluster } from '../processes/cluster.ts';

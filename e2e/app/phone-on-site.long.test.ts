@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
-import { answer, invitersAt, meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { answer, invitersAt, meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import { linkOf, SILENT, valueOf } from '../../main/peer/testing/peers.ts';
 import { startTestRelay } from '../../main/server/testing/test-relay.ts';

@@ -1,6 +1,6 @@
 /** A club moves to a new `--serve`. Its members are apps in this process, which reach the servers only by mail. */
 import { expect, test } from 'vitest';
-import { peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { peerIn } from '../../main/user/direct/testing/chats.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { CLUB, hasFinal, inviteBy, joinAs, newServer } from './fixtures/club-move.ts';

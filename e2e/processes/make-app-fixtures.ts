@@ -3,15 +3,15 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeBackupFile } from '../../main/backup/write-backup.ts';
-import { linkedApp, TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { linkedApp, TestApp } from '../../main/user/devices/testing/apps.ts';
 import {
   answer,
   invitersAt,
   meet,
   untilChatting,
   writeTo,
-} from '../../main/groups/direct/testing/chats.ts';
-import { createRecoveryWords } from '../../main/groups/recovery/recovery-file.ts';
+} from '../../main/user/direct/testing/chats.ts';
+import { createRecoveryWords } from '../../main/user/recovery/recovery-file.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';

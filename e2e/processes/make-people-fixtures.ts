@@ -2,7 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import {
   addable,
   answerInvitation,
@@ -12,7 +12,7 @@ import {
   placeOf,
   requestsOf,
   untilContacts,
-} from '../../main/groups/people/testing/people.ts';
+} from '../../main/user/people/testing/people.ts';
 import { finalAt, temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { must } from '../../shared/util/assert.ts';

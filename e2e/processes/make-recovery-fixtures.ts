@@ -2,8 +2,8 @@
 import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createRecoveryWords } from '../../main/groups/recovery/recovery-file.ts';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { createRecoveryWords } from '../../main/user/recovery/recovery-file.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { temporaryFolder, valueOf } from '../../main/peer/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { must } from '../../shared/util/assert.ts';

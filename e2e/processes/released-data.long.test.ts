@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { completeRestore } from '../../main/backup/complete-restore.ts';
 import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import { expectFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';

@@ -6,15 +6,15 @@ import { scryptSync } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
-import { peerIn, untilChatting, writeTo } from '../../main/groups/direct/testing/chats.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { peerIn, untilChatting, writeTo } from '../../main/user/direct/testing/chats.ts';
 import {
   answerInvitation,
   keyIn,
   peopleViewOf,
   requestsOf,
   untilContacts,
-} from '../../main/groups/people/testing/people.ts';
+} from '../../main/user/people/testing/people.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { expectFile, PHONE } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import {

@@ -1,14 +1,14 @@
 /** A released app beside a member who loses a phone and comes back. It knows no inheritance, and must never show other seats. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
-import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import {
   answerInvitation,
   placeOf,
   requestsOf,
   untilContacts,
-} from '../../main/groups/people/testing/people.ts';
+} from '../../main/user/people/testing/people.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import type { MessageId } from '../../shared/model.ts';

@@ -1,7 +1,7 @@
 /** What the windows of a group would show while members are away, and when they return. */
 import { expect, onTestFinished, test } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
-import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import * as peers from '../../main/peer/testing/peers.ts';
 import { startTestRelay } from '../../main/server/testing/test-relay.ts';

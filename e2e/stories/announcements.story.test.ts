@@ -1,7 +1,7 @@
 /** A topic in which only admins write: through the JSON interface, in an app's notifications, by mail, and in pushes. */
 import { expect, test } from 'vitest';
-import { open } from '../../main/groups/people/testing/people.ts';
-import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { open } from '../../main/user/people/testing/people.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { letPass, quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { startClub } from '../../main/peer/push/testing/club.ts';
 import { openLocalStore } from '../../main/peer/storage/testing/local-store.ts';

@@ -1,12 +1,12 @@
 /** Whole apps on laptops that meet in an office and go home, with the public relays, file servers and DHT of the host. */
 import { expect } from 'vitest';
-import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import {
   answer,
   invitersAt,
   untilChatting,
   writeTo,
-} from '../../main/groups/direct/testing/chats.ts';
+} from '../../main/user/direct/testing/chats.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import { SILENT, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { sleep } from '../../main/util/clock.ts';

@@ -1,13 +1,13 @@
 /** A group that has met in one network goes home with its members. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { untilInStep } from '../../main/groups/devices/testing/apps.ts';
-import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { untilInStep } from '../../main/user/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import {
   addable,
   answerInvitation,
   linkTo,
   requestsOf,
-} from '../../main/groups/people/testing/people.ts';
+} from '../../main/user/people/testing/people.ts';
 import { LONG_WAIT_MS, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { aloneReasonOf } from '../../renderer/store/alone.ts';

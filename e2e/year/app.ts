@@ -1,5 +1,5 @@
 /** One run of the app, wired as main/index.ts does on a laptop and web/peer/worker/browser-host.ts on a phone. */
-import { assembleGroups, type AssembledGroups } from '../../main/groups/assemble.ts';
+import { assembleGroups, type AssembledGroups } from '../../main/user/assemble.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import { Notifier } from '../../main/groups/notifier.ts';
 import { SuspendablePeers } from '../../main/groups/peer-handle/suspendable-peer.ts';
@@ -8,8 +8,8 @@ import {
   type SettingsStore,
 } from '../../main/groups/settings/settings-store.ts';
 import { localViews } from '../../main/groups/testing/local-views.ts';
-import { answerRequest, type RequestHandlers } from '../../main/groups/window/request-router.ts';
-import { WindowController } from '../../main/groups/window/window-controller.ts';
+import { answerRequest, type RequestHandlers } from '../../main/user/window/request-router.ts';
+import { WindowController } from '../../main/user/window/window-controller.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../main/peer/assembly/peer.ts';
 import { servedGroupHashOf } from '../../main/peer/network/pages/served-group.ts';
 import type { PeerEvent } from '../../main/peer/peer-event.ts';

@@ -1,5 +1,5 @@
 /** The group manager and window controller together, on fake peers that the test scripts. */
-import { answerRequest } from '../groups/window/request-router.ts';
+import { answerRequest } from '../user/window/request-router.ts';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../groups/settings/settings-store.ts';
 import { entryAt, FakePeer, ready, statusAt } from '../groups/testing/fake-peer.ts';
 import { createGroupFixture, openSession } from '../groups/testing/group-fixture.ts';
-import type { WindowController } from '../groups/window/window-controller.ts';
+import type { WindowController } from '../user/window/window-controller.ts';
 import { formatInvite } from '../peer/keys/invite.ts';
 import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';

@@ -1,7 +1,7 @@
 /** Which frames may send requests, how they are validated, and what an exception reveals. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
-import type { RequestHandlers } from '../groups/window/request-router.ts';
+import type { RequestHandlers } from '../user/window/request-router.ts';
 import { sendEvent, serveRequests } from './ipc-server.ts';
 import { PAGE_URL } from './security/hardening.ts';
 

@@ -6,7 +6,7 @@ import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
 import type { RendererEvent } from '../../shared/ipc/contract.ts';
 import { EVENTS, REQUEST_NAMES } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { answerRequest, type RequestHandlers } from '../groups/window/request-router.ts';
+import { answerRequest, type RequestHandlers } from '../user/window/request-router.ts';
 import type { Logger } from '../util/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 

@@ -7,11 +7,11 @@ import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerMonitor }
 import { isInviteLink } from '../../shared/invites/join-text.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { quitWarning, unfinishedFilesWarning } from '../groups/window/quit-warning.ts';
+import { quitWarning, unfinishedFilesWarning } from '../user/window/quit-warning.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import type { WindowController } from '../groups/window/window-controller.ts';
+import type { WindowController } from '../user/window/window-controller.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ViewClient } from '../view/view-client.ts';
 import type { BackupRunner } from './backup/backup-runner.ts';

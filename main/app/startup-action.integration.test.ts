@@ -14,7 +14,7 @@ import { FIRST_PROPOSED_PORT } from '../util/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../groups/testing/group-fixture.ts';
 import { FakePeer, ready } from '../groups/testing/fake-peer.ts';
-import type { WindowController } from '../groups/window/window-controller.ts';
+import type { WindowController } from '../user/window/window-controller.ts';
 
 const logger = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';

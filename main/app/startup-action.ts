@@ -12,7 +12,7 @@ import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import type { WindowController } from '../groups/window/window-controller.ts';
+import type { WindowController } from '../user/window/window-controller.ts';
 import { accountName } from '../platform/account-name.ts';
 import { joinTargetOf } from '../groups/opener/join-target.ts';
 import type { Prefill } from '../groups/opener/onboarding-defaults.ts';

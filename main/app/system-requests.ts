@@ -26,7 +26,7 @@ import {
 import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../groups/group-drafts/draft-files.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
-import type { WindowController } from '../groups/window/window-controller.ts';
+import type { WindowController } from '../user/window/window-controller.ts';
 import type { WebClientHosting } from './web-client-hosting.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
 import { groupTitleOf } from '../groups/group-title.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { deriveKey } from '../groups/recovery/recovery-file.ts';
+import { deriveKey } from '../user/recovery/recovery-file.ts';
 import { openBackup, sealBackup } from './backup-format.ts';
 import { bytesOf, decoded, encoded, streamOf } from './testing/streams.ts';
 

@@ -6,7 +6,7 @@ import {
   deriveKey,
   parseRecoveryWords,
   type WordsProblem,
-} from '../groups/recovery/recovery-file.ts';
+} from '../user/recovery/recovery-file.ts';
 import { NewerSettingsError } from '../groups/settings/settings-file.ts';
 import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { fileErrorCode } from '../util/file-error.ts';

@@ -2,8 +2,8 @@
 import { network } from '#platform/network';
 import { expect, test } from 'vitest';
 import { err } from '../../shared/util/result.ts';
-import { DeviceStore } from '../groups/devices/device-store.ts';
-import { createLocalDevice } from '../groups/devices/linking.ts';
+import { DeviceStore } from '../user/devices/device-store.ts';
+import { createLocalDevice } from '../user/devices/linking.ts';
 import { openSettingsStore } from '../groups/settings/settings-store.ts';
 import { atStoredPorts } from '../peer/network/testing/stored-ports.ts';
 import type { Transport } from '../peer/network/transport.ts';

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { has } from '../platform/testing/needs.ts';
 import { err, ok } from '../../shared/util/result.ts';
 import { joinTargetOf, storedTargetOf } from '../groups/opener/join-target.ts';
-import { deriveKey } from '../groups/recovery/recovery-file.ts';
+import { deriveKey } from '../user/recovery/recovery-file.ts';
 import { peekSettings } from '../groups/settings/settings-file.ts';
 import { openSettingsStore } from '../groups/settings/settings-store.ts';
 import { LogDatabase } from '../peer/storage/database.ts';

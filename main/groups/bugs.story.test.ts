@@ -17,7 +17,7 @@ import {
 } from '../peer/testing/peers.ts';
 import { Diagnostics } from '../peer/services/diagnostics.ts';
 import { ViewDatabase } from '../view/view-database.ts';
-import { TestApp } from './devices/testing/apps.ts';
+import { TestApp } from '../user/devices/testing/apps.ts';
 import { OpenGroup } from './open-group/open-group.ts';
 import { PeerEventHandler } from './session/peer-event-handler.ts';
 import { Conversation } from './conversation/conversation.ts';

@@ -1,7 +1,7 @@
 /** What an app remembers of who has the user's messages. */
 import { until } from '../peer/testing/peers.ts';
-import { TestApp } from './devices/testing/apps.ts';
-import { meet } from './direct/testing/chats.ts';
+import { TestApp } from '../user/devices/testing/apps.ts';
+import { meet } from '../user/direct/testing/chats.ts';
 import { expect, test } from 'vitest';
 
 test('a pending message is remembered as held by the device that has confirmed it, and by no other', async () => {

@@ -1,8 +1,8 @@
 /** What an app learns by mail about when a member was last seen. */
 import { SILENT, until, valueOf } from '../peer/testing/peers.ts';
 import { startTestRelay } from '../server/testing/test-relay.ts';
-import { TestApp } from './devices/testing/apps.ts';
-import { meet, peerIn } from './direct/testing/chats.ts';
+import { TestApp } from '../user/devices/testing/apps.ts';
+import { meet, peerIn } from '../user/direct/testing/chats.ts';
 import { MailServerProvider } from './mailbox/mail-server-provider.ts';
 import { expect, onTestFinished, test } from 'vitest';
 

@@ -14,7 +14,16 @@ const inputsOf = {
   server: ['main', 'shared', 'web/forwarder'],
   preload: ['preload', 'shared'],
   renderer: ['renderer', 'teaching', 'shared'],
-  web: ['web/peer', 'main/groups', 'main/peer', 'main/util', 'main/view', 'renderer', 'shared'],
+  web: [
+    'web/peer',
+    'main/groups',
+    'main/user',
+    'main/peer',
+    'main/util',
+    'main/view',
+    'renderer',
+    'shared',
+  ],
   playground: ['teaching', 'renderer', 'shared'],
 };
 /** Files that are inputs of every target, as is the folder build/. */

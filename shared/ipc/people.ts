@@ -1,4 +1,4 @@
-/** What a window knows about people across groups (main/groups/people/). */
+/** What a window knows about people across groups (main/user/people/). */
 import type { InviteKey, MessageId, PersonKey } from '../model.ts';
 
 /** The most people whom one request adds, or removes from one group each. */

@@ -208,7 +208,7 @@ export const BOOKMARK_REQUESTS = {
   bookmarkMessage: groupRequest({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
-/** Direct chats; handled by main/groups/direct/direct-service.ts. */
+/** Direct chats; handled by main/user/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. */
   openDirectChat: groupRequest({ who: key }, orError<null>),
@@ -225,7 +225,7 @@ export const DIRECT_REQUESTS = {
 const personInGroup = v.strictObject({ group, who: key });
 const people = listOf(personInGroup, PEOPLE_PER_REQUEST_MAX);
 
-/** People across groups; handled by main/groups/people/people-service.ts. What is under way shows in `AppView.people`. */
+/** People across groups; handled by main/user/people/people-service.ts. What is under way shows in `AppView.people`. */
 export const PEOPLE_REQUESTS = {
   getProfile: appRequest({}, orNull<ProfileView>),
   /** These two resolve once each open group has stored the change. The others get it when they open. */
@@ -267,7 +267,7 @@ export const PEOPLE_REQUESTS = {
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 
-/** The recovery file; handled by main/groups/recovery/recovery-service.ts. */
+/** The recovery file; handled by main/user/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Recomputes `AppView.recovery`. */
   checkRecovery: appRequest({}, noResult),
@@ -294,7 +294,7 @@ export const RECOVERY_REQUESTS = {
   reopenAsNewDevice: groupRequest({}, orError<null>),
 };
 
-/** The user's own devices; handled by main/groups/devices/device-service.ts. Progress shows in `AppView.devices`. */
+/** The user's own devices; handled by main/user/devices/device-service.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
   createPairingLink: appRequest({ medium: v.picklist(PAIRING_MEDIA) }, noResult),
@@ -556,7 +556,7 @@ export const COMPOSER_REQUESTS = {
   returnToDraft: groupRequest({ text, topic: v.optional(topic) }, noResult),
 };
 
-/** What the window shows; handled by main/groups/window/window-controller.ts. */
+/** What the window shows; handled by main/user/window/window-controller.ts. */
 export const WINDOW_REQUESTS = {
   getApp: appRequest({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
@@ -567,7 +567,7 @@ export const WINDOW_REQUESTS = {
   dismissDamage: appRequest({}, noResult),
 };
 
-/** Requests that affect several groups or the user's other devices; handled by main/groups/user-services.ts. */
+/** Requests that affect several groups or the user's other devices; handled by main/user/user-services.ts. */
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
@@ -577,7 +577,7 @@ export const USER_REQUESTS = {
   leaveGroup: groupRequest({}, noResult),
 };
 
-/** Starting and joining; handled by main/groups/window/start-screen.ts. */
+/** Starting and joining; handled by main/user/window/start-screen.ts. */
 export const START_SCREEN_REQUESTS = {
   startGroup: appRequest(startForm.entries, orFormError<null>),
   joinGroup: appRequest(joinForm.entries, orFormError<null>),

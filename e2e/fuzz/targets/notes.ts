@@ -1,14 +1,14 @@
 /** Fuzzes sealed notes, what direct chats, people and recovery files put into them, and the recovery file's reader. The first byte selects one. */
 import { isDeepStrictEqual } from 'node:util';
-import { type DirectNote, directNote } from '../../../main/groups/direct/direct-note.ts';
-import { type PeopleNote, peopleNote } from '../../../main/groups/people/people-note.ts';
+import { type DirectNote, directNote } from '../../../main/user/direct/direct-note.ts';
+import { type PeopleNote, peopleNote } from '../../../main/user/people/people-note.ts';
 import {
   parseRecoveryWords,
   readRecoveryFile,
   sealRecoveryFile,
-} from '../../../main/groups/recovery/recovery-file.ts';
-import { openRecoveryNote } from '../../../main/groups/recovery/recovery-note.ts';
-import { decodeNote, encodeNote } from '../../../main/groups/user/note-format.ts';
+} from '../../../main/user/recovery/recovery-file.ts';
+import { openRecoveryNote } from '../../../main/user/recovery/recovery-note.ts';
+import { decodeNote, encodeNote } from '../../../main/user/common/note-format.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Sealer } from '../../../main/peer/sealing/envelope.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/sealing/note-sealer.ts';

@@ -5,7 +5,7 @@
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { assembleGroups } from '../../../main/groups/assemble.ts';
+import { assembleGroups } from '../../../main/user/assemble.ts';
 import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
 import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';

@@ -1,5 +1,5 @@
-/** For each rule of main/groups/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
-import { PeopleStore } from '../../../main/groups/people/people-store.ts';
+/** For each rule of main/user/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
+import { PeopleStore } from '../../../main/user/people/people-store.ts';
 import { Announcements } from '../../../main/peer/push/announcements.ts';
 import { Debts } from '../../../main/peer/services/debts.ts';
 import { PushScheduler } from '../../../shared/push/push-scheduler.ts';

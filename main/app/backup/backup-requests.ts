@@ -24,7 +24,7 @@ export function createBackupHandlers(
   let chosen: string | null = null;
   return {
     createBackupWords: async () =>
-      (await import('../../groups/recovery/recovery-file.ts')).createRecoveryWords(),
+      (await import('../../user/recovery/recovery-file.ts')).createRecoveryWords(),
     saveBackup: async ({ omitsFiles, words }) => {
       const defaultPath = join(app.getPath('downloads'), backupFileName(wallNow()));
       const file = await askPath(window, { title: t.backup.title, defaultPath });

@@ -9,7 +9,7 @@ import { identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import { Author } from '../../peer/storage/testing/conversation.ts';
 import { openLocalStore } from '../../peer/storage/testing/local-store.ts';
 import { linkOf, SILENT, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
-import { TestApp } from '../devices/testing/apps.ts';
+import { TestApp } from '../../user/devices/testing/apps.ts';
 
 test('an app that starts with detached messages shows them as such, and the user can write', async () => {
   const ben = await startPeer(1, { name: 'Ben', groupName: 'Lake', openStore: openLocalStore });

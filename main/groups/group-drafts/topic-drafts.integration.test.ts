@@ -7,7 +7,7 @@ import { emptySettingsJson } from '../settings/settings-schema.ts';
 import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
-import type { WindowController } from '../window/window-controller.ts';
+import type { WindowController } from '../../user/window/window-controller.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

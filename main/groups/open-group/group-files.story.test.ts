@@ -1,8 +1,8 @@
 /** A send that is resumed after a restart, which may have come just before or just after the peer stored the message. */
 import { expect, test } from 'vitest';
 import { until, valueOf } from '../../peer/testing/peers.ts';
-import { TestApp } from '../devices/testing/apps.ts';
-import { meet } from '../direct/testing/chats.ts';
+import { TestApp } from '../../user/devices/testing/apps.ts';
+import { meet } from '../../user/direct/testing/chats.ts';
 
 const FILE = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
 

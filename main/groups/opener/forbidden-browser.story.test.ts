@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
 import { quit, World } from '../../peer/mailbox/scenarios/testing/world.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../peer/testing/peers.ts';
-import { TestApp } from '../devices/testing/apps.ts';
+import { TestApp } from '../../user/devices/testing/apps.ts';
 
 test('a browser that asks by mail learns that browsers are forbidden', async () => {
   const world = await World.create();

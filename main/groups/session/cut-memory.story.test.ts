@@ -1,7 +1,7 @@
 /** A whole app follows a fork that lacks its newest entries. */
 import { openLocalStore } from '../../peer/storage/testing/local-store.ts';
 import { finalAt, joinPeer, linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
-import { TestApp } from '../devices/testing/apps.ts';
+import { TestApp } from '../../user/devices/testing/apps.ts';
 import { expect, test } from 'vitest';
 
 test('read messages stay read, unread ones unread, and the user is told of a lost seat', async () => {

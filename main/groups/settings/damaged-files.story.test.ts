@@ -1,8 +1,8 @@
 /** An app that starts with a damaged file of state grants nothing that the file had denied. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
-import { TestApp } from '../devices/testing/apps.ts';
-import { answer, invitersAt, meet, writeTo } from '../direct/testing/chats.ts';
+import { TestApp } from '../../user/devices/testing/apps.ts';
+import { answer, invitersAt, meet, writeTo } from '../../user/direct/testing/chats.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

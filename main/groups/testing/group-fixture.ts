@@ -8,8 +8,11 @@ import { createLogger } from '../../platform/logger.ts';
 import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { UserServices } from '../user-services.ts';
-import { WindowController, type WindowControllerDeps } from '../window/window-controller.ts';
+import { UserServices } from '../../user/user-services.ts';
+import {
+  WindowController,
+  type WindowControllerDeps,
+} from '../../user/window/window-controller.ts';
 import { localViews } from './local-views.ts';
 import { DraftManager } from '../draft-manager/draft-manager.ts';
 

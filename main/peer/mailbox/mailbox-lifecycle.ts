@@ -16,6 +16,7 @@ import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { MailDebts } from '../services/debts.ts';
+import { writeUpdateNoticeIfFirst } from '../services/update-notice.ts';
 import { guardedRelays } from './guarded-relays.ts';
 import { isReturning } from './joining/returning.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
@@ -23,7 +24,6 @@ import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
-import { writeUpdateNoticeIfFirst } from './update-notice.ts';
 import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
@@ -165,7 +165,8 @@ export class MailboxLifecycle {
     this.#releaseReplica();
     if (this.#isFetching && this.#mailStore?.hasReadRelay === true) {
       this.#isFetching = false;
-      writeUpdateNoticeIfFirst(this.#deps, this.#mailStore);
+      if (!this.#mailStore.data.hasAskedToUpdate && writeUpdateNoticeIfFirst(this.#deps))
+        this.#mailStore.trackAskedToUpdate();
       this.#context.onChange();
     }
     if (this.#deps.recovery.current.doubt !== null) this.#deps.runner.schedule();

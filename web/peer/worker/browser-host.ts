@@ -9,8 +9,8 @@ import {
   type SettingsStore,
 } from '../../../main/groups/settings/settings-store.ts';
 import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
-import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
-import { WindowController } from '../../../main/groups/window/window-controller.ts';
+import { answerRequest, type RequestHandlers } from '../../../main/user/window/request-router.ts';
+import { WindowController } from '../../../main/user/window/window-controller.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
@@ -39,9 +39,9 @@ import { PagePushes } from './page-pushes.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, DATA_ROOT, loadBackups, readFile } from './system-requests.ts';
-import type { UserServices } from '../../../main/groups/user-services.ts';
+import type { UserServices } from '../../../main/user/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
-import { type AssembledGroups, assembleGroups } from '../../../main/groups/assemble.ts';
+import { type AssembledGroups, assembleGroups } from '../../../main/user/assemble.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;

@@ -7,7 +7,7 @@ import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
 import { createDraftFiles } from '../../../main/groups/group-drafts/draft-files.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
-import type { WindowController } from '../../../main/groups/window/window-controller.ts';
+import type { WindowController } from '../../../main/user/window/window-controller.ts';
 import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { type Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';

@@ -1,5 +1,5 @@
 /** What a joining peer writes before its admission travels with its request. */
-import { TestApp } from '../../../groups/devices/testing/apps.ts';
+import { TestApp } from '../../../user/devices/testing/apps.ts';
 import { MailServerProvider } from '../../../groups/mailbox/mail-server-provider.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../testing/peers.ts';
 import {

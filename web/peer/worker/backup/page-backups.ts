@@ -14,7 +14,7 @@ import { consoleLogger } from '../console-logger.ts';
 import { restorePageBackup } from './restore-page-backup.ts';
 import { writePageBackup } from './write-page-backup.ts';
 
-export { createRecoveryWords } from '../../../../main/groups/recovery/recovery-file.ts';
+export { createRecoveryWords } from '../../../../main/user/recovery/recovery-file.ts';
 export { completePageRestore } from './restore-page-backup.ts';
 
 interface PageBackupDeps {

@@ -1,0 +1,106 @@
+/** Joins the groups that another of the user's devices has offered. group-offers.ts is the sending side. */
+import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
+import { joinTargetOf } from '../../groups/opener/join-target.ts';
+import { type GroupOffer, inviteKeyOf } from './device-note.ts';
+import { revokeIssued } from './group-offers.ts';
+import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
+import { adoptMarksAndMutes, trackDeviceProof } from './state-notes.ts';
+import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../../groups/joins.ts';
+
+/** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
+export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
+  const { data } = deviceStore;
+  for (const offer of offers) {
+    const key = inviteKeyOf(offer.invite);
+    if (key !== null && !data.spent.includes(key))
+      data.arrivals = { ...data.arrivals, [offer.group]: offer };
+  }
+}
+
+/** Advances each queued offer by one step, and removes the offers that need no further attempt. */
+export async function advanceOffers(
+  deps: DeviceContext,
+  all: readonly SyncedGroup[],
+): Promise<void> {
+  const { deviceStore } = deps;
+  for (const offer of Object.values(deviceStore.data.arrivals)) {
+    const parsed = parseDeviceLink(offer.invite);
+    const memberships = all.filter(({ settings }) => settings.origin === offer.group);
+    if (parsed.ok && !(await advanceOffer(deps, offer, parsed.value, memberships))) continue;
+    if (parsed.ok) deviceStore.spendInvite(parsed.value.bearerInvite.invite.key);
+    deviceStore.dropOffer(offer);
+    deviceStore.save();
+  }
+}
+
+/** `memberships` are this device's active memberships in the offered group. Resolves with true if the offer needs no further attempt. */
+async function advanceOffer(
+  deps: DeviceContext,
+  offer: GroupOffer,
+  link: ParsedInviteLink,
+  memberships: readonly SyncedGroup[],
+): Promise<boolean> {
+  const { deviceStore, manager, syncedGroups, settingsStore } = deps;
+  const person = link.person ?? '';
+  const membership = memberships.find(({ status }) => personKeyOf(status) === person);
+  const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
+  if (membership !== undefined) {
+    for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
+      trackDeviceProof(membership, key, deviceProof);
+    if (!isTrusted) return true;
+    adoptMarksAndMutes(deps, membership, offer);
+    for (const earlier of memberships)
+      if (earlier !== membership) await leaveReplaced(deps, earlier, person);
+    return true;
+  }
+  const stored = manager.membershipsIn(offer.group);
+  const target = joinTargetOf({ inviteLink: offer.invite });
+  const isJoining = joinsTo(settingsStore, target).some((other) => !isRefusedJoin(deps, other));
+  // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
+  if (isJoining || stored.length > memberships.length) return false;
+  // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
+  if (memberships.length > 0 && !isTrusted) return true;
+  // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
+  const isEarlier = ({ status }: SyncedGroup): boolean =>
+    firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
+  if (memberships.some(isEarlier) || deviceStore.data.spent.includes(link.bearerInvite.invite.key))
+    return true;
+  await join(deps, offer, link);
+  return false;
+}
+
+async function join(
+  deps: DeviceContext,
+  { choices, invite, name, offeredBy = [] }: GroupOffer,
+  link: ParsedInviteLink,
+): Promise<void> {
+  const { deviceStore, host, settingsStore, windows } = deps;
+  const ref = settingsStore.newRef();
+  const requested = { id: null, name, host, port: 0 };
+  const target = joinTargetOf({ inviteLink: invite, isDevice: true });
+  const start = storeJoin(deps, { ref, requested, target, stayedOutAt: choices?.stayedOutAt });
+  deviceStore.group(ref).offeredBy = offeredBy;
+  deviceStore.spendInvite(link.bearerInvite.invite.key);
+  deviceStore.save();
+  await cancelRefusedJoins(deps, { ref, target });
+  if ((await start()).ok) windows.reportAutomaticJoin(ref);
+}
+
+/** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */
+async function leaveReplaced(
+  deps: DeviceContext,
+  earlier: SyncedGroup,
+  person: PersonKey,
+): Promise<void> {
+  const { session, ownDevices, peer } = earlier;
+  await revokeIssued(earlier, () => true);
+  if (ownDevices.some(({ admin }) => admin === true))
+    await peer.membership.setAdmin({ who: person, isAdmin: true });
+  await deps.manager.leavePermanently(session);
+}
+
+function firstJoinOf(person: PersonKey, members: readonly MemberDevice[]): number {
+  return Math.min(...devicesOf(person, members).map(({ joinSeq = Infinity }) => joinSeq));
+}

@@ -1,0 +1,57 @@
+/** The per-group settings that are synced between the user's devices: the group's mute and its muted topics. Last writer wins. Pure. */
+import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.ts';
+import { TIME_MAX } from '../../../shared/model.ts';
+import type { GroupSettings } from '../../groups/settings/settings-schema.ts';
+import { timestampAfter, lastWriteOf } from '../common/last-writer-wins.ts';
+import * as v from 'valibot';
+
+const time = integer(0, TIME_MAX);
+
+/**
+ * The serialised form, named `choices` in notes and `devices.json`. `announced` is the group's notification level. `at` is when the user made
+ * the choice, by the clock of the device on which it was made.
+ */
+export const syncedMutesSchema = v.object({
+  mute: v.optional(
+    v.object({ announced: v.nullable(notificationLevel), mutedUntil: v.optional(time), at: time }),
+  ),
+  topics: v.record(topic, v.object({ isMuted: v.boolean(), at: time })),
+  /** Present while the sender stays out: see `ReachSetup.adoptStayingOut`. */
+  stayedOutAt: v.optional(time),
+});
+
+export type SyncedMutes = v.InferOutput<typeof syncedMutesSchema>;
+
+export const NO_MUTES: SyncedMutes = { topics: {} };
+
+/** Returns `known` updated with the local settings in `stored`. Each choice that differs gets a new timestamp. */
+export function withLocalMutes(
+  known: SyncedMutes,
+  stored: Pick<
+    GroupSettings,
+    'notificationLevel' | 'mutedUntil' | 'muted' | 'stayedOutAt' | 'staysOut'
+  >,
+  now: number,
+): SyncedMutes {
+  const { notificationLevel: announced, mutedUntil, muted = [] } = stored;
+  const topics = { ...known.topics };
+  const { mute } = known;
+  const out = stored.staysOut === true && { stayedOutAt: stored.stayedOutAt };
+  for (const id of new Set([...muted, ...Object.keys(topics)])) {
+    const isMuted = muted.includes(id);
+    if (isMuted !== topics[id]?.isMuted)
+      topics[id] = { isMuted, at: timestampAfter(topics[id], now) };
+  }
+  if (announced === (known.mute?.announced ?? null) && mutedUntil === known.mute?.mutedUntil)
+    return { ...(mute && { mute }), topics, ...out };
+  const until = mutedUntil !== undefined && { mutedUntil };
+  return { mute: { announced, ...until, at: timestampAfter(known.mute, now) }, topics, ...out };
+}
+
+/** `a` is this device's, and keeps its `stayedOutAt`. */
+export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {
+  const topics = { ...a.topics };
+  for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);
+  const mute = b.mute === undefined ? a.mute : lastWriteOf(a.mute, b.mute);
+  return { ...a, ...(mute && { mute }), topics };
+}

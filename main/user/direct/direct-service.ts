@@ -1,0 +1,494 @@
+/**
+ * Direct messages (DMs) across the user's groups: starts chats, answers invitations, and reconciles the state after every change.
+ *
+ * If two people concurrently start a chat with each other, the chat with the lower id wins. The founder of the losing chat joins the
+ * winning one without a prompt, resends their messages there, and leaves the losing chat.
+ */
+import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
+import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { Args } from '../../../shared/ipc/requests.ts';
+import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { base64UrlOf } from '../../util/bytes.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
+import { notReady } from '../../groups/error-text.ts';
+import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
+import type { Notifier } from '../../groups/notifier.ts';
+import type { GroupSession } from '../../groups/session/group-session.ts';
+import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import { writeNote } from '../common/note-bus.ts';
+import {
+  type ActiveMembership,
+  activeMembershipOf,
+  afterRestarts,
+} from '../common/active-membership.ts';
+import { Reconciler } from '../common/reconciler.ts';
+import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
+import {
+  ChatFinder,
+  type ChatFinderDeps,
+  isOrphan,
+  type ReceivedInvitation,
+  chatStageOf,
+} from './chat-finder.ts';
+import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
+import { followReach, hasReachChoice } from './chat-reach.ts';
+import { DirectInbox } from './direct-inbox.ts';
+import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
+import { notifyInvited, notifyInviters } from './direct-pushes.ts';
+import { DirectStore } from './direct-store.ts';
+import { directViewOf, titleSuffixesOf } from './direct-view.ts';
+import { forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
+import { proveInvitation } from './invitation-proof.ts';
+import { closeLostChats, lockedOutIn } from './lost-partners.ts';
+import { moveMessages } from './move-messages.ts';
+import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
+
+export interface DirectServiceDeps
+  extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'windows'> {
+  readonly devices: ChatFinderDeps['devices'];
+  readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
+  readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
+  readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
+}
+
+type Outcome = Result<null, PeerError>;
+
+export class DirectService {
+  /** Reconcile when a group has been opened or removed, or its members have changed. */
+  readonly reconciler: Reconciler;
+  readonly #deps: DirectServiceDeps;
+  readonly #directStore: DirectStore;
+  readonly #inbox: DirectInbox;
+  /** Throttles the push notifications to each device. */
+  readonly #pushes = new InvitationThrottle();
+  #view: DirectView = { invitations: [], chats: [], blocked: [] };
+  #isMerging = false;
+
+  constructor(deps: DirectServiceDeps) {
+    this.#deps = deps;
+    this.#directStore = new DirectStore(deps);
+    this.#inbox = new DirectInbox(
+      this.#directStore,
+      () => this.#finder(),
+      () => this.reconciler.reconcile(),
+      deps.logger,
+    );
+    this.reconciler = new Reconciler({
+      ...deps,
+      reconcile: () => this.#reconcileNow(),
+      save: () => this.#directStore.save(),
+      onBusyChanged: () => deps.manager.notifyChanged(),
+    });
+    for (const { invitations } of Object.values(this.#directStore.data.inboxes))
+      for (const { chat } of invitations) deps.notifier.knownInvitations.add(chat);
+  }
+
+  get view(): DirectView {
+    return this.#view;
+  }
+
+  /** Whether a merge of two chats is unfinished, for example because the user has a draft in the losing chat. */
+  get needsReconcile(): boolean {
+    return this.#isMerging;
+  }
+
+  openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const carrier = finder.groups.find(({ session }) => session.ref === group);
+      if (carrier === undefined) return notReady(t.errors.notOpen);
+      const contact = { carrier, person: who };
+      const [existingChat = finder.closedChatWith(contact)] = finder.chatsWith(contact);
+      if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
+      const invited = finder.usableInvitationsOf(contact).at(-1);
+      return this.#show(
+        await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
+      );
+    });
+  }
+
+  answerChatInvitation({ answer, chat }: Args<'answerChatInvitation'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const received = finder.received.find(
+        (candidate) => candidate.invitation.chat === chat && finder.isUsable(candidate),
+      );
+      if (received === undefined) return notReady(t.direct.isGone);
+      if (answer === 'accept') return this.#show(await this.#accept(received));
+      this.#inbox.answer(received.carrier, received.invitation, 'ignored');
+      if (answer === 'block') this.#inbox.setBlocked(received, true);
+      return ok(null);
+    });
+  }
+
+  unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
+    return this.#command((finder) => {
+      const carrier = finder.groups.find(({ session }) => session.ref === group);
+      if (carrier === undefined) return notReady(t.errors.notOpen);
+      this.#inbox.setBlocked({ carrier, person: who }, false);
+      return ok(null);
+    });
+  }
+
+  block(contact: Contact): Promise<Outcome> {
+    return this.#command(() => {
+      this.#inbox.setBlocked(contact, true);
+      return ok(null);
+    });
+  }
+
+  /** See `OwnKnowledge.blocks`. */
+  get blocks(): OwnKnowledge['blocks'] {
+    return this.#directStore.blocks;
+  }
+
+  reopenChat({ group, isOpen }: Args<'reopenChat'>): Promise<Outcome> {
+    return this.#command(async () => {
+      const session = this.#deps.manager.get(group);
+      if (!isOpen) {
+        session?.directChat.heedLockOut();
+        closeLostChats(this.#finder(), this.#deps.manager.list());
+        return ok(null);
+      }
+      const lockedOut = lockedOutIn(this.#finder()).map(({ person }) => person);
+      if (session?.directChat.overruleLockOut(lockedOut) !== true)
+        return notReady(t.errors.notPossible);
+      const opened = await session.opener.reopenGroup();
+      return opened.ok ? opened : notReady(opened.error.message);
+    });
+  }
+
+  /** Reconciles if the event concerns the first texts of a chat whose addressee has not joined. */
+  onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
+    const origin = this.#deps.settingsStore.group(ref)?.origin;
+    for (const [chat, { group, unsent }] of Object.entries(this.#directStore.sentInvitations)) {
+      // The chat's messages have changed, and its first-texts note must follow.
+      if (chat === origin && (kind === 'message-durable' || kind === 'rows-changed'))
+        this.reconciler.reconcile();
+      // The carrier's deliveries or connections have changed, and that note awaits its handoff.
+      const awaitsHandoff = group === origin && unsent !== undefined;
+      if (awaitsHandoff && (kind === 'deliveries-changed' || kind === 'status-changed'))
+        this.reconciler.reconcile();
+    }
+  }
+
+  /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
+  async announceLeaving(session: GroupSession): Promise<void> {
+    const chat = activeMembershipOf(session);
+    if (chat === null || chatStageOf(chat) !== 'joined') return;
+    for (const partner of this.#finder().partnersIn(chat))
+      await sendNote(
+        partner.carrier,
+        { kind: 'withdrawal', chat: chat.origin },
+        deviceKeysOf(partner),
+      );
+  }
+
+  #finder(): ChatFinder {
+    return new ChatFinder({ ...this.#deps, directStore: this.#directStore });
+  }
+
+  #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
+    return this.reconciler.command(async () => {
+      await afterRestarts(this.#deps.manager);
+      const outcome = await work(this.#finder());
+      this.#updateView();
+      return outcome;
+    });
+  }
+
+  #show(chat: Result<GroupRef, PeerError>): Outcome {
+    // The chat's first screen needs its people's names and colours.
+    this.#updateView();
+    if (!chat.ok) return chat;
+    this.#deps.windows.show(chat.value);
+    return ok(null);
+  }
+
+  async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
+    const { person, carrier } = contact;
+    const servesPage = this.#deps.pages?.isServing(carrier.session.ref) === true;
+    const host = { ...this.#deps.capabilities, servesPage };
+    const obstacle = directObstacle(carrier.status, person, host);
+    if (obstacle !== null) return notReady(t.direct.obstacles[obstacle](nameOf(contact)));
+    const { data } = this.#directStore;
+    const ref = this.#deps.settingsStore.newRef();
+    data.foundings = [...(data.foundings ?? []), { ref, group: carrier.origin, person }];
+    await this.#directStore.saveDurably();
+    return this.#found(contact, ref);
+  }
+
+  async #found(contact: Contact, ref: GroupRef): Promise<Result<GroupRef, PeerError>> {
+    const { data } = this.#directStore;
+    const founded = await createDirectChat(this.#deps, contact, ref);
+    if (!this.#deps.manager.isShutDown)
+      data.foundings = data.foundings?.filter((one) => one.ref !== ref);
+    return founded;
+  }
+
+  async #finishFoundings(): Promise<void> {
+    for (const { group, person, ref } of this.#directStore.data.foundings ?? []) {
+      const carrier = this.#finder().groups.find(({ origin }) => origin === group);
+      if (carrier !== undefined) await this.#found({ carrier, person }, ref);
+    }
+  }
+
+  async #accept(received: ReceivedInvitation): Promise<Result<GroupRef, PeerError>> {
+    const { carrier, invitation } = received;
+    invitation.isAccepted = true;
+    await this.#directStore.saveDurably();
+    const begun = this.#finder().sessionWithOrigin(invitation.chat);
+    const joined = begun === null ? await joinChat(this.#deps, received) : ok(begun.ref);
+    if (joined.ok) this.#inbox.answer(carrier, invitation, 'closed');
+    else if (!this.#deps.manager.isShutDown) delete invitation.isAccepted;
+    return joined;
+  }
+
+  /** An invitation that was accepted and is still open has been cut off between the tap and its join. */
+  async #finishAcceptances(): Promise<void> {
+    for (const received of this.#finder().received)
+      if (received.invitation.isAccepted === true && received.invitation.state === 'open')
+        await this.#accept(received);
+  }
+
+  async #reconcileNow(): Promise<void> {
+    closeLostChats(this.#finder(), this.#deps.manager.list());
+    await this.#inbox.notes.listen(this.#finder().groups);
+    this.#inbox.spreadBlocks();
+    await this.#finishFoundings();
+    await this.#finishAcceptances();
+    // These may have added a chat.
+    closeLostChats(this.#finder(), this.#deps.manager.list());
+    const finder = this.#finder();
+    this.#isMerging = false;
+    for (const chat of finder.chats) {
+      const stage = chatStageOf(chat);
+      if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
+      else await this.#forgetSentInvitation(chat.origin, finder);
+      if (stage === 'joined') await this.#addAliases(chat, finder);
+      if (chat.session.settings?.clubRelays !== undefined)
+        await followClub(chat, finder.partnersIn(chat));
+    }
+    await this.#followReach(finder);
+    await this.#withdrawAbandonedInvitations(finder);
+    await this.#cancelWithdrawnJoins(finder);
+    notifyInviters(finder, this.#deps.settingsStore);
+    for (const carrier of finder.groups) await this.#inbox.notifyOwnDevices(carrier);
+    this.#forgetLeftGroups();
+    forgetFirstTexts(finder);
+    this.#updateView();
+  }
+
+  async #followReach(finder: ChatFinder): Promise<void> {
+    const { manager, settingsStore } = this.#deps;
+    if (!finder.groups.some(hasReachChoice)) return;
+    // A group that is still opening may be the one that counts.
+    if (manager.list().some(({ phase }) => phase.kind === 'opening')) return;
+    for (const chat of finder.chats)
+      if (chatStageOf(chat) !== null)
+        await followReach(settingsStore, chat, finder.allPartnersIn(chat));
+    // The partner's keys wait for this device's own.
+    await this.#inbox.notes.listen(this.#finder().groups);
+  }
+
+  /**
+   * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
+   * wins the tie-break: then joins that chat, or merges into it.
+   */
+  async #advanceInvitation(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
+    const contact = finder.addresseeOf(chat);
+    if (contact === null) return;
+    const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
+    const preferred = others.find(
+      ({ origin, stage }) =>
+        stage === 'joined' || (stage === 'inviting' && (origin < chat.origin || isOrphan(chat))),
+    );
+    if (preferred !== undefined) return this.#merge(chat, activeMembershipOf(preferred.session));
+    if (isOrphan(chat) || others.some(({ stage }) => stage === 'joining')) return;
+    const rivals = finder.usableInvitationsOf(contact);
+    const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
+    if (winner === undefined) await this.#invite(chat, contact, finder);
+    else await this.#accept(winner);
+  }
+
+  /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
+  async #invite(chat: ActiveMembership, contact: Contact, finder: ChatFinder): Promise<void> {
+    const { person, carrier } = contact;
+    const rivals = finder.usableInvitationsOf(contact);
+    const link = chat.peer.direct.link();
+    if (link === null) return;
+    const sent = (this.#directStore.sentInvitations[chat.origin] ??= {
+      group: carrier.origin,
+      person,
+      told: [],
+      rivals: [],
+    });
+    const devices = currentDevicesOf(person, carrier.status);
+    const { pages } = this.#deps;
+    if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner)) {
+      await pages.serve(chat.session.ref);
+    }
+    // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
+    for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
+      this.#inbox.answer(rival.carrier, rival.invitation, 'ignored');
+    }
+    const rivalIds = rivals.map(({ invitation }) => invitation.chat);
+    if (rivalIds.some((id) => !sent.rivals.includes(id))) sent.told = [];
+    sent.rivals = rivalIds;
+    const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
+    if (to.length > 0) {
+      const elsewhere = finder.groups.filter(({ origin }) => origin !== carrier.origin);
+      const aliases = aliasesFor(chat.origin, carrier.status.key, elsewhere)
+        .slice(0, INVITATION_ALIASES_MAX)
+        .map(base64UrlOf);
+      const proof = proveInvitation(chat, carrier);
+      const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
+      if (note !== null) {
+        sent.told.push(...to);
+        const rings = to.filter((device) => this.#pushes.tryTake(device));
+        sent.rings = [...(sent.rings ?? []), ...rings.map((device) => ({ device, note }))];
+      }
+    }
+    notifyInvited(chat, carrier, sent);
+    await sendFirstTexts(chat, carrier, sent);
+    const aheadIds = sent.unsent;
+    if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;
+    chat.session.directChat.trackSentAhead(aheadIds);
+    delete sent.unsent;
+  }
+
+  /** Forgets a sent invitation and deletes its first-texts note. An invitation with such a note is kept until its carrier is open. */
+  async #forgetSentInvitation(chat: string, finder: ChatFinder): Promise<void> {
+    const { sentInvitations } = this.#directStore;
+    const sent = sentInvitations[chat];
+    if (sent?.firstTexts !== undefined) {
+      const carrier = finder.groups.find(({ origin }) => origin === sent.group);
+      if (carrier === undefined) return;
+      await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
+    }
+    delete sentInvitations[chat];
+  }
+
+  /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
+  async #addAliases(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
+    const { direct } = chat.peer;
+    // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
+    if (chat.status.progress !== null) return;
+    const storedAliases = direct.aliases;
+    for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
+      if (!storedAliases.some((existing) => bytesEqual(existing, alias)))
+        await direct.addAlias(alias);
+    }
+  }
+
+  /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
+  async #merge(from: ActiveMembership, to: ActiveMembership | null): Promise<void> {
+    if (to === null) return;
+    const { drafts, windows } = this.#deps;
+    const { ref } = from.session;
+    const draft = (): string => drafts.textOf(ref, undefined);
+    this.#isMerging = true;
+    if (draft() === '') windows.replace(ref, to.session.ref);
+    const isMoved = await moveMessages(from, to, this.#directStore);
+    const currentFrom = activeMembershipOf(from.session);
+    if (
+      !isMoved ||
+      windows.isShown(ref) ||
+      currentFrom === null ||
+      chatStageOf(currentFrom) !== 'inviting'
+    )
+      return;
+    if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
+    await this.#deps.manager.leavePermanently(from.session);
+  }
+
+  /** Withdraws the invitations to chats that the user has left, and forgets those to closed chats. */
+  async #withdrawAbandonedInvitations(finder: ChatFinder): Promise<void> {
+    const { sentInvitations } = this.#directStore;
+    for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
+      const carrier = finder.groups.find(({ origin }) => origin === group);
+      const session = finder.sessionWithOrigin(chat);
+      if (session?.directChat.replacement !== undefined)
+        await this.#forgetSentInvitation(chat, finder);
+      if (session !== null || carrier === undefined) continue;
+      if (
+        told.length === 0 ||
+        (await sendNote(carrier, { kind: 'withdrawal', chat }, told)) !== null
+      ) {
+        await this.#forgetSentInvitation(chat, finder);
+      }
+    }
+  }
+
+  /**
+   * Cancels the joins whose invitation was withdrawn, and moves their early messages to another chat with the same person. If there is no
+   * such chat, a join that has early messages is kept.
+   */
+  async #cancelWithdrawnJoins(finder: ChatFinder): Promise<void> {
+    const { drafts, manager } = this.#deps;
+    for (const received of finder.received) {
+      const { chat, isWithdrawn } = received.invitation;
+      const joining = isWithdrawn === true ? finder.sessionWithOrigin(chat) : null;
+      if (joining?.phase.kind !== 'joining') continue;
+      const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
+      const early = joining.earlyMessages.read();
+      if (other === undefined && early.length > 0) continue;
+      for (const { text } of early)
+        drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
+      joining.earlyMessages.write([]);
+      await manager.removeAndStop(joining);
+    }
+  }
+
+  #forgetLeftGroups(): void {
+    const origins = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
+    const { inboxes, moved } = this.#directStore.data;
+    const { sentInvitations } = this.#directStore;
+    for (const byOrigin of [inboxes, moved]) {
+      for (const origin of Object.keys(byOrigin)) if (!origins.has(origin)) delete byOrigin[origin];
+    }
+    for (const [chat, { group }] of Object.entries(sentInvitations))
+      if (!origins.has(group)) delete sentInvitations[chat];
+    // An app without groups may pass to another user.
+    if (this.#deps.settingsStore.refs().length === 0) delete this.#directStore.data.blocks;
+  }
+
+  #updateView(): void {
+    const finder = this.#finder();
+    const before = this.#view;
+    const view = (this.#view = directViewOf(finder));
+    const open = finder
+      .unanswered()
+      .map((one) => ({ ...personViewOf(one), id: one.invitation.chat }));
+    this.#deps.notifier.onInvitations('chat', open);
+    for (const { chat, colour: partner, own } of view.chats)
+      finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
+    for (const [{ session }, suffix] of titleSuffixesOf(finder))
+      session.directChat.setTitleSuffix(suffix);
+    if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
+  }
+}
+
+/** Signs one alias per group with other people, which links the user's key there to the key `subject`. See keys/alias.ts. */
+function aliasesFor(
+  chat: string,
+  subject: DeviceOrPersonKey,
+  groups: readonly ActiveMembership[],
+): readonly Uint8Array[] {
+  return groups
+    .filter(({ status }) => partnerOf(status) !== null)
+    .map(({ peer }) => peer.direct.signAlias(chat, subject));
+}
+
+function sendNote(
+  { peer }: ActiveMembership,
+  note: DirectNote,
+  devices: readonly string[],
+): Promise<string | null> {
+  return writeNote(peer, 'direct', note, devices);
+}

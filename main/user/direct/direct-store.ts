@@ -1,0 +1,111 @@
+/** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
+import { group, key } from '../../../shared/ipc/schemas.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import { type BlockChoice, markOf } from '../common/address-book.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import { DIRECT_FILE } from './direct-file.ts';
+import { alias, block, chatId } from './direct-note.ts';
+import * as v from 'valibot';
+
+const invitation = v.object({
+  chat: chatId,
+  /** The device that has sent the invitation. */
+  author: key,
+  sentAt: v.number(),
+  link: v.string(),
+  aliases: v.array(alias),
+  /** `ignored`: not shown, but accepted if the user opens a chat with the sender. `closed`: accepted or withdrawn. */
+  state: v.picklist(['open', 'ignored', 'closed']),
+  /** This device has accepted it. */
+  isAccepted: v.optional(v.boolean()),
+  isWithdrawn: v.optional(v.boolean()),
+  /** Written by earlier versions: the kind of the last push to the sender's browser. See direct-pushes.ts. */
+  pushed: v.optional(v.picklist(['accepted', 'answered'])),
+  /** The sender's first texts, until the chat opens here or the invitation ends. */
+  texts: v.optional(v.array(v.string())),
+  times: v.optional(v.array(v.number())),
+});
+
+const inbox = v.object({
+  /** `from` and `fork` are the `NoteCursor`. */
+  from: v.number(),
+  fork: v.string(),
+  invitations: v.array(invitation),
+  blocks: v.array(block),
+  /** The user's other devices that know how the user has answered the chat invitations. */
+  told: v.array(key),
+  /** Set if the user's responses and blocks were lost with a damaged file. Invitations reread from the log are then stored as `ignored`. */
+  hasLostAnswers: v.optional(v.boolean()),
+});
+
+/** A chat that this device has begun, until the addressee has joined it. */
+const sentInvitation = v.object({
+  group: chatId,
+  person: key,
+  /** The addressee's devices that have been sent the invitation. */
+  told: v.array(key),
+  /** Those of `told` that are to ring, each with its note. */
+  rings: v.optional(v.array(v.object({ device: key, note: v.string() }))),
+  /** Chats that the addressee started concurrently and that lost the tie-break. Each new rival triggers one resend of the invitation. */
+  rivals: v.array(chatId),
+  /** The note with the first texts, and the hash of its content and recipients. */
+  firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
+  /** The ids of the messages that the note carries a copy of. Kept until the note has left this device. */
+  unsent: v.optional(v.array(v.string())),
+});
+
+const schema = v.object({
+  /** By the id of the group that has carried the notes. */
+  inboxes: v.record(chatId, inbox),
+  offers: v.record(chatId, sentInvitation),
+  /** The chats that the user has begun, until their first records are written. `group` is the carrier's origin. */
+  foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
+  /** By device id. They outlast the groups in which the user has met that person. */
+  blocks: v.optional(v.record(key, v.omit(block, ['person']))),
+  /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
+  moved: v.record(chatId, v.array(v.string())),
+});
+
+export type ChatInvitation = v.InferOutput<typeof invitation>;
+export type SentChatInvitation = v.InferOutput<typeof sentInvitation>;
+export type Inbox = v.InferOutput<typeof inbox>;
+
+type DirectState = v.InferOutput<typeof schema>;
+
+/** If the file is lost, the invitations are read from the groups' logs again. */
+export class DirectStore extends JsonDocument<DirectState> {
+  constructor({ logger, settingsStore }: ServiceDeps) {
+    const { damage, folder } = settingsStore;
+    const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
+    const failSafe = (): DirectState => {
+      const lost = settingsStore
+        .groups()
+        .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
+      return { ...empty, inboxes: Object.fromEntries(lost) };
+    };
+    super({ folder, name: DIRECT_FILE, schema, empty, failSafe, damage, logger });
+  }
+
+  /** By the chat's origin. The released file format names them `offers`. */
+  get sentInvitations(): DirectState['offers'] {
+    return this.data.offers;
+  }
+
+  /** See `OwnKnowledge.blocks`. */
+  get blocks(): ReadonlyMap<string, BlockChoice> {
+    const inGroups = Object.entries(this.data.inboxes).flatMap(([origin, { blocks }]) =>
+      blocks.map(
+        ({ at, isOn, person }) => [markOf({ carrier: { origin }, person }), { isOn, at }] as const,
+      ),
+    );
+    return new Map([...inGroups, ...Object.entries(this.data.blocks ?? {})]);
+  }
+
+  inboxOf(origin: string): Inbox {
+    return (this.data.inboxes[origin] ??= emptyInbox());
+  }
+}
+
+function emptyInbox(): Inbox {
+  return { from: 1, fork: '', invitations: [], blocks: [], told: [] };
+}

@@ -1,0 +1,334 @@
+/** People across the user's groups (README.md): answers the window's requests, reads the notes, and reconciles after every change. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PeopleView } from '../../../shared/ipc/people.ts';
+import type { Args, Handlers, PEOPLE_REQUESTS, ResponseTo } from '../../../shared/ipc/requests.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
+import { notReady } from '../../groups/error-text.ts';
+import {
+  type ActiveMembership,
+  activeMembershipOf,
+  afterRestarts,
+  allActiveMemberships,
+} from '../common/active-membership.ts';
+import { NoteBus, type ParsedNote } from '../common/note-bus.ts';
+import { Reconciler } from '../common/reconciler.ts';
+import type { Contact } from '../common/through-carrier.ts';
+import { AddressBook, type LinkedContacts, personViewOf } from '../common/address-book.ts';
+import { addingStateOf, contactViewsOf } from './contact-views.ts';
+import { publishDeviceProofs } from './device-proofs.ts';
+import {
+  applyLostReport,
+  dismissWarning,
+  enforceLockOuts,
+  lockOut,
+  lostWarningsOf,
+  removePeople,
+  standingViewsOf,
+} from './lost-devices.ts';
+import {
+  carriesProfile,
+  isStillMember,
+  type PeopleContext,
+  type PeopleServiceDeps,
+} from './people-context.ts';
+import { type PeopleNote, peopleNote } from './people-note.ts';
+import { PeopleStore } from './people-store.ts';
+import { ProfileKeeper } from './profile-keeper.ts';
+import {
+  accept,
+  applyInvitation,
+  closeSettled,
+  finishAcceptances,
+  markAnswered,
+  offersOf,
+  offerViewOf,
+  shownOffer,
+  subjectOf,
+  tellAnswers,
+  writeClaims,
+} from './received-invitations.ts';
+import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
+import { beginTasks, finishTasks } from './tasks.ts';
+
+type Outcome = Result<null, PeerError>;
+
+export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
+  readonly profile: ProfileKeeper;
+  /** Reconcile when a group has been opened or removed, or its members or the blocks have changed. */
+  readonly reconciler: Reconciler;
+  readonly #deps: PeopleServiceDeps;
+  readonly #store: PeopleStore;
+  readonly #notes: NoteBus<PeopleNote>;
+  readonly #pushes = new InvitationThrottle();
+  #view: PeopleView = { invitations: [], sent: [], warnings: [] };
+
+  constructor(deps: PeopleServiceDeps) {
+    const store = (this.#store = new PeopleStore(deps));
+    this.#deps = deps;
+    this.profile = new ProfileKeeper(deps);
+    this.reconciler = new Reconciler({
+      ...deps,
+      reconcile: () => this.#reconcileNow(),
+      save: () => store.save(),
+      hasTaskTimeout: true,
+      onBusyChanged: () => deps.manager.notifyChanged(),
+    });
+    this.#notes = new NoteBus({
+      channel: 'people',
+      schema: peopleNote,
+      cursorOf: ({ origin }) => store.inboxOf(origin),
+      onRead: ({ origin }, cursor) => Object.assign(store.inboxOf(origin), cursor),
+      handle: (carrier, note) => this.#onNote(carrier, note),
+      onLiveNote: () => this.reconciler.reconcile(),
+      logger: deps.logger,
+    });
+    for (const { invitations } of Object.values(store.data.inboxes))
+      for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
+  }
+
+  get view(): PeopleView {
+    return this.#view;
+  }
+
+  /** The name that the settings show; undefined if there is none. */
+  get ownName(): string | undefined {
+    return this.profile.shownName(this.#context()) || undefined;
+  }
+
+  getProfile(): Promise<ResponseTo<'getProfile'>> {
+    return this.profile.view(this.#context());
+  }
+
+  setProfileName({ name }: Args<'setProfileName'>): Promise<Outcome> {
+    return this.#command((context) => this.profile.setName(context, name));
+  }
+
+  setProfilePicture({ bytes }: Args<'setProfilePicture'>): Promise<Outcome> {
+    return this.#command((context) => this.profile.setPicture(context, bytes));
+  }
+
+  setNameInGroup({ group, name }: Args<'setNameInGroup'>): Promise<Outcome> {
+    return this.#command((context) => {
+      const membership = context.memberships.find(({ session }) => session.ref === group);
+      return membership === undefined
+        ? notReady(t.errors.notOpen)
+        : this.profile.setNameIn(context, membership, name);
+    });
+  }
+
+  getContacts({ to }: Args<'getContacts'>): ResponseTo<'getContacts'> {
+    // The persons and names of a reported status are cached. A command checks again with a fresh one.
+    const context = this.#context(
+      this.#deps.manager
+        .list()
+        .flatMap((session) => activeMembershipOf(session, session.lastStatus) ?? []),
+    );
+    const target = context.book.groups.find(({ session }) => session.ref === to) ?? null;
+    return contactViewsOf(context, target);
+  }
+
+  addPeople({ group, people }: Args<'addPeople'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const target = context.book.groups.find(({ session }) => session.ref === group);
+      if (target === undefined) return notReady(t.errors.notOpen);
+      const contacts = addressees(context, people, target);
+      if (!contacts.ok) return contacts;
+      for (const contact of contacts.value) addInvitation(context, target, contact);
+      if (!(await this.#store.saveDurably())) return notReady(t.contacts.notSaved);
+      await advanceInvitations(context);
+      return ok(null);
+    });
+  }
+
+  startGroupWith({
+    groupName,
+    name = this.ownName,
+    people,
+    succeeds: former = '',
+  }: Args<'startGroupWith'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const contacts = addressees(context, people, null);
+      if (!contacts.ok) return contacts;
+      const carrier = bestCarrierFor(contacts.value);
+      if (carrier === undefined) return notReady(t.errors.notPossible);
+      const ref = context.settingsStore.newRef();
+      const invited = contacts.value.map(({ carrier: { origin }, person }) => ({
+        group: origin,
+        person,
+      }));
+      const succeeds = context.settingsStore.group(former)?.origin;
+      const founding = { ref, groupName, name, group: carrier.origin, people: invited, succeeds };
+      const refused = await beginTasks(context, [{ kind: 'founding', ...founding }]);
+      if (refused.length > 0) return notReady(t.errors.notOpen);
+      context.windows.show(ref);
+      await advanceInvitations(this.#context());
+      return ok(null);
+    });
+  }
+
+  withdrawInvitation({ id }: Args<'withdrawInvitation'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const sent = this.#store.data.sent.find((one) => one.id === id);
+      if (sent === undefined) return notReady(t.direct.isGone);
+      sent.isWithdrawn = true;
+      await this.#store.saveDurably();
+      await advanceInvitations(context);
+      return ok(null);
+    });
+  }
+
+  answerGroupInvitation({ answer, id }: Args<'answerGroupInvitation'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const offer = shownOffer(context, id);
+      if (offer === null) return notReady(t.direct.isGone);
+      if (answer !== 'accept') {
+        for (const one of answer === 'ignore' ? offersOf(context) : [])
+          if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
+        markAnswered(context, offer);
+        if (answer === 'block') await context.direct.loaded?.block(offer.sender);
+        return ok(null);
+      }
+      const joined = await accept(context, offer, this.ownName);
+      if (!joined.ok) return joined;
+      if (offer.invitations[0].earlier === undefined) context.windows.show(joined.value);
+      return ok(null);
+    });
+  }
+
+  async getStandings(place: Args<'getStandings'>): Promise<ResponseTo<'getStandings'>> {
+    const { book } = await this.#contextAfterRestarts();
+    const contact = book.find(place);
+    return contact === null ? [] : standingViewsOf(book, contact);
+  }
+
+  removePeople(args: Args<'removePeople'>): Promise<Outcome> {
+    return this.#command((context) => removePeople(context, args));
+  }
+
+  lockOut(args: Args<'lockOut'>): Promise<Outcome> {
+    return this.#command((context) => lockOut(context, args));
+  }
+
+  async dismissLostWarning({ id }: Args<'dismissLostWarning'>): Promise<null> {
+    await this.#command((context) => dismissWarning(context, id));
+    return null;
+  }
+
+  #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
+    const known = { blocks: this.#deps.direct.loaded?.blocks, joined: this.#store.data.joined };
+    const book = new AddressBook(memberships, known);
+    return { ...this.#deps, store: this.#store, pushes: this.#pushes, book, memberships };
+  }
+
+  async #contextAfterRestarts(): Promise<PeopleContext> {
+    await afterRestarts(this.#deps.manager);
+    return this.#context();
+  }
+
+  #command<Value>(work: (context: PeopleContext) => Value | Promise<Value>): Promise<Value> {
+    return this.reconciler.command(async () => {
+      const outcome = await work(await this.#contextAfterRestarts());
+      this.#updateView();
+      return outcome;
+    });
+  }
+
+  /** A note counts only while its author is a member. Any member can seal one for this device, so each kind checks who has written it. */
+  #onNote(
+    carrier: ActiveMembership,
+    { author: key, content: note }: ParsedNote<PeopleNote>,
+  ): 'done' | 'later' {
+    const { origin, status } = carrier;
+    const author = status.members.find((member) => member.key === key);
+    if (author === undefined) return 'later';
+    if (!isCurrentMember(author)) return 'done';
+    const inbox = this.#store.inboxOf(origin);
+    const isOwn = personKeyOf(author) === personKeyOf(status);
+    const close = (ids: readonly string[], by?: string): void => {
+      for (const one of inbox.invitations)
+        if (ids.includes(one.id) && (by ?? one.author) === one.author) one.isOpen = false;
+    };
+    if (note.kind === 'invitation' && !isOwn) applyInvitation(inbox, carrier, key, note);
+    else if (note.kind === 'withdrawal') close([note.id], key);
+    else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
+    else if (note.kind === 'answers' && isOwn) close(note.ids);
+    else if (note.kind === 'profile' && isOwn && carriesProfile(this.#deps, carrier))
+      this.profile.applyNote(this.#context(), author, note);
+    return 'done';
+  }
+
+  async #reconcileNow(): Promise<void> {
+    await this.#notes.listen(this.#context().book.groups);
+    const inboxes = Object.values(this.#store.data.inboxes);
+    if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
+      await this.#deps.direct.tryLoad();
+    await finishTasks(this.#context());
+    await finishAcceptances(this.#context(), this.ownName);
+    const context = this.#context();
+    closeSettled(context);
+    await Promise.all([
+      publishDeviceProofs(context).then(() => writeClaims(context)),
+      this.profile.reconcile(context),
+      enforceLockOuts(context).then(() => advanceInvitations(context)),
+      ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
+    ]);
+    this.#forgetLeftGroups(context);
+    this.#updateView();
+  }
+
+  #forgetLeftGroups(context: PeopleContext): void {
+    const { data } = this.#store;
+    for (const origin of Object.keys(data.inboxes))
+      if (!isStillMember(context, origin)) delete data.inboxes[origin];
+    const origins = context.settingsStore.groups().map(({ origin }) => origin);
+    const isShared = (mark: string): boolean => origins.some((origin) => mark.startsWith(origin));
+    data.joined = data.joined.filter((pair) => pair.every(isShared));
+    // An app without groups may pass to somebody else.
+    if (context.settingsStore.refs().length === 0)
+      Object.assign(data, { secret: undefined, dismissed: [] });
+  }
+
+  #updateView(): void {
+    const context = this.#context();
+    const before = this.#view;
+    const offers = offersOf(context);
+    const cards = new Map(offers.map((offer) => [subjectOf(offer), offer]));
+    const invitations = [...cards.values()].map((offer) => offerViewOf(context, offer));
+    this.#view = { invitations, sent: sentViewsOf(context), warnings: lostWarningsOf(context) };
+    const open = offers.map((one) => ({ ...personViewOf(one.sender), id: one.invitations[0].id }));
+    context.notifier.onInvitations('group', open);
+    if (!isDeepEqual(this.#view, before)) context.manager.notifyChanged();
+  }
+}
+
+/** The contacts to invite, each human once. Those who are members or invited already are left out; any other obstacle refuses all. */
+function addressees(
+  context: PeopleContext,
+  people: Args<'addPeople'>['people'],
+  target: ActiveMembership | null,
+): Result<readonly Contact[], PeerError> {
+  const everybody = context.book.people();
+  const chosen = new Map<LinkedContacts, Contact>();
+  for (const place of people) {
+    const contact = context.book.find(place);
+    const linked = contact && everybody.find((contacts) => contacts.includes(contact));
+    if (!linked) return notReady(t.contacts.notAddable);
+    const state = addingStateOf(context, [contact, ...linked], target);
+    if (state === 'possible' || state === 'lost') chosen.set(linked, contact);
+    else if (state !== 'member' && state !== 'invited') return notReady(t.contacts.notAddable);
+  }
+  return ok([...chosen.values()]);
+}
+
+/** The group whose servers a new one gets: one with a mailbox, if there is any, through which most of the contacts are invited. */
+function bestCarrierFor(contacts: readonly Contact[]): ActiveMembership | undefined {
+  const carriers = contacts.map(({ carrier }) => carrier);
+  const hasMailbox = ({ status }: ActiveMembership): number => Number(usesMailbox(status));
+  const uses = (group: ActiveMembership): number => carriers.filter((one) => one === group).length;
+  return carriers.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || uses(b) - uses(a))[0];
+}

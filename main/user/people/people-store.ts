@@ -1,0 +1,128 @@
+/** `people.json`: this device's key across groups, and the invitations to groups that it has sent and received. */
+import { group, key } from '../../../shared/ipc/schemas.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import { PEOPLE_FILE } from './people-files.ts';
+import { hexId, invitationSchema } from './people-note.ts';
+import * as v from 'valibot';
+
+const received = v.object({
+  ...invitationSchema.entries,
+  author: key,
+  /** Neither answered nor withdrawn. */
+  isOpen: v.boolean(),
+  /** The user has tapped, and the join has yet to be stored. */
+  isAccepted: v.optional(v.boolean()),
+});
+
+const inbox = v.object({
+  /** `from` and `fork` are the `NoteCursor`. */
+  from: v.number(),
+  fork: v.string(),
+  /** Oldest first. */
+  invitations: v.array(received),
+  /** The user's other devices that know which of them are answered. */
+  told: v.array(key),
+  /** The devices that `author` has reported lost. */
+  lost: v.array(v.object({ author: key, device: key })),
+});
+
+/** An invitation, from the user's tap until its addressee has joined, or until it ends otherwise. */
+const sent = v.object({
+  id: hexId,
+  /** The origins of the group that it leads to, and of the one in which the addressee is `person`. */
+  group: hexId,
+  carrier: hexId,
+  person: key,
+  until: v.number(),
+  inviteKey: v.optional(key),
+  /** Those of `told` that are to ring, each with its note. */
+  rings: v.optional(v.array(v.object({ device: key, note: v.string() }))),
+  /** The addressee's devices that have been sent the note. */
+  told: v.array(key),
+  earlier: v.optional(
+    v.object({
+      person: key,
+      name: v.string(),
+      passesRights: v.boolean(),
+      /** Only in an old file: this device has removed the person at once, in place of retiring their devices. */
+      isRemoved: v.optional(v.boolean()),
+    }),
+  ),
+  isWithdrawn: v.optional(v.boolean()),
+});
+
+/** A person in the group with this origin. */
+const place = v.object({ group: hexId, person: key });
+
+/** One step of what the user has asked for. A tap stores all its steps in one write, and each is deleted once it is taken. */
+const task = v.variant('kind', [
+  /** `invitation`: the id of the heir's. */
+  v.object({ kind: v.literal('lock-out'), ...place.entries, invitation: v.optional(hexId) }),
+  v.object({
+    kind: v.literal('removal'),
+    ...place.entries,
+    revokesInvites: v.optional(v.boolean()),
+  }),
+  /** Tells the admins of a group in which the user can't act. */
+  v.object({ kind: v.literal('report'), ...place.entries }),
+  /** `group` is the carrier. */
+  v.object({
+    kind: v.literal('founding'),
+    group: hexId,
+    ref: group,
+    groupName: v.string(),
+    name: v.optional(v.string()),
+    people: v.array(place),
+    /** The origin of the group that the new one replaces. */
+    succeeds: v.optional(hexId),
+  }),
+]);
+
+const schema = v.object({
+  tasks: v.optional(v.array(task), () => []),
+  /** The private half of the device id. */
+  secret: v.optional(key),
+  /** By the origin of the group that has carried the notes. */
+  inboxes: v.record(hexId, inbox),
+  sent: v.array(sent),
+  /** The user has agreed to be `person` again in these groups, and has yet to say so there. */
+  claims: v.array(v.object({ group, person: key, name: v.string(), until: v.number() })),
+  /** The people whom the user has locked out of the group with this origin. */
+  lockOuts: v.array(v.object({ group: hexId, person: key, until: v.number() })),
+  /** See `OwnKnowledge.joined`. */
+  joined: v.optional(v.array(v.tuple([v.string(), v.string()])), () => []),
+  /** The ids of the warnings that the user has dismissed. */
+  dismissed: v.array(v.string()),
+});
+
+type PeopleState = v.InferOutput<typeof schema>;
+export type PeopleInbox = v.InferOutput<typeof inbox>;
+export type StoredInvitation = v.InferOutput<typeof received>;
+export type Task = v.InferOutput<typeof task>;
+export type SentInvitation = v.InferOutput<typeof sent>;
+
+export class PeopleStore extends JsonDocument<PeopleState> {
+  constructor({ logger, settingsStore: { damage, folder } }: ServiceDeps) {
+    const empty = (): PeopleState => ({
+      inboxes: {},
+      sent: [],
+      claims: [],
+      tasks: [],
+      lockOuts: [],
+      joined: [],
+      dismissed: [],
+    });
+    super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });
+  }
+
+  inboxOf(origin: string): PeopleInbox {
+    return (this.data.inboxes[origin] ??= {
+      from: 1,
+      fork: '',
+      invitations: [],
+      told: [],
+      lost: [],
+    });
+  }
+}

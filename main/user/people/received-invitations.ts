@@ -1,0 +1,278 @@
+/** Receives invitations to groups, and carries out the user's answers. Until the user accepts, nothing leaves this device. */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
+import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
+import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { notReady } from '../../groups/error-text.ts';
+import { isRefusedJoin, joinsTo } from '../../groups/joins.ts';
+import { joinTargetOf } from '../../groups/opener/join-target.ts';
+import type { GroupSession } from '../../groups/session/group-session.ts';
+import type { ActiveMembership } from '../common/active-membership.ts';
+import {
+  type Contact,
+  deviceKeysOf,
+  joinThrough,
+  recordedNameOf,
+} from '../common/through-carrier.ts';
+import { personViewOf } from '../common/address-book.ts';
+import { type PeopleContext, sendNote } from './people-context.ts';
+import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
+import type { PeopleInbox, StoredInvitation } from './people-store.ts';
+import { LIFETIME_MS } from './sent-invitations.ts';
+
+/** How many of one person's invitations through one group are shown, the newest ones. The next shows once one is answered. */
+const SHOWN_PER_SENDER_MAX = 3;
+/** How many are stored. Coming back takes one for each group. */
+const STORED_PER_SENDER_MAX = 128;
+
+/** What the user answers with one tap: an invitation, or all of one admin's invitations to come back. */
+export interface Offer {
+  readonly sender: Contact;
+  readonly invitations: readonly [StoredInvitation, ...StoredInvitation[]];
+}
+
+export function applyInvitation(
+  inbox: PeopleInbox,
+  { status }: ActiveMembership,
+  author: PeerKey,
+  { earlier, group, id, link, until }: NoteOfKind<'invitation'>,
+): void {
+  if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return;
+  if (inbox.invitations.some((known) => known.id === id)) return;
+  const sender = personOf(author, status.members);
+  const dropped = inbox.invitations
+    .filter((known) => personOf(known.author, status.members) === sender)
+    .slice(0, 1 - STORED_PER_SENDER_MAX);
+  const kept = inbox.invitations.filter((known) => !dropped.includes(known));
+  inbox.invitations = [...kept, { id, group, link, until, earlier, author, isOpen: true }];
+}
+
+/** Call {@link closeSettled} first, and load the direct chats, which have the blocks. */
+export function offersOf(context: PeopleContext): readonly Offer[] {
+  return context.book.groups.flatMap((carrier) => {
+    const open = context.store.inboxOf(carrier.origin).invitations.filter(({ isOpen }) => isOpen);
+    const senderOf = ({ author }: StoredInvitation): PersonKey =>
+      personOf(author, carrier.status.members);
+    return [...new Set(open.map(senderOf))].flatMap((person) =>
+      offersFrom(
+        context,
+        { carrier, person },
+        open.filter((one) => senderOf(one) === person),
+      ),
+    );
+  });
+}
+
+function offersFrom(
+  context: PeopleContext,
+  sender: Contact,
+  all: readonly StoredInvitation[],
+): readonly Offer[] {
+  const { book, direct } = context;
+  if (direct.loaded === null || book.isBlocked(sender)) return [];
+  const devices = currentDevicesOf(sender.person, sender.carrier.status);
+  const current = all.filter(({ author }) => devices.some(({ key }) => key === author));
+  const plain = current.filter(({ earlier }) => earlier === undefined).slice(-SHOWN_PER_SENDER_MAX);
+  const [first, ...others] = current.filter((one) => isValidReturn(context, sender, one));
+  const offers = plain.map((invitation): Offer => ({ sender, invitations: [invitation] }));
+  const mayConfirm = first !== undefined && devices.some(({ admin }) => admin === true);
+  return mayConfirm ? [{ sender, invitations: [first, ...others] }, ...offers] : offers;
+}
+
+/** In a group that the user is in, the sender must be an admin, and the earlier member must be locked out and have the name that is shown. */
+function isValidReturn(
+  context: PeopleContext,
+  sender: Contact,
+  invitation: StoredInvitation,
+): boolean {
+  const { earlier } = invitation;
+  const session = sessionOf(context, invitation);
+  if (earlier === undefined) return false;
+  if (session === null || session.phase.kind === 'joining') return true;
+  const there = context.book.everywhere(sender).find(({ carrier }) => carrier.session === session);
+  if (there === undefined) return false;
+  const { status } = there.carrier;
+  return (
+    currentDevicesOf(there.person, status).some(({ admin }) => admin === true) &&
+    currentDevicesOf(earlier.person, status).length === 0 &&
+    hasName(there.carrier, earlier)
+  );
+}
+
+function hasName(
+  group: ActiveMembership,
+  { name, person }: NonNullable<StoredInvitation['earlier']>,
+): boolean {
+  return recordedNameOf({ carrier: group, person }) === name;
+}
+
+/** It names each of the offer's invitations. Their ids are the sender's choice, and unique only within the carrier. */
+function offerIdOf({ invitations, sender }: Offer): string {
+  return [sender.carrier.origin, ...invitations.map(({ id }) => id)].join();
+}
+
+/** Offers with one subject share a card. It is the group that the link leads to, since `group` is only the sender's word. */
+export function subjectOf(offer: Offer): string {
+  const [{ earlier, link = '' }] = offer.invitations;
+  const parsed = parseInvite(link);
+  return earlier === undefined && parsed.ok ? hexOf(parsed.value.groupId) : offerIdOf(offer);
+}
+
+/** What is still open of the offer that was shown under this id. Invitations arrive one by one, so it may have grown since. */
+export function shownOffer(context: PeopleContext, offerId: string): Offer | null {
+  const [origin, ...ids] = offerId.split(',');
+  for (const { invitations, sender } of offersOf(context)) {
+    const [first, ...others] = invitations.filter(({ id }) => ids.includes(id));
+    if (first !== undefined && sender.carrier.origin === origin)
+      return { sender, invitations: [first, ...others] };
+  }
+  return null;
+}
+
+export function offerViewOf(context: PeopleContext, offer: Offer): ReceivedInvitationView {
+  const { invitations, sender } = offer;
+  const { earlier } =
+    invitations.find(({ group }) => group === sender.carrier.origin) ?? invitations[0];
+  const groupNames = invitations.map((invitation) => {
+    const groupName =
+      sessionOf(context, invitation)?.card().name ??
+      joinTargetOf({ inviteLink: invitation.link ?? null }).parsedLink?.groupName ??
+      '';
+    const name = invitation.earlier?.name;
+    return name === undefined || name === earlier?.name
+      ? groupName
+      : t.contacts.received.back.as(groupName, name);
+  });
+  return {
+    id: offerIdOf(offer),
+    from: personViewOf(sender),
+    groupNames,
+    ...(earlier && { earlierName: earlier.name }),
+  };
+}
+
+/** The user's membership in the invitation's group, or their pending join to it. */
+function sessionOf(
+  { manager, settingsStore }: PeopleContext,
+  { group, link }: StoredInvitation,
+): GroupSession | null {
+  const target = joinTargetOf({ inviteLink: link ?? null });
+  const linked = target.parsedLink && manager.findByGroupId(hexOf(target.parsedLink.groupId));
+  const inviteKey = target.parsedLink?.bearerInvite.invite.key;
+  const join = joinsTo(settingsStore, target).find(
+    (one) =>
+      joinTargetOf(one).parsedLink?.bearerInvite.invite.key === inviteKey ||
+      !isRefusedJoin({ manager, settingsStore }, one),
+  );
+  return manager.findByGroupId(group) ?? linked ?? manager.get(join?.ref ?? '');
+}
+
+/** Drops the invitations that have expired, and closes those that offer nothing any more. */
+export function closeSettled(context: PeopleContext): void {
+  for (const inbox of Object.values(context.store.data.inboxes)) {
+    inbox.invitations = inbox.invitations.filter(({ until }) => until >= wallNow());
+    for (const invitation of inbox.invitations)
+      if (invitation.isOpen && isSettled(context, invitation)) invitation.isOpen = false;
+  }
+}
+
+/** The user may have accepted on another device, or another member's invitation. */
+function isSettled(context: PeopleContext, invitation: StoredInvitation): boolean {
+  const { earlier, link } = invitation;
+  const session = sessionOf(context, invitation);
+  if (session === null) return link === undefined;
+  const isClaimDue = context.store.data.claims.some(
+    ({ group, name, person }) =>
+      group === session.ref && person === earlier?.person && name === earlier.name,
+  );
+  return (
+    earlier === undefined ||
+    isClaimDue ||
+    selfMemberOf(session.lastStatus)?.claimsToBe === earlier.person
+  );
+}
+
+export function markAnswered({ store }: PeopleContext, { invitations, sender }: Offer): void {
+  for (const invitation of invitations) invitation.isOpen = false;
+  store.inboxOf(sender.carrier.origin).told = [];
+}
+
+/** Begins the joins, and resolves with the first group. An invitation whose join fails stays open. */
+export async function accept(
+  context: PeopleContext,
+  { invitations, sender }: Offer,
+  profileName: string | undefined,
+): Promise<Result<GroupRef, PeerError>> {
+  const outcomes: Result<GroupRef, PeerError>[] = [];
+  for (const invitation of invitations) invitation.isAccepted = true;
+  await context.store.saveDurably();
+  for (const invitation of invitations) {
+    const { earlier, link = '' } = invitation;
+    const session = sessionOf(context, invitation);
+    const parsed = parseInvite(link);
+    const joined =
+      session !== null
+        ? ok(session.ref)
+        : parsed.ok
+          ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
+          : notReady(t.direct.isGone);
+    outcomes.push(joined);
+    if (!context.manager.isShutDown) delete invitation.isAccepted;
+    if (!joined.ok) continue;
+    if (earlier !== undefined)
+      context.store.data.claims.push({ ...earlier, group: joined.value, until: invitation.until });
+    markAnswered(context, { sender, invitations: [invitation] });
+    context.store.save();
+  }
+  return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
+}
+
+/** Goes on with the invitations that the user had accepted when the app was closed. */
+export async function finishAcceptances(
+  context: PeopleContext,
+  profileName: string | undefined,
+): Promise<void> {
+  for (const { invitations, sender } of offersOf(context)) {
+    const [first, ...others] = invitations.filter(({ isAccepted }) => isAccepted === true);
+    if (first !== undefined)
+      await accept(context, { sender, invitations: [first, ...others] }, profileName);
+  }
+}
+
+/** Takes the earlier name, and claims the earlier seats, in each group as soon as its log shows that the earlier person has that name. */
+export async function writeClaims({ book, manager, store }: PeopleContext): Promise<void> {
+  for (const claim of store.data.claims) {
+    const { name, person } = claim;
+    const group = book.groups.find(({ session }) => session.ref === claim.group);
+    const self = selfMemberOf(group?.status ?? null);
+    if (group !== undefined && self !== null && hasName(group, claim)) {
+      if (self.name !== name && !(await group.peer.info.renameSelf({ name })).ok) continue;
+      if (!(await group.peer.persons.claimToBe(person))) continue;
+    } else if (
+      manager.get(claim.group)?.hasMembershipEnded === false &&
+      wallNow() < claim.until + LIFETIME_MS
+    )
+      continue;
+    store.data.claims = store.data.claims.filter((other) => other !== claim);
+  }
+}
+
+/** Tells the user's other devices which invitations are answered. */
+export async function tellAnswers(
+  { store }: PeopleContext,
+  carrier: ActiveMembership,
+): Promise<void> {
+  const { invitations, told } = store.inboxOf(carrier.origin);
+  const ids = invitations.flatMap(({ id, isOpen }) => (isOpen ? [] : [id])).slice(-LISTED_MAX);
+  const to = deviceKeysOf({ carrier, person: personKeyOf(carrier.status) }).filter(
+    (key) => key !== carrier.status.key && !told.includes(key),
+  );
+  if (ids.length === 0 || to.length === 0) return;
+  if ((await sendNote(carrier, { kind: 'answers', ids }, to)) !== null) told.push(...to);
+}

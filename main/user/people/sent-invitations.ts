@@ -1,0 +1,292 @@
+/**
+ * Invites contacts to a group, each with a single-use invite in a sealed note. Every step follows from the logs and `people.json`, so an
+ * interrupted invitation goes on at the next start. One to come back ends with the removal of the earlier person.
+ */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
+import type { SentInvitationView } from '../../../shared/ipc/people.ts';
+import {
+  type InviteKey,
+  isCurrentMember,
+  isFormerMember,
+  type MemberPerson,
+} from '../../../shared/model.ts';
+import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { ActiveMembership } from '../common/active-membership.ts';
+import {
+  type Contact,
+  deviceKeysOf,
+  recordedNameOf,
+  type StoredContact,
+} from '../common/through-carrier.ts';
+import { isSameContact, markOf, personViewOf } from '../common/address-book.ts';
+import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
+import type { SentInvitation } from './people-store.ts';
+
+/** Of an invitation, and of the repetition of a lock-out. */
+export const LIFETIME_MS = 30 * DAY_MS;
+
+type Earlier = NonNullable<SentInvitation['earlier']>;
+
+/** Stores an invitation, which the next reconciliation sends. It replaces one for the same earlier person. */
+export function addInvitation(
+  { store }: PeopleContext,
+  { origin: group }: Pick<ActiveMembership, 'origin'>,
+  { carrier, person }: StoredContact,
+  earlier?: Earlier,
+): SentInvitation {
+  for (const older of store.data.sent)
+    if (earlier && older.group === group && older.earlier?.person === earlier.person)
+      older.isWithdrawn = true;
+  const sent = {
+    id: hexOf(secureRandomBytes(16)),
+    group,
+    carrier: carrier.origin,
+    person,
+    // Unique, since it identifies an invite whose key was not stored before a kill.
+    until: Math.max(wallNow() + LIFETIME_MS, ...store.data.sent.map(({ until }) => until + 1)),
+    told: [],
+    ...(earlier && { earlier }),
+  };
+  store.data.sent.push(sent);
+  return sent;
+}
+
+export function isSentToAny(
+  { carrier: origin, person }: SentInvitation,
+  contacts: readonly Contact[],
+): boolean {
+  return contacts.some((contact) => isSameContact(contact, { carrier: { origin }, person }));
+}
+
+/** The group that an invitation leads to, and the one that carries it; undefined unless it is open. */
+function groupsOf({ book }: PeopleContext, { carrier, group }: SentInvitation) {
+  return { target: book.groupWith(group), carrier: book.groupWith(carrier) };
+}
+
+export function sentViewsOf(context: PeopleContext): readonly SentInvitationView[] {
+  return context.store.data.sent.flatMap((sent) => {
+    const { earlier, id, inviteKey, isWithdrawn, person } = sent;
+    const { carrier, target } = groupsOf(context, sent);
+    if (isWithdrawn === true || target === undefined || carrier === undefined) return [];
+    return {
+      id,
+      group: target.session.ref,
+      to: personViewOf({ carrier, person }),
+      ...(inviteKey !== undefined && { inviteKey }),
+      ...(earlier && { earlier: earlier.person }),
+    };
+  });
+}
+
+export async function advanceInvitations(context: PeopleContext): Promise<void> {
+  const { data } = context.store;
+  for (const sent of data.sent.filter(({ isWithdrawn }) => isWithdrawn !== true))
+    renewIfRenamed(context, sent);
+  const advanced = [...data.sent];
+  const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent)));
+  data.sent = data.sent.filter((sent) => haveEnded[advanced.indexOf(sent)] !== true);
+}
+
+/** An heir accepts only the name that the log has, and the lost device may have changed it before this one heard of that. */
+function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
+  const { earlier, person } = sent;
+  const { carrier, target } = groupsOf(context, sent);
+  if (earlier === undefined || target === undefined || carrier === undefined) return;
+  const name = recordedNameOf({ carrier: target, person: earlier.person }) ?? earlier.name;
+  if (name !== earlier.name)
+    addInvitation(context, target, { carrier, person }, { ...earlier, name });
+}
+
+/** Takes the steps that are possible now. Resolves with whether the invitation has ended. */
+async function advance(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+  const { carrier, target } = groupsOf(context, sent);
+  if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
+    sent.isWithdrawn = true;
+  sent.inviteKey ??= target && unrecordedInviteOf(context, sent, target);
+  if (sent.isWithdrawn === true) return withdraw(context, sent);
+  if (target === undefined || carrier === undefined) return false;
+  const addressee = { carrier, person: sent.person };
+  const member = addresseeIn(context, target, addressee, sent);
+  if (member !== undefined)
+    rememberJoin(context, addressee, { carrier: target, person: member.key });
+  const invite = target.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  const hasLeft = personsOf(target.status.members).some(
+    (one) => invite !== undefined && one.invitedWith === invite.key && isFormerMember(one),
+  );
+  const isVoid =
+    deviceKeysOf(addressee).length === 0 ||
+    (member === undefined && (hasLeft || (invite?.isRevoked === true && invite.used === 0)));
+  const isDone =
+    sent.earlier === undefined
+      ? member !== undefined
+      : !isVoid && (await advanceReturn(target, sent.earlier, member));
+  // An answer that was given in time counts, however late this device reads it.
+  const hasAllAnswers =
+    target.status.mailbox?.isFetching !== true &&
+    target.status.progress === null &&
+    (sent.earlier === undefined || (target.status.established && target.status.pendingCount === 0));
+  const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
+  if (!isVoid && !isDone && !isOverdue) {
+    await tell(context, sent, { target, addressee, member });
+    ring(context, sent, carrier);
+    return false;
+  }
+  // An addressee who has answered needs no word.
+  if (
+    member !== undefined &&
+    (sent.earlier === undefined || hasClaimed(target, member, sent.earlier))
+  )
+    sent.told = [];
+  sent.isWithdrawn = true;
+  return withdraw(context, sent);
+}
+
+/** The app may have been closed after it had made the invite, and before it stored its key. */
+function unrecordedInviteOf(
+  { store }: PeopleContext,
+  sent: SentInvitation,
+  { peer }: ActiveMembership,
+): InviteKey | undefined {
+  const isFree = (key: InviteKey): boolean => store.data.sent.every((one) => one.inviteKey !== key);
+  return peer.membership
+    .invites()
+    .find(({ key, link, until }) => link !== null && until === sent.until && isFree(key))?.key;
+}
+
+function rememberJoin({ store }: PeopleContext, invited: Contact, joiner: Contact): void {
+  const pair: [string, string] = [markOf(invited), markOf(joiner)];
+  if (!store.data.joined.some((known) => isDeepEqual(known, pair))) store.data.joined.push(pair);
+}
+
+function hasClaimed({ status }: ActiveMembership, heir: MemberPerson, earlier: Earlier): boolean {
+  return devicesOf(heir.key, status.members)[0]?.claimsToBe === earlier.person;
+}
+
+/** The addressee as a member of the target, whether by this invitation or otherwise. */
+function addresseeIn(
+  { book }: PeopleContext,
+  target: ActiveMembership,
+  addressee: Contact,
+  { earlier, inviteKey }: SentInvitation,
+): MemberPerson | undefined {
+  const linked = book
+    .everywhere(addressee)
+    .filter(({ carrier }) => carrier.origin === target.origin);
+  return personsOf(target.status.members)
+    .filter((member) => isCurrentMember(member) && member.key !== earlier?.person)
+    .find(
+      ({ invitedWith, key }) =>
+        (inviteKey !== undefined && invitedWith === inviteKey) ||
+        linked.some(({ person }) => person === key),
+    );
+}
+
+/** Resolves with whether nothing is left to do: the heir has inherited, or an admin has decided otherwise. */
+async function advanceReturn(
+  target: ActiveMembership,
+  earlier: Earlier,
+  heir: MemberPerson | undefined,
+): Promise<boolean> {
+  const { peer, status } = target;
+  const isRemoved = personsOf(status.members).some(
+    ({ excluded, key }) => key === earlier.person && excluded === true,
+  );
+  if (selfMemberOf(status)?.admin !== true || (isRemoved && earlier.isRemoved !== true))
+    return true;
+  if (heir === undefined || !hasClaimed(target, heir, earlier)) return false;
+  // Once, and only rights that no admin has taken since.
+  const passesRights =
+    earlier.passesRights && (isRemoved || peer.persons.standingOf(earlier.person).isAdmin);
+  if (passesRights && !(await peer.membership.setAdmin({ who: heir.key, isAdmin: true })).ok)
+    return false;
+  earlier.passesRights = false;
+  if (isRemoved) return true;
+  return (await peer.membership.removeMember({ who: earlier.person, replacedBy: heir.key })).ok;
+}
+
+interface Parties {
+  readonly target: ActiveMembership;
+  readonly addressee: Contact;
+  readonly member: MemberPerson | undefined;
+}
+
+/** Sends the note to each of the addressee's devices once. */
+async function tell(
+  { pages, pushes, store }: PeopleContext,
+  sent: SentInvitation,
+  { addressee, member, target }: Parties,
+): Promise<void> {
+  const { carrier, person } = addressee;
+  const { earlier, group, id, until } = sent;
+  const devices = currentDevicesOf(person, carrier.status);
+  const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
+  if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
+    await pages.serve(target.session.ref);
+  if (to.length === 0) return;
+  if (!(await store.saveDurably())) return;
+  const link = member === undefined ? await linkFor(sent, target) : undefined;
+  if (link === null) return;
+  // The invite's key must be on the disk before its link leaves, or it could not be taken back.
+  if (!(await store.saveDurably())) return;
+  const note = await sendNote(
+    carrier,
+    {
+      kind: 'invitation',
+      id,
+      group,
+      link,
+      until,
+      earlier: earlier && { person: earlier.person, name: earlier.name },
+    },
+    to,
+  );
+  if (note === null) return;
+  sent.told.push(...to);
+  const rings = to.filter((key) => pushes.tryTake(key)).map((device) => ({ device, note }));
+  sent.rings = [...(sent.rings ?? []), ...rings];
+}
+
+/** The peer rings each device once. */
+function ring({ store }: PeopleContext, sent: SentInvitation, carrier: ActiveMembership): void {
+  const { group, rings = [] } = sent;
+  const isDue = (): boolean => sent.isWithdrawn !== true && store.data.sent.includes(sent);
+  for (const { device, note } of rings)
+    carrier.peer.pushSender.notifyDirect(device, {
+      news: { kind: 'added', chat: group },
+      note,
+      isDue,
+    });
+}
+
+async function linkFor(sent: SentInvitation, { peer }: ActiveMembership): Promise<string | null> {
+  const known = peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  if (known !== undefined) return known.link;
+  const made = await peer.membership.makeInvite({ uses: 1, until: sent.until });
+  if (!made.ok) return null;
+  sent.inviteKey = made.value.key;
+  return made.value.link;
+}
+
+/** Revokes the invite, and tells the addressee. Resolves with false if a group that is needed for that is not open. */
+async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+  const { carrier, target } = groupsOf(context, sent);
+  const invite = target?.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  const isRevoked =
+    target === undefined
+      ? !isStillMember(context, sent.group)
+      : invite === undefined ||
+        invite.isRevoked ||
+        invite.used > 0 ||
+        (await target.peer.membership.revokeInvite({ inviteKey: invite.key })).ok;
+  if (carrier !== undefined && sent.told.length > 0) {
+    const note = await sendNote(carrier, { kind: 'withdrawal', id: sent.id }, sent.told);
+    if (note !== null) sent.told = [];
+  }
+  return isRevoked && (sent.told.length === 0 || !isStillMember(context, sent.carrier));
+}

@@ -1,0 +1,64 @@
+/** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
+import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
+import { wallNow } from '../../util/clock.ts';
+import { type ActiveMembership, revokeDeviceInvites } from '../common/active-membership.ts';
+import type { KnownRecoveryFile } from './recovery-file-store.ts';
+
+/** Whether a recovery file could restore this group. A restored device needs another device to admit it and send it the history. */
+export function isCoverable({ status }: ActiveMembership): boolean {
+  const hasMailbox = status.mailbox?.state === 'on';
+  return status.members.some(
+    (member) =>
+      member.key !== status.key &&
+      isCurrentMember(member) &&
+      (member.learner !== true || hasMailbox),
+  );
+}
+
+function isValidRecoveryInvite(invite: InviteView): boolean {
+  return invite.device === 'recovery' && isInviteUsable(invite, wallNow());
+}
+
+/** The user's recovery invites that are still valid. */
+export function recoveryInvitesIn({ peer }: ActiveMembership): readonly InviteView[] {
+  return peer.devices.invites().filter(isValidRecoveryInvite);
+}
+
+export function revokeRecoveryInvites(
+  group: ActiveMembership,
+  shouldRevoke: (invite: string) => boolean,
+): Promise<void> {
+  return revokeDeviceInvites(
+    group,
+    (invite) => isValidRecoveryInvite(invite) && shouldRevoke(invite.key),
+  );
+}
+
+/** Whether the file has this invite to the group `id`, directly or through a recovery note. */
+export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: string): boolean {
+  return file?.groups[id]?.invites.includes(invite) === true;
+}
+
+/** Whether another file has replaced this one in a group, or an admin has revoked it. */
+export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: ActiveMembership): boolean {
+  const newest = file.groups[origin]?.invites.at(-1);
+  return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
+}
+
+/**
+ * The ids of the groups that the file restores, directly or through notes in other restored groups. `isIntact` says whether
+ * a group still has the user and the invite.
+ */
+export function restorableGroups(
+  file: KnownRecoveryFile,
+  isIntact: (id: string) => boolean,
+): ReadonlySet<string> {
+  const intact = Object.entries(file.groups).filter(([id]) => isIntact(id));
+  const reached = new Set(
+    intact.filter(([, { carriers }]) => carriers.length === 0).map(([id]) => id),
+  );
+  for (const carrier of reached) {
+    for (const [id, { carriers }] of intact) if (carriers.includes(carrier)) reached.add(id);
+  }
+  return reached;
+}

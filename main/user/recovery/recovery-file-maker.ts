@@ -1,0 +1,111 @@
+/** Makes recovery files, and leaves recovery notes for the groups that the user has joined since the current file was made. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { shortNameOf } from '../../../shared/names.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
+import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
+import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { notReady } from '../../groups/error-text.ts';
+import { groupTitleOf } from '../../groups/group-title.ts';
+import { rankedForDelivery, type ActiveMembership } from '../common/active-membership.ts';
+import { holdsInvite, isCoverable, revokeRecoveryInvites } from './coverage.ts';
+import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
+import { sealRecoveryNote } from './recovery-note.ts';
+import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.ts';
+
+/** The recovery note for a group that is newer than the file is written to at most this many other groups. */
+const CARRIERS_MAX = 3;
+
+export class RecoveryFileMaker {
+  readonly #deps: RecoveryContext;
+  /** The file that was made, until the user saves or discards it. */
+  #draft: KnownRecoveryFile | null = null;
+
+  constructor(deps: RecoveryContext) {
+    this.#deps = deps;
+  }
+
+  /** Makes a file. Earlier files stay valid until {@link confirmSaved} is called. */
+  async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
+    await this.discard(all);
+    const secret = secureRandomBytes(KEY_BYTES);
+    const madeAt = wallNow();
+    const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
+    const groups: RecoveryEntry[] = [];
+    this.#draft = draft;
+    for (const group of all.filter(isCoverable)) {
+      const made =
+        groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#deps) : null;
+      if (made === null) continue;
+      draft.groups[group.origin] = { invites: [made.invite], carriers: [] };
+      groups.push(made.entry);
+    }
+    if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
+    const words = createRecoveryWords();
+    const content = { madeAt, secret: hexOf(secret), groups };
+    const text = await sealRecoveryFile(content, words, t.recovery.heading);
+    return ok({ text, words, opens: groups.map(({ title }) => title) });
+  }
+
+  /** Called once the user has saved the new file. Revokes all other files. */
+  async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    this.#deps.recoveryStore.data.file = draft;
+    this.#draft = null;
+    this.#deps.recoveryStore.save();
+    for (const group of all)
+      await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
+  }
+
+  async discard(all: readonly ActiveMembership[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    this.#draft = null;
+    for (const group of all)
+      await revokeRecoveryInvites(group, (key) => holdsInvite(draft, group.origin, key));
+  }
+
+  /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers. */
+  async addGroup(
+    file: KnownRecoveryFile,
+    newer: ActiveMembership,
+    covered: readonly ActiveMembership[],
+  ): Promise<void> {
+    const isInFile = ({ origin }: ActiveMembership): number =>
+      Number(file.groups[origin]?.carriers.length === 0);
+    const carriers = rankedForDelivery(covered)
+      .toSorted((a, b) => isInFile(b) - isInFile(a))
+      .slice(0, CARRIERS_MAX);
+    const made = carriers.length === 0 ? null : await makeRecoveryEntry(newer, this.#deps);
+    if (made === null) return;
+    const note = sealRecoveryNote(made.entry, file.box);
+    const stored: string[] = [];
+    for (const { origin, peer } of carriers) {
+      if ((await peer.notes.write('recovery', note, { to: [], boxes: [file.box] })).ok)
+        stored.push(origin);
+    }
+    if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
+    const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
+    file.groups[newer.origin] = { invites, carriers: stored };
+    this.#deps.recoveryStore.save();
+  }
+}
+
+async function makeRecoveryEntry(
+  { session, origin, peer, status }: ActiveMembership,
+  { devices }: RecoveryContext,
+): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
+  const made = await peer.devices.makeInvite({ kind: 'recovery' });
+  if (!made.ok) return null;
+  const title = groupTitleOf(status) || session.card().name;
+  const name = shortNameOf(selfMemberOf(status)?.name ?? '');
+  const { key, link } = made.value;
+  const offeredBy = [...(devices.loaded?.offeredBy(session.ref) ?? [])];
+  return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
+}
