@@ -2,15 +2,16 @@
 import { foldCaseAndDiacritics } from './markup/fold-case.ts';
 import { parseText } from './markup/parse-text.ts';
 import { proseIn } from './markup/prose.ts';
+import { truncateToBytes } from './markup/truncate.ts';
 import { REFERENCE_START, WIDE_AT_SIGNS, wordEndAfter } from './markup/word-boundaries.ts';
 import type { MemberDevice, Mention, PersonKey } from './model.ts';
-import { displayNamesOf, shortNameOf, windowNamesOf } from './names.ts';
+import { displayNamesOf, windowNamesOf } from './names.ts';
 import { personOf } from './persons.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 
 /** Limit on the mentions in one message. */
 export const MENTIONS_MAX = 32;
-/** Longest name after an `@`: a member's name plus the suffix that disambiguates it. */
+/** Longest name after an `@`, with the suffix that disambiguates it. A longer one is cut. */
 export const MENTION_BYTES_MAX = 96;
 
 /** The mention of all members. */
@@ -24,7 +25,13 @@ function typedNameOf(displayName: string): string {
   const name = displayName.replaceAll(/[\u2068\u2069]/g, '');
   const suffixAt = name.search(NAMESAKE_SUFFIX);
   const suffix = name.slice(suffixAt);
-  return shortNameOf(name.slice(0, suffixAt), MENTION_BYTES_MAX - suffix.length) + suffix;
+  return cutToFitMention(name.slice(0, suffixAt), MENTION_BYTES_MAX - suffix.length) + suffix;
+}
+
+/** The name if it fits, or else its beginning, cut at a grapheme boundary, and an ellipsis. */
+function cutToFitMention(name: string, bytesMax: number): string {
+  if (encodeUtf8(name).length <= bytesMax) return name;
+  return `${truncateToBytes(name, bytesMax - encodeUtf8('…').length)}…`;
 }
 
 /** All possible mentions. */

@@ -79,19 +79,25 @@ export const APP_FOUNDER_ID = 1_000_000;
 /** Longest text of one message in UTF-8 bytes; a longer one is rejected with TOO_LONG. */
 export const TEXT_BYTES_MAX = 64 * 1024;
 
-/** Largest message payload in the log, bytes: a text, its references and its author's signature (shared/record). */
-export const BODY_BYTES_MAX = TEXT_BYTES_MAX + 4_096;
+/** Largest record that a peer writes, bytes: a text, its references and its author's signature (shared/record). */
+export const RECORD_BYTES_MAX = TEXT_BYTES_MAX + 4_096;
+
+/** Largest body of an entry, bytes: a record, or the largest voter set with the longest names and addresses. */
+export const BODY_BYTES_MAX = 80 * 1024;
 
 /** The latest time that a `Date` can represent, milliseconds since 1970. */
 export const TIME_MAX = 8.64e15;
 
-/** Longest name of a group, a topic or a device in UTF-8 bytes, and of a member wherever older apps read it (`shortNameOf`). */
+/** Longest name of a group, a topic or a device in UTF-8 bytes. */
 export const NAME_BYTES_MAX = 64;
 
 /** Longest name of a member in UTF-16 units, which is at least 32 code points. */
 export const MEMBER_NAME_LENGTH_MAX = 64;
 
-/** Largest voter set; its longest encoding stays below 64 KiB, and so within {@link BODY_BYTES_MAX}. */
+/** The same in UTF-8 bytes: a UTF-16 unit takes at most three. */
+export const MEMBER_NAME_BYTES_MAX = 3 * MEMBER_NAME_LENGTH_MAX;
+
+/** Largest voter set; its longest encoding stays within {@link BODY_BYTES_MAX}. */
 export const VOTERS_MAX = 128;
 
 /** How many of a person's pending messages, the newest, one device confirms by id. */

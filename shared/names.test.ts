@@ -1,7 +1,7 @@
 /** Mentions and the disambiguation of display names. */
 import { mentionCandidates, mentionsIn, resolveMentions } from './mentions.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
-import { displayNamesOf, seniorNamesakeOf, shortNameOf, windowNamesOf } from './names.ts';
+import { displayNamesOf, isStoredCutOf, seniorNamesakeOf, windowNamesOf } from './names.ts';
 import { expect, test } from 'vitest';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
@@ -236,11 +236,13 @@ test('earlier persons have the name of their last heir, who needs no number', ()
 });
 
 test.each([
-  ['x'.repeat(64), 'x'.repeat(64)],
-  ['ศรี'.repeat(8), `${'ศรี'.repeat(6)}ศ…`],
-  ['👩‍🚀'.repeat(6), `${'👩‍🚀'.repeat(5)}…`],
-])('the short form of %s is %s', (name, short) => {
-  expect(shortNameOf(name)).toBe(short);
+  [`${'ศรี'.repeat(6)}ศ…`, 'ศรี'.repeat(8), true],
+  [`${'👩‍🚀'.repeat(5)}…`, '👩‍🚀'.repeat(6), true],
+  ['Ada…', 'Ada Lovelace', false],
+  [`${'ศรี'.repeat(8)}ก`, `${'ศรี'.repeat(8)}ข`, false],
+])('%s is the stored cut of %s: %s', (stored, name, isCut) => {
+  expect(isStoredCutOf(stored, name)).toBe(isCut);
+  expect(isStoredCutOf(name, stored)).toBe(false);
 });
 
 test('namesakes whose name is too long for a mention can each be mentioned', () => {

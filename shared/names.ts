@@ -1,8 +1,6 @@
 /** Display names. Equal or confusable names are disambiguated, so that no member can impersonate another. */
-import { truncateToBytes } from './markup/truncate.ts';
 import {
   APP_FOUNDER_ID,
-  NAME_BYTES_MAX,
   type DeviceOrPersonKey,
   firstDeviceOf,
   isFormerMember,
@@ -24,10 +22,22 @@ export function plainName({ id, name }: Pick<PeerInfo, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
-/** The name if it fits, or else its beginning, cut at a grapheme boundary, and an ellipsis. */
-export function shortNameOf(name: string, bytesMax = NAME_BYTES_MAX): string {
-  if (encodeUtf8(name).length <= bytesMax) return name;
-  return `${truncateToBytes(name, bytesMax - encodeUtf8('…').length)}…`;
+/** Old logs, folders, links and recovery files hold a name of more than this many UTF-8 bytes cut, with an ellipsis. */
+const STORED_CUT_BYTES = 64;
+
+/** Whether stored data may hold this name cut. */
+export function hasStoredCut(name: string): boolean {
+  return encodeUtf8(name).length > STORED_CUT_BYTES;
+}
+
+/** Whether `stored` is `name` as old data holds it: see {@link STORED_CUT_BYTES}. */
+export function isStoredCutOf(stored: string, name: string): boolean {
+  return stored.endsWith('…') && name.startsWith(stored.slice(0, -1)) && hasStoredCut(name);
+}
+
+/** Whether two names are equal, or one is the other's stored cut. */
+export function isSameName(a: string, b: string): boolean {
+  return a === b || isStoredCutOf(a, b) || isStoredCutOf(b, a);
 }
 
 /** The group's mode: whether its founder has chosen the id in entry 1 by hand, as with `--id`. Random ids mean nothing to users. */

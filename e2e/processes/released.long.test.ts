@@ -15,7 +15,6 @@ import {
 } from '../../main/peer/testing/peers.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
-import { shortNameOf } from '../../shared/names.ts';
 import { REDUCED_PICTURE } from '../../shared/record/record-types.ts';
 import { historyViolations } from './cluster.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
@@ -182,23 +181,6 @@ test('the older version shows a topic’s messages, and its export of a list ver
   expect(asOlder).not.toContain('Who drives?');
   writeFileSync(file, asOlder);
   expect(run('verify', file)).toMatchObject({ status: 0 });
-});
-
-test('an older app stays in the group, with long names shortened and an announcement topic closed', async () => {
-  const [thai, astral] = ['สุภาภรณ์ ศรีสวัสดิ์วงศ์', '𠮷'.repeat(32)];
-  const newer = await group.startPeer(1, ['--name', thai]);
-  const older = await group.startPeer(2, [], released('cff1efbd2'));
-  const untilOlderShows = (name: string) =>
-    older.statusWhere(name, ({ members }) => members.some((member) => member.name === name));
-  await untilOlderShows(shortNameOf(thai));
-  await newer.say({ cmd: 'name-self', name: astral });
-  await newer.say({ cmd: 'announce-topic', topic: 'News' });
-  await group.allFinal([await newer.say({ cmd: 'send', text: 'At ten', topic: 'News' })]);
-  await untilOlderShows(shortNameOf(astral));
-  const refused = await older.ask({ cmd: 'send', text: 'Me too', topic: 'News' });
-  expect(refused).toMatchObject({ reason: 'topic-closed' });
-  await sendAndCommitOnAll(older, 'thank you');
-  expect(older.texts()).toEqual(['At ten', 'thank you']);
 });
 
 test('the features record of a later version is invisible to users of an older app', async () => {

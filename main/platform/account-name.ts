@@ -1,12 +1,12 @@
 /** Reads the operating system's account name. */
 import { userInfo } from 'node:os';
-import { NAME_BYTES_MAX } from '../../shared/model.ts';
+import { MEMBER_NAME_LENGTH_MAX } from '../../shared/model.ts';
 
 /** The user's login name; empty if there is none, or if it is too long for a member name. */
 export function accountName(): string {
   try {
     const name = userInfo().username;
-    return Buffer.byteLength(name) <= NAME_BYTES_MAX ? name : '';
+    return name.length <= MEMBER_NAME_LENGTH_MAX ? name : '';
   } catch {
     // An account without an entry in the user database, as in some containers.
     return '';

@@ -4,6 +4,7 @@
  */
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { ADDRESS_BYTES_MAX } from '../../shared/protocol/wire/codec.ts';
+import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
@@ -106,7 +107,7 @@ export function withDhtAddressOf(known: string, newer: string): string {
 /** Concatenates two address lists. If the result is too long, the last addresses of `first` are dropped. */
 export function joinAddresses(first: string, second: string): string {
   let kept = first;
-  while (kept.length + 1 + second.length > ADDRESS_BYTES_MAX) {
+  while (encodeUtf8(`${kept},${second}`).length > ADDRESS_BYTES_MAX) {
     kept = kept.slice(0, Math.max(0, kept.lastIndexOf(',')));
   }
   return `${kept},${second}`;

@@ -8,7 +8,7 @@
  * A pairing link, `lockstep://link?…`, has the fields of an invite link, but leads to a temporary group of two devices.
  * No form is ever accepted in place of another.
  */
-import { NAME_BYTES_MAX } from '../model.ts';
+import { MEMBER_NAME_LENGTH_MAX, NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { LINK_HOSTS, type LinkCandidate } from './link-text.ts';
@@ -70,17 +70,22 @@ export function readLinkFields({ kind, query }: LinkCandidate): Result<InviteLin
     groupId: group,
     origin: GROUP.test(origin) ? origin : null,
     encodedInvite,
-    groupName: nameIn(fields.get('name')),
-    inviterName: nameIn(fields.get('by')),
+    groupName: groupNameIn(fields.get('name')),
+    inviterName: inviterNameIn(fields.get('by')),
     people: kind !== 'device' ? parseInvitePeople(fields.get('people') ?? '') : null,
     seeds: fields.getAll('seed'),
     relays: fields.getAll('relay'),
   });
 }
 
-function nameIn(value: string | null): string {
+function groupNameIn(value: string | null): string {
   const name = value?.trim() ?? '';
   return encodeUtf8(name).length <= NAME_BYTES_MAX ? name : '';
+}
+
+function inviterNameIn(value: string | null): string {
+  const name = value?.trim() ?? '';
+  return name.length <= MEMBER_NAME_LENGTH_MAX ? name : '';
 }
 
 /** The path of a site's invitation page. */

@@ -31,6 +31,7 @@ import {
   type Hiding,
   type Mention,
   type MessageId,
+  MEMBER_NAME_BYTES_MAX,
   MEMBER_NAME_LENGTH_MAX,
   NAME_BYTES_MAX,
   type Reaction,
@@ -221,9 +222,9 @@ export function nameIn(content: Uint8Array, bytesMax = NAME_BYTES_MAX): string |
   return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
 }
 
-/** Like {@link nameIn}, for a member's name. A UTF-16 unit takes at most three bytes. */
+/** Like {@link nameIn}, for a member's name. */
 export function memberNameIn(content: Uint8Array): string | null {
-  const name = nameIn(content, 3 * MEMBER_NAME_LENGTH_MAX);
+  const name = nameIn(content, MEMBER_NAME_BYTES_MAX);
   return name !== null && name.length <= MEMBER_NAME_LENGTH_MAX ? name : null;
 }
 

@@ -5,12 +5,11 @@
  *     alias    tag 16 · signature 64
  */
 import type { InviteKey, PersonKey } from '../model.ts';
-import { shortNameOf } from '../names.ts';
 import type { Message } from '../protocol/types.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { nameIn } from './contents.ts';
+import { memberNameIn } from './contents.ts';
 import { ALIAS } from './record-types.ts';
 import { decodeRecord, SIGNATURE_BYTES, recordTypeOf } from './record.ts';
 
@@ -36,7 +35,7 @@ export function encodeDirectTerms({ group, inviteKey, name, person }: DirectTerm
   w.key(inviteKey);
   w.bytes(group);
   w.key(person);
-  w.bytes(encodeUtf8(shortNameOf(name)));
+  w.bytes(encodeUtf8(name));
   return w.take();
 }
 
@@ -46,7 +45,7 @@ export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
   const inviteKey = r.key();
   const group = Uint8Array.from(r.bytes(GROUP_ID_BYTES));
   const person = r.key();
-  const name = nameIn(r.bytes(r.remaining));
+  const name = memberNameIn(r.bytes(r.remaining));
   return r.error === null && name !== null ? { inviteKey, group, person, name } : null;
 }
 

@@ -92,7 +92,7 @@ export const SCHEDULE = define(40, 'member', ['deleted-with-message']);
 export const DELETION = define(64, 'member');
 /** Holds the group's new name. */
 export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);
-/** Holds the author's new name. Older apps ignore one of more than `NAME_BYTES_MAX` bytes, so such a record follows one with its short form. */
+/** Holds the author's new name. */
 export const MEMBER_NAME = define(66, 'member', ['catch-up', 'welcome']);
 /** The author's device has left the group; only a later MEMBER_NAME record by that device undoes this. No content. */
 export const DEPARTURE = define(67, 'member', ['welcome']);

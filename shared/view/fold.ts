@@ -5,16 +5,15 @@
 import {
   firstDeviceOf,
   type MessageId,
-  NAME_BYTES_MAX,
   type PeerInfo,
   type PeerKey,
   type PersonKey,
   personKeyFrom,
   type Seq,
 } from '../model.ts';
+import { hasStoredCut, isStoredCutOf } from '../names.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
-import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { isInfoChangePermitted } from '../record/group-info.ts';
 import {
   assignedTopicIn,
@@ -340,7 +339,7 @@ function foldFirstName(state: BatchState, member: PeerInfo): null {
   return null;
 }
 
-/** An unchanged name gets no row. Nor does a long name that follows its short form, or precedes that of a joining member. */
+/** An unchanged name gets no row. Nor does a long name that follows its stored cut, or precedes that of a joining member. */
 function foldName(
   state: BatchState,
   entry: PersonEntry,
@@ -351,9 +350,7 @@ function foldName(
   const previousName = known.name;
   state.people[author] = { ...known, name: payload.name, hasOwnName: true };
   const isCompletion =
-    encodeUtf8(payload.name).length > NAME_BYTES_MAX &&
-    (previousName === '' ||
-      (previousName.endsWith('…') && payload.name.startsWith(previousName.slice(0, -1))));
+    previousName === '' ? hasStoredCut(payload.name) : isStoredCutOf(previousName, payload.name);
   if (payload.name === previousName || isCompletion) return null;
   return addRow(state, entry, { ...payload, previousName });
 }

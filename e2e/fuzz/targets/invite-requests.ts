@@ -10,7 +10,7 @@ import {
 } from '../../../main/platform/network/invite-request.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { INVITE_REFUSALS } from '../../../shared/invites/invite-request.ts';
-import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget, inputOf } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -21,7 +21,7 @@ export function inviteRequests(): FuzzTarget {
   const part = hexOf(nonce);
   const fixed = hexOf(sha256(nonce));
   const conversations = [
-    ...['Ben', '\u001b[2J\n\u202eBen', 'ü'.repeat(NAME_BYTES_MAX), 'x'.repeat(9_000)].map(
+    ...['Ben', '\u001b[2J\n\u202eBen', 'ü'.repeat(MEMBER_NAME_LENGTH_MAX), 'x'.repeat(9_000)].map(
       (name) => [{ part, name }],
     ),
     [
@@ -101,7 +101,7 @@ async function checkMember(input: FuzzInput): Promise<void> {
     'a request outlives or shares its connection',
   );
   assertInvariant(
-    name.length <= NAME_BYTES_MAX && !/[\p{Cc}\u202e]/u.test(name),
+    name.length <= MEMBER_NAME_LENGTH_MAX && !/[\p{Cc}\u202e]/u.test(name),
     'a name is more than a short text',
   );
   assertInvariant(

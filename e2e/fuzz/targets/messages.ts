@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import {
-  NAME_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
   PEER_ID_MAX,
   BODY_BYTES_MAX,
   TIME_MAX,
@@ -74,7 +74,7 @@ const MAXIMA: Readonly<Record<string, number>> = {
 
 /** Maximum lengths of text and byte fields, by field name. */
 const LENGTHS: Readonly<Record<string, number>> = {
-  name: NAME_BYTES_MAX,
+  name: MEMBER_NAME_BYTES_MAX,
   address: ADDRESS_BYTES_MAX,
   body: BODY_BYTES_MAX,
   voterSet: VOTERS_MAX,

@@ -2,7 +2,6 @@
 import { network } from '#platform/network';
 import type { InviteRequestFailure } from '../../../shared/invites/invite-request.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import { formatInvite, parseInvite } from '../keys/invite.ts';
@@ -28,7 +27,7 @@ export async function askForInvite(
 ): Promise<Result<string, InviteRequestFailure>> {
   let failure: InviteRequestFailure = 'unreachable';
   for (const place of places) {
-    const answer = await network.requestInvite(place, shortNameOf(name), options);
+    const answer = await network.requestInvite(place, name, options);
     if (answer.ok) {
       const link = groupInviteIn(answer.value);
       if (link !== null) return ok(link);

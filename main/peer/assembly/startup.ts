@@ -1,7 +1,7 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
 import { firstDeviceOf, type PeerInfo, type PeerError } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
+import { isSameName, isStoredCutOf } from '../../../shared/names.ts';
 import { knownPeersAtStart } from '../../../shared/protocol/membership/known-peers.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
@@ -233,21 +233,20 @@ export class Startup {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: PeerInfo): boolean => key === group.self;
-    const short = shortNameOf(name);
     // The replica lists a learner under its configured name, whatever the log says.
     const listed =
       group.learners.memberOf(group.self) ?? runner.replica?.status().members.find(isSelf);
     // A further device keeps its person's name, until it is renamed itself.
     const isAsLinked =
-      firstDeviceOf(group.selfPerson) !== group.self && (listed?.name ?? short) === short;
+      firstDeviceOf(group.selfPerson) !== group.self && isSameName(listed?.name ?? name, name);
     const self = status.current().members.find(isSelf);
     const announcedName =
       directories.profiles.announcedBy(group.self) ?? (isAsLinked ? name : (listed ?? self)?.name);
-    if (announcedName !== name && directories.profiles.nameOf(group.selfPerson) !== name) {
-      if (short !== name && short !== announcedName)
-        void outbox.send(MEMBER_NAME, encodeUtf8(short));
-      void outbox.send(MEMBER_NAME, encodeUtf8(name));
-    } else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
+    const isAnnounced = [announcedName, directories.profiles.nameOf(group.selfPerson)].some(
+      (logged) => logged === name || isStoredCutOf(name, logged ?? ''),
+    );
+    if (!isAnnounced) void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }
 

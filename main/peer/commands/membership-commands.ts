@@ -19,7 +19,7 @@ import {
   type SafetyNumber,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { defaultNameOf, seniorNamesakeOf, shortNameOf } from '../../../shared/names.ts';
+import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
 import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
@@ -287,7 +287,7 @@ export class MembershipCommands {
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const inviterName = isServerMember(status, status.key)
       ? SERVER_NAME
-      : shortNameOf(selfMemberOf(status)?.name ?? '');
+      : (selfMemberOf(status)?.name ?? '');
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
     const people = roster.direct ? null : peopleIn(status, this.#deps.group.selfPerson);

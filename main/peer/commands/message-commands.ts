@@ -13,7 +13,7 @@ import {
 import { isFileName } from '../../../shared/files/names.ts';
 import { hasAtSign, resolveMentions } from '../../../shared/mentions.ts';
 import {
-  BODY_BYTES_MAX,
+  RECORD_BYTES_MAX,
   type Edit,
   type Hiding,
   type MessageId,
@@ -279,7 +279,7 @@ export class MessageCommands {
 
 /** Rejects a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
 function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
-  if (content.length + RECORD_OVERHEAD_MAX <= BODY_BYTES_MAX) return ok({ type, content });
+  if (content.length + RECORD_OVERHEAD_MAX <= RECORD_BYTES_MAX) return ok({ type, content });
   const message = `the text is too long to go with ${sentWith}`;
   return badCommand('text-too-long', message);
 }

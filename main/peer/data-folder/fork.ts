@@ -6,7 +6,6 @@
  * A fork is applied to the store while the peer is not running.
  */
 import type { Seq } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { keyBoundTo, knownPeersInFork } from '../../../shared/protocol/membership/known-peers.ts';
 import { createForkEntry } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
@@ -87,12 +86,7 @@ export async function forkGroup(
   }
   const firstVoterSet: WriteOp[] = [];
   if (request.kind === 'create' && hash !== null) {
-    const member = {
-      id: metadata.selfId,
-      key: self,
-      name: shortNameOf(metadata.name),
-      address: '',
-    };
+    const member = { id: metadata.selfId, key: self, name: metadata.name, address: '' };
     const entry = createForkEntry(member, {
       id: recordId(wallNow(), secureRandomBytes(32)),
       sentAt: wallNow(),

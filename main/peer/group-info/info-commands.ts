@@ -3,7 +3,6 @@ import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { type MessageId, type PeerError, type SendOutcome } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   DESCRIPTION_LENGTH_MAX,
@@ -74,8 +73,6 @@ export class InfoCommands {
     if (problem !== null) return badCommand(problem.reason, problem.message);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
-    const short = shortNameOf(name);
-    if (short !== name) void this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(short));
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 

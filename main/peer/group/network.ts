@@ -2,7 +2,6 @@
 import { network } from '#platform/network';
 import { asLearner } from '../../../shared/features.ts';
 import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { hasYielded } from '../../../shared/recovery/recovery.ts';
@@ -113,7 +112,7 @@ export class PeerNetwork {
     return {
       id: selfId,
       key: identity.publicKey,
-      name: shortNameOf(name),
+      name,
       address: this.#listening?.address ?? '',
     };
   }
@@ -179,7 +178,7 @@ export class PeerNetwork {
     const { features } = checkedOptions;
     const connections = new ConnectionManager(
       {
-        self: { id: selfId, name: shortNameOf(name), identity },
+        self: { id: selfId, name, identity },
         nonce,
         group: group.knownGroup,
         keys: () => authoriser.knockKeys(),

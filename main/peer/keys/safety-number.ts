@@ -3,7 +3,6 @@
  * public keys, so if two screens show the same one, no man in the middle has substituted a key.
  */
 import type { MemberPerson, SafetyNumber } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from './identity.ts';
@@ -20,8 +19,7 @@ const WORDS = 9;
 export function safetyNumberOf(
   members: readonly Pick<MemberPerson, 'key' | 'name'>[],
 ): SafetyNumber {
-  // Older apps know only the short form of a name.
-  const lines = members.map(({ key, name }) => `${key} ${shortNameOf(name)}`).toSorted();
+  const lines = members.map(({ key, name }) => `${key} ${name}`).toSorted();
   const digest = sha256(encodeUtf8(['lockstep people', ...lines].join('\n')));
   const number = BigInt(`0x${hexOf(digest)}`);
   const digits = (number % 10n ** BigInt(DIGITS)).toString().padStart(DIGITS, '0');

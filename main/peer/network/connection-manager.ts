@@ -7,7 +7,7 @@ import { asStopped, FEATURE, hasFeature } from '../../../shared/features.ts';
 import {
   type Features,
   type PeerInfo,
-  NAME_BYTES_MAX,
+  MEMBER_NAME_LENGTH_MAX,
   type PeerError,
 } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
@@ -15,7 +15,6 @@ import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type PeerId, type PeerKey } from '../../../shared/protocol/types.ts';
 import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { IndirectConnection, Whereabouts } from '../../../shared/status/peer.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -106,8 +105,7 @@ export class ConnectionManager {
   #nextCacheSlot = 0;
 
   constructor(deps: ConnectionManagerDeps, transport: Transport) {
-    const nameBytes = encodeUtf8(deps.self.name).length;
-    assert(nameBytes <= NAME_BYTES_MAX, 'the name fits into a HELLO frame');
+    assert(deps.self.name.length <= MEMBER_NAME_LENGTH_MAX, 'the name fits into a HELLO frame');
     this.#deps = deps;
     this.#transport = transport;
     this.#group = deps.group;

@@ -4,7 +4,7 @@
  */
 
 /**
- * Largest frame payload, bytes: fits a batch of 192 KiB, 128 KiB of ids or addresses, or one body of 64 KiB, with
+ * Largest frame payload, bytes: fits a batch of 192 KiB, 160 KiB of ids or addresses, or one body of 80 KiB, with
  * headroom. A longer one closes the connection. Small enough not to delay heartbeats.
  */
 export const FRAME_BYTES_MAX = 256 * 1024;

@@ -17,7 +17,7 @@ import {
   type InviteRefusal,
   type InviteRequestFailure,
 } from '../../../shared/invites/invite-request.ts';
-import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
@@ -77,11 +77,7 @@ export async function answerInviteRequest(
   lines.send({ fixed: hexOf(sha256(ownNonce)), pings: true });
   const { part, name, pings } = (await lines.next(STEP_MS)) ?? {};
   const remoteNonce = bytesIn(part, NONCE_BYTES);
-  if (
-    remoteNonce === null ||
-    typeof name !== 'string' ||
-    Buffer.byteLength(name) > NAME_BYTES_MAX
-  ) {
+  if (remoteNonce === null || typeof name !== 'string' || name.length > MEMBER_NAME_LENGTH_MAX) {
     stream.destroy();
     return;
   }

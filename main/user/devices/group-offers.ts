@@ -5,7 +5,6 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { InstallationId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../common/note-bus.ts';
 import {
@@ -49,7 +48,7 @@ export async function makeOffers(
         if (!made.ok) return [];
         syncState.issued = { ...syncState.issued, [made.value.key]: device.id };
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
-        const [origin, name] = [settings.origin, shortNameOf(settings.name)];
+        const { name, origin } = settings;
         const { offeredBy } = syncState;
         const current = marksAndMutesIn(membership);
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];

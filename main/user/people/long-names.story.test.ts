@@ -1,13 +1,10 @@
-/** Names of more bytes than a HELLO, a voter set or a mail key holds. */
+/** Names in scripts whose letters take three or four bytes. */
 import { expect, test } from 'vitest';
-import { NAME_BYTES_MAX } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
-import { nameIn } from '../../../shared/record/contents.ts';
-import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
-import { decodeRecord } from '../../../shared/record/record.ts';
-import { namesAt, quit } from '../../peer/mailbox/scenarios/testing/world.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import { namesAt, quit, requestToJoin, World } from '../../peer/mailbox/scenarios/testing/world.ts';
 import { startClub } from '../../peer/push/testing/club.ts';
-import { until, valueOf } from '../../peer/testing/peers.ts';
+import { linkOf, until, valueOf } from '../../peer/testing/peers.ts';
 import { linkedApp } from '../devices/testing/apps.ts';
 import { answer, invitersAt, peerIn, writeTo } from '../direct/testing/chats.ts';
 import { addable, answerInvitation, linkTo, open, requestsOf } from './testing/people.ts';
@@ -44,15 +41,9 @@ test('long names found, join, rename, link a device, and reach a new group and a
   await untilNames('Club', THAI, ASTRAL);
   expect(renamesIn(ada, 'Club')).toMatchObject([{ previousName: HINDI }]);
 
-  // What older apps read.
   const entries = await peerIn(ada, 'Club').history.entries(1, 1_000);
-  const records = entries.flatMap(
-    ({ body, kind }) => (kind === 'message' && decodeRecord(body)) || [],
-  );
-  const names = records.flatMap(
-    ({ content, type }) => (type === MEMBER_NAME && nameIn(content, NAME_BYTES_MAX)) || [],
-  );
-  expect(names).toEqual([shortNameOf(ASTRAL)]);
+  const payloads = entries.flatMap(({ body, kind }) => (kind === 'message' ? payloadOf(body) : []));
+  expect(payloads.filter(({ kind }) => kind === 'member-name')).toMatchObject([{ name: ASTRAL }]);
 
   const people = await addable(ada, [ASTRAL]);
   valueOf(await requestsOf(ada).startGroupWith({ groupName: 'Board', people }));
@@ -73,4 +64,19 @@ test('a phone with a long name joins by mail', async () => {
   await quit(await phone.open());
   const ada = await openLaptop();
   await until(() => expect(namesAt(ada)).toContain(THAI));
+});
+
+test('a member with a long name welcomes a guest by mail', async () => {
+  const world = await World.create();
+  const [host, guest] = [world.person(2, THAI), world.person(1, HINDI)];
+  const founder = await host.startAndRead();
+  const inviteLink = await linkOf(founder);
+  await quit(founder);
+  await requestToJoin(guest, inviteLink);
+  const admitter = await host.startAndRead();
+  await until(() => expect(namesAt(admitter)).toHaveLength(2));
+  await quit(admitter);
+  const joined = await guest.start({ inviteLink });
+  await until(() => expect(namesAt(joined)).toEqual([HINDI, THAI]));
+  expect(valueOf(parseInvite(inviteLink)).inviterName).toBe(THAI);
 });

@@ -9,7 +9,7 @@ import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
 import type { MemberDevice, PeerError } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
+import { isSameName } from '../../../shared/names.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -108,8 +108,7 @@ export class ProfileKeeper {
   /** Whether a change of the profile renames the user in this group or chat. */
   #follows(group: ActiveMembership, shownName: string): boolean {
     const { formerNames = [] } = this.#document.data;
-    const isProfiles = (name: string): boolean =>
-      shortNameOf(name) === shortNameOf(ownNameIn(group));
+    const isProfiles = (name: string): boolean => isSameName(name, ownNameIn(group));
     return !this.#keepsName(group) && [shownName, ...formerNames].some(isProfiles);
   }
 
@@ -292,7 +291,7 @@ export class ProfileKeeper {
     const { name, picture } = this.#profile;
     const { direct, person } = group.status;
     const isLinked = person !== undefined;
-    const isOther = name !== undefined && shortNameOf(ownNameIn(group)) !== shortNameOf(name.value);
+    const isOther = name !== undefined && !isSameName(ownNameIn(group), name.value);
     if (!isLinked && direct === undefined && isOther) this.#setKeepsName(group, true);
     return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
   }

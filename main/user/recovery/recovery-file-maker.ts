@@ -2,7 +2,6 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { shortNameOf } from '../../../shared/names.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -104,7 +103,7 @@ async function makeRecoveryEntry(
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;
   const title = groupTitleOf(status) || session.card().name;
-  const name = shortNameOf(selfMemberOf(status)?.name ?? '');
+  const name = selfMemberOf(status)?.name ?? '';
   const { key, link } = made.value;
   const offeredBy = [...(devices.loaded?.offeredBy(session.ref) ?? [])];
   return { invite: key, entry: { group: origin, title, name, link, offeredBy } };

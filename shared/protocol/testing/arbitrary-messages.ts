@@ -2,7 +2,13 @@
  * fast-check generators of valid protocol messages: every kind, every optional field, and boundary values of every
  * number. Tests corrupt the encoded bytes themselves.
  */
-import { type PeerInfo, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
+import {
+  MEMBER_NAME_BYTES_MAX,
+  MEMBER_NAME_LENGTH_MAX,
+  type PeerInfo,
+  PEER_ID_MAX,
+  TIME_MAX,
+} from '../../model.ts';
 import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../frames.ts';
 import type { Entry, Epoch, Message, Position } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
@@ -38,7 +44,9 @@ const arbitraryText = (max: number): fc.Arbitrary<string> =>
 export const arbitraryMember: fc.Arbitrary<PeerInfo> = fc.record({
   id: arbitraryPeer,
   key: arbitraryKey,
-  name: arbitraryText(64),
+  name: arbitraryText(MEMBER_NAME_BYTES_MAX).filter(
+    (name) => name.length <= MEMBER_NAME_LENGTH_MAX,
+  ),
   address: arbitraryText(400),
 });
 export const arbitraryMembers: fc.Arbitrary<PeerInfo[]> = fc

@@ -270,15 +270,6 @@ describe('voter sets', () => {
     );
   });
 
-  test('of the greatest size fit into a body', () => {
-    const members = Array.from({ length: VOTERS_MAX }, (_, i) => ({
-      ...member(i + 1),
-      name: 'n'.repeat(64),
-      address: 'a'.repeat(400),
-    }));
-    expect(encodeVoters(members).length).toBeLessThanOrEqual(64 * 1024);
-  });
-
   test.each([
     ['empty', '0000', 'empty list of voters'],
     ['cut short', '0001 00000001', 'count exceeds'],

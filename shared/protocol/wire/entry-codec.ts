@@ -6,7 +6,8 @@
 import {
   BODY_BYTES_MAX,
   type PeerInfo,
-  NAME_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  MEMBER_NAME_LENGTH_MAX,
   TIME_MAX,
   VOTERS_MAX,
 } from '../../model.ts';
@@ -207,13 +208,23 @@ function checkBody(reader: ByteReader, kind: EntryKind, body: Uint8Array): void 
   if (!members.ok) reader.fail(members.error);
 }
 
+export function writeMemberName(writer: ByteWriter, name: string): void {
+  assert(name.length <= MEMBER_NAME_LENGTH_MAX, 'name too long');
+  const bytes = encodeUtf8(name);
+  writer.u8(bytes.length);
+  writer.bytes(bytes);
+}
+
+export function readMemberName(reader: ByteReader): string {
+  const name = readText(reader, reader.u8(), MEMBER_NAME_BYTES_MAX);
+  if (name.length > MEMBER_NAME_LENGTH_MAX) reader.fail('name too long');
+  return name;
+}
+
 export function writeMember(writer: ByteWriter, member: PeerInfo): void {
   writer.peer(member.id);
   writer.key(member.key);
-  const name = encodeUtf8(member.name);
-  assert(name.length <= NAME_BYTES_MAX, 'name too long');
-  writer.u8(name.length);
-  writer.bytes(name);
+  writeMemberName(writer, member.name);
   const address = encodeUtf8(member.address);
   assert(address.length <= ADDRESS_BYTES_MAX, 'address too long');
   writer.u16(address.length);
@@ -223,7 +234,7 @@ export function writeMember(writer: ByteWriter, member: PeerInfo): void {
 export function readMember(reader: ByteReader): PeerInfo {
   const id = reader.peer();
   const key = reader.key();
-  const name = readText(reader, reader.u8(), NAME_BYTES_MAX);
+  const name = readMemberName(reader);
   const address = readText(reader, reader.u16(), ADDRESS_BYTES_MAX);
   return { id, key, name, address };
 }

@@ -50,7 +50,7 @@ describe('HELLO', () => {
   test.each([
     ['of a member', hello()],
     ['of a fresh joiner', hello({ groupId: null, promised: { number: 0, leader: 0 } })],
-    ['of the greatest size', hello({ name: '€'.repeat(21), address: 'a'.repeat(400) })],
+    ['of the greatest size', hello({ name: '€'.repeat(64), address: 'a'.repeat(400) })],
   ])('%s round-trips', (_what, sent) => {
     const payload = payloadOf(helloFrame(sent));
     expect(payload.length).toBeLessThan(UNAUTHENTICATED_FRAME_BYTES_MAX);
@@ -64,9 +64,7 @@ describe('HELLO', () => {
   });
 
   test('is as long for a long name as for a short one', () => {
-    const [short, long] = ['Jo', 'Maximiliane Oberhuber'].map((name) =>
-      helloFrame(hello({ name })),
-    );
+    const [short, long] = ['Jo', '€'.repeat(64)].map((name) => helloFrame(hello({ name })));
     expect(long?.length).toBe(short?.length);
   });
 

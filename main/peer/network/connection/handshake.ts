@@ -15,7 +15,7 @@ import { runtime } from '#platform/runtime';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import {
   type Features,
-  NAME_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
   type PeerId,
   type PeerKey,
 } from '../../../../shared/model.ts';
@@ -23,7 +23,13 @@ import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { ADDRESS_BYTES_MAX } from '../../../../shared/protocol/wire/codec.ts';
-import { readEpoch, readText, writeEpoch } from '../../../../shared/protocol/wire/entry-codec.ts';
+import {
+  readEpoch,
+  readMemberName,
+  readText,
+  writeEpoch,
+  writeMemberName,
+} from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/util/result.ts';
@@ -156,7 +162,8 @@ export function verifyKnock(
 /** Padded with zeros, so that the frame's length does not reveal the length of the peer's name. */
 export function helloFrame(hello: Hello): Uint8Array {
   const { length } = encodeHello(hello, 0);
-  return encodeHello(hello, -length & (HELLO_STEP_BYTES - 1));
+  const unused = MEMBER_NAME_BYTES_MAX - encodeUtf8(hello.name).length;
+  return encodeHello(hello, unused + (-(length + unused) & (HELLO_STEP_BYTES - 1)));
 }
 
 function encodeHello(hello: Hello, zeros: number): Uint8Array {
@@ -168,9 +175,7 @@ function encodeHello(hello: Hello, zeros: number): Uint8Array {
     w.u8(hello.groupId === null ? 0 : 1);
     if (hello.groupId !== null) w.bytes(hello.groupId);
     w.peer(hello.id);
-    const name = encodeUtf8(hello.name);
-    w.u8(name.length);
-    w.bytes(name);
+    writeMemberName(w, hello.name);
     const address = encodeUtf8(hello.address);
     w.u16(address.length);
     w.bytes(address);
@@ -193,7 +198,7 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
     features: r.u32(),
     groupId: r.flag() ? r.bytes(GROUP_ID_BYTES) : null,
     id: r.peer(),
-    name: readText(r, r.u8(), NAME_BYTES_MAX),
+    name: readMemberName(r),
     address: readText(r, r.u16(), ADDRESS_BYTES_MAX),
     key: r.key(),
     promised: readEpoch(r),

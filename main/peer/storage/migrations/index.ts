@@ -15,6 +15,7 @@ import { notesMigration } from './0008-notes.ts';
 import { reducedPicturesMigration } from './0009-reduced-pictures.ts';
 import { schedulesMigration } from './0010-schedules.ts';
 import { recoveryMigration } from './0011-recovery.ts';
+import { wholeNamesMigration } from './0012-whole-names.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -29,6 +30,7 @@ const migrations: readonly string[] = [
   reducedPicturesMigration,
   schedulesMigration,
   recoveryMigration,
+  wholeNamesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
