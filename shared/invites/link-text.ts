@@ -6,9 +6,9 @@ import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { urlDefenseTargetsIn } from './url-defense.ts';
 
 /**
- * The longest link that is examined, in characters including line breaks. A link with the most addresses has about 800.
+ * The longest link that is examined, in characters including line breaks. It fits one with the longest names, addresses and relays.
  */
-const LINK_CHARACTERS_MAX = 4_096;
+const LINK_CHARACTERS_MAX = 8_192;
 
 /** The most fragments of a wrapped link inside a longer text. */
 const PARTS_MAX = 16;

@@ -45,7 +45,7 @@ const GROUP_BYTES = 16;
 const CHECKPOINTS_MAX = 16;
 /** An envelope holds one boxed key for each recipient, and counts them in one byte. */
 const RECIPIENTS_MAX = 255;
-const ACK_RANGES_MAX = 1_024;
+export const ACK_RANGES_MAX = 1_024;
 
 const NO_PUSHES: PushSection = {
   canPush: false,

@@ -57,7 +57,7 @@ const SILENCE_MS = 7 * DAY_MS;
  */
 const WELCOME_LOST_MS = DAY_MS;
 /** Room for push subscriptions in one letter: about 45. */
-const SUBSCRIPTIONS_BYTES = 48 * 1024;
+export const SUBSCRIPTIONS_BYTES = 48 * 1024;
 
 /** The parts of a letter that the machine reads. */
 export type LetterSummary = Pick<

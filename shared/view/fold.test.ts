@@ -131,6 +131,15 @@ test('a changed name gets a row, and only a member can set their own name', () =
   ]);
 });
 
+test('a long name that follows its stored cut gets no second row', () => {
+  const [cut, whole] = [`${'ศ'.repeat(20)}…`, 'ศ'.repeat(30)];
+  const log = story([1, 2], namesSelf(1, 2, cut), namesSelf(2, 2, whole), namesSelf(3, 2, 'Ben'));
+  expect(foldEntries(EMPTY_FOLD_STATE, log, () => true).updates.slice(1)).toMatchObject([
+    { row: { kind: 'member-name', name: cut, previousName: 'peer 2' } },
+    { row: { kind: 'member-name', name: 'Ben', previousName: whole } },
+  ]);
+});
+
 test('of several removals of one member, only the first valid one gets a row', () => {
   const log = story(
     [1],

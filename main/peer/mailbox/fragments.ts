@@ -15,8 +15,8 @@ import type { OpenedEnvelope } from '../sealing/envelope.ts';
 
 const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;
-/** Enough for the largest record, or a welcome, in a group of the largest size. */
-const FRAGMENTS_MAX = 8;
+/** Enough for the largest entry, or a welcome, with the longest receipt, fork evidence and sections, in a group of the largest size. */
+const FRAGMENTS_MAX = 12;
 /**
  * The maximum number of buffered fragments per sender (8 MiB) and in total (32 MiB); the oldest incomplete letter is evicted. The limits
  * are high because envelopes are posted round-robin, so the first relay to answer leaves most letters of a backlog incomplete.

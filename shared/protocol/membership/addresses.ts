@@ -12,7 +12,7 @@ import type { PeerInfo, PeerKey } from '../../model.ts';
  * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
  * stored peers known only from others' ADDRESSES, and on stored non-voters met directly.
  */
-const ADDRESSES_MAX = 256;
+export const ADDRESSES_MAX = 256;
 
 /**
  * How many more non-voters can be stored: of those that this peer has `met` directly, or of those that it was only
