@@ -402,7 +402,7 @@ describe('corruption', () => {
     ['epoch_leader = 8589934592'],
     ['sent_at = -1'],
     ['sent_at = 9007199254740993'],
-    ['body = zeroblob(69633)'],
+    ['body = zeroblob(81921)'],
     ["kind = 1, body = x'00'"],
   ])('with %s an entry is not returned, even before the background check', async (sql) => {
     const folder = await folderWith(1_500);

@@ -2,7 +2,7 @@
  * Tests the codec with random messages, random corruption and fixed byte vectors, so that the stored and wire formats
  * cannot change by accident.
  */
-import { BODY_BYTES_MAX, type PeerInfo, VOTERS_MAX } from '../../model.ts';
+import { BODY_BYTES_MAX, type PeerInfo } from '../../model.ts';
 import type { ProtocolFrame } from '../frames.ts';
 import { arbitraryMembers, arbitraryProtocolFrame } from '../testing/arbitrary-messages.ts';
 import type { Entry } from '../types.ts';
@@ -63,7 +63,7 @@ const refused: readonly (readonly [string, string, string])[] = [
   ['more messages than bytes', '0a 7fffffff 00', 'count exceeds'],
   [
     'a body that is too long',
-    `0a 00000001 10 ${MESSAGE_ID} ${'05'.repeat(32)} 0000000000000000 00011001 ${'00'.repeat(69_633)}`,
+    `0a 00000001 10 ${MESSAGE_ID} ${'05'.repeat(32)} 0000000000000000 00014001 ${'00'.repeat(81_921)}`,
     'body too long',
   ],
   [
