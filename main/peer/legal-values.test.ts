@@ -15,6 +15,7 @@ import {
   VOTERS_MAX,
 } from '../../shared/model.ts';
 import { invitePeople } from '../../shared/invites/people.ts';
+import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
 import { ADDRESSES_MAX } from '../../shared/protocol/membership/addresses.ts';
 import { pendingReadsOf } from '../../shared/protocol/pending-reads.ts';
@@ -79,7 +80,6 @@ import {
   type Hello,
   helloFrame,
   refuseFrame,
-  VERSIONS,
 } from './network/connection/handshake.ts';
 import { CREDENTIALS_BYTES_MAX, UNAUTHENTICATED_FRAME_BYTES_MAX } from './network/limits.ts';
 import { envelopeCapacity } from './sealing/envelope.ts';
@@ -155,7 +155,7 @@ type Values = ReturnType<typeof valuesOf>;
 function helloOf({ member, time }: Values): Hello {
   return {
     ...member,
-    versions: VERSIONS,
+    protocol: PROTOCOL,
     features: U32_MAX,
     groupId: group.id,
     promised: epoch,
@@ -185,6 +185,7 @@ function letterOf({ member, other, seq, time }: Values): Letter {
     messages: [],
     fork: bytes(EVIDENCE_BYTES_MAX),
     welcome: null,
+    protocol: PROTOCOL,
   };
 }
 
@@ -195,7 +196,7 @@ function joinRequestOf({ admission, member, message, time }: Values): JoinReques
     isLearner: true,
     greetings: [{ ...message, body: bytes(GREETINGS_BYTES_MAX - framedLength(0)) }],
     pushedAt: time,
-    features: U32_MAX,
+    protocol: PROTOCOL,
   };
 }
 
