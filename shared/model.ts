@@ -453,13 +453,7 @@ export interface PeerError {
   /** Why the address in the message could not be used. */
   readonly joinFailure?: JoinFailureCause;
   /** How this peer's invite request has ended. */
-  readonly requestFailure?:
-    | 'declined'
-    | 'unanswered'
-    | 'closed'
-    | 'busy'
-    | 'unreachable'
-    | 'older-app';
+  readonly requestFailure?: 'declined' | 'unanswered' | 'closed' | 'busy' | 'unreachable';
   /** On a version mismatch, which side needs an update. */
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */

@@ -1,6 +1,5 @@
 /** Who gets a vote, who succeeds a leaving voter, and who may take over a stalled group. */
 import { describe, expect, test } from 'vitest';
-import { OWN_FEATURES } from './features.ts';
 import { APP_FOUNDER_ID } from './model.ts';
 import { mayGetVote, soleVoterOf, stallOf, successorOf } from './succession.ts';
 import { DAY_MS } from './util/durations.ts';
@@ -118,14 +117,7 @@ describe('the successor', () => {
     ['is the own new device', { phone }, {}, true, 'phone'],
     ['is no own device that leaves too', { phone }, {}, false, 'ben'],
     ['is no device that seems lost', { phone }, { phone: 8 }, true, 'ben'],
-    [
-      'is rather a computer',
-      { laptop: { ...laptop, features: OWN_FEATURES } },
-      {},
-      false,
-      'laptop',
-    ],
-    ['is no older app', { laptop }, {}, false, 'ben'],
+    ['is rather a computer', { laptop }, {}, false, 'laptop'],
   ])('%s', (_, ...[changes, days, personStays, successor]) => {
     expect(
       successorOf(club('ada', changes), silentFor(days), { personStays, appointedAt: () => 0 }),

@@ -2,7 +2,6 @@
  * Where a group's vote may go: who gets one, whom a leaving sole voter names, when a group has stalled, and who may then take over.
  * stance.ts decides what a peer does unasked. Nothing here forks: time leads only to an offer.
  */
-import { FEATURE, hasFeature } from './features.ts';
 import {
   APP_FOUNDER_ID,
   isCurrentMember,
@@ -82,13 +81,12 @@ export function successorOf(
   { appointedAt, personStays }: Departure,
 ): PeerKey | null {
   const isOwn = (device: MemberDevice): boolean => personKeyOf(device) === personKeyOf(status);
-  // The most important first. A page always has its site's newest version.
+  // The most important first.
   const merits: readonly ((device: MemberDevice) => boolean | number)[] = [
     (device) =>
       Math.min(silenceOf(status, observed, device), observed.now - appointedAt(device.key)) <
       ADMINS_GONE_AFTER_MS,
     (device) => actsAsAdmin(status, device),
-    ({ features = 0, learner }) => learner === true || hasFeature(features, FEATURE.succession),
     (device) => silenceOf(status, observed, device) < STALLED_AFTER_MS,
     isOwn,
     ({ learner }) => learner !== true,

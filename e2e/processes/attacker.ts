@@ -30,6 +30,7 @@ import {
 } from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
+import { PLAIN_TESTIMONY } from '../../shared/protocol/testing/entries.ts';
 import { decodeProtocolFrame, encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import type { Heartbeat, ProtocolFrame } from '../../shared/protocol/frames.ts';
 import {
@@ -228,7 +229,7 @@ export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolFrame {
     stamp: 0,
     intervalMs: 250,
     echo: null,
-    testimony: null,
+    testimony: PLAIN_TESTIMONY,
     ...change,
   };
 }

@@ -7,7 +7,8 @@ import { createIdentity, type Identity, sha256 } from '../../main/peer/keys/iden
 import { parseInvite } from '../../main/peer/keys/invite.ts';
 import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { FrameDecoder } from '../../main/peer/network/connection/frame-codec.ts';
-import { featureFrame, FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
+import { FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
+import { SUBPROTOCOL, subprotocolFrame } from '../../main/peer/network/connection/subprotocol.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import type { Channel, Transport } from '../../main/peer/network/transport.ts';
@@ -16,7 +17,6 @@ import { chainHash } from '../../main/peer/record/verification.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { network } from '../../main/platform/network.ts';
 import { TlsTransport } from '../../main/platform/network/tls-transport.ts';
-import { FEATURE, OWN_FEATURES } from '../../shared/features.ts';
 import { decodeFileFrame, encodeFileFrame } from '../../shared/files/frames.ts';
 import { replicasBefore } from '../../shared/files/replica-placement.ts';
 import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
@@ -220,9 +220,7 @@ describe('with an old invite', () => {
     const links: RawPeer[] = [];
     for (const [i, identity] of names.entries()) {
       for (const run of runs) {
-        links.push(
-          await connectAttacker(run, { id: 20 + i, identity, hello: { features: OWN_FEATURES } }),
-        );
+        links.push(await connectAttacker(run, { id: 20 + i, identity }));
         void claimEverything(links.at(-1));
       }
     }
@@ -303,12 +301,12 @@ function namesBefore(digest: string, keys: readonly string[]): readonly Identity
 
 async function claimEverything(link: RawPeer): Promise<void> {
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
-    if (frame[0] !== FRAME.feature || frame[1] !== FEATURE.files) continue;
+    if (frame[0] !== FRAME.subprotocol || frame[1] !== SUBPROTOCOL.files) continue;
     const asked = decodeFileFrame(frame.subarray(2));
     if (asked?.kind !== 'find') continue;
     const { digest } = asked;
     const have = encodeFileFrame({ kind: 'have', digest, bitmap: new Uint8Array(2).fill(255) });
-    link.write(featureFrame(FEATURE.files, have));
+    link.write(subprotocolFrame(SUBPROTOCOL.files, have));
   }
 }
 

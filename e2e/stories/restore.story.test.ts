@@ -210,13 +210,13 @@ test.each([true, false])(
 );
 
 test.each([
-  ['this version', false],
-  ['an older app', true],
-])('a member’s fork by %s gives way to the admin’s', async (_, isOlder) => {
+  ['with a weight', false],
+  ['without a weight', true],
+])('a member’s fork %s gives way to the admin’s', async (_, isUnweighed) => {
   const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
   await group.kill();
   for (const id of [ADA, BEN]) {
-    if (isOlder && id === BEN) {
+    if (isUnweighed && id === BEN) {
       const { peer } = await startPeer(id, { data: group.dataOf(id), fork: { kind: 'create' } });
       await peer.close();
     }
@@ -232,7 +232,7 @@ test.each([
   expect(ada.all('gone-on')).toEqual([]);
   const { conflict, conflictWith, isSplit } = ada.status;
   expect({ conflict, conflictWith, isSplit }).toEqual(
-    isOlder ? { conflict: true, conflictWith: [ben.status.key], isSplit: true } : {},
+    isUnweighed ? { conflict: true, conflictWith: [ben.status.key], isSplit: true } : {},
   );
 
   ben.send({ cmd: 'come-along' });

@@ -24,7 +24,7 @@ import {
 } from '../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY, type RendererEvent } from '../../shared/ipc/contract.ts';
 import type { Args, RequestName, ResponseTo } from '../../shared/ipc/requests.ts';
-import type { Features, PeerError } from '../../shared/model.ts';
+import type { PeerError } from '../../shared/model.ts';
 import type { PushTarget } from '../../shared/push/subscription.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { err } from '../../shared/util/result.ts';
@@ -54,8 +54,6 @@ export interface Machine {
   readonly pushTarget: PushTarget | null;
   /** Gets the endpoint of each push that this machine sends. */
   readonly pushed: string[];
-  /** Those of this build if absent. */
-  readonly features?: Features;
   readonly overrides?: (isKilled: () => boolean) => Partial<PeerOptions>;
 }
 
@@ -203,7 +201,7 @@ export class App {
 
   readonly #openPeer: typeof openPeer = async (given, onEvent) => {
     if (this.#isKilled) return err({ code: 'DISK', message: 'killed', fatal: true });
-    const { features, host, isServed, kind, pushed } = this.#machine;
+    const { host, isServed, kind, pushed } = this.#machine;
     const self = { host, isKilled: () => this.#isKilled };
     let ownOrigin: string | null = null;
     const isGateway = (other: string, origin: string): boolean =>
@@ -212,7 +210,6 @@ export class App {
     const options: PeerOptions = {
       ...given,
       ...fakeServices(pushed, self.isKilled),
-      ...(features !== undefined && { features }),
       ...this.#machine.overrides?.(self.isKilled),
       mailbox: this.#mailbox,
       ...(kind === 'phone'

@@ -20,7 +20,7 @@ export type Action = {
     | { readonly kind: 'say-yes' }
     /** Writes more than a welcome can hold. */
     | { readonly kind: 'write-much' }
-    /** Forks without an offer, as a terminal or an older app can. */
+    /** Forks without an offer, as a terminal can. */
     | { readonly kind: 'go-on' }
     /** Writes a text that must ring every other member's phone. */
     | { readonly kind: 'ring' }

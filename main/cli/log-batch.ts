@@ -30,7 +30,6 @@ const LIST_NAMES = { style: 'look' } as const;
 type ControlMessage = Omit<DecodedMessage, 'payload'> & { readonly said: Payload };
 
 export function decodePendingMessages({ pending }: ControlLogBatch): readonly DecodedMessage[] {
-  if (pending === undefined) return [];
   const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({
     ...message,

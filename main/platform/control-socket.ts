@@ -46,8 +46,8 @@ export interface ControlLogBatch {
   readonly commit: Seq;
   /** In the log's packed encoding. */
   readonly entries: string;
-  /** The pending messages, see main/cli/log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
-  readonly pending?: string;
+  /** The pending messages, see main/cli/log-batch.ts. Only the batch that starts at 1 has any. */
+  readonly pending: string;
 }
 
 type ControlRequest = keyof ControlResponses;

@@ -1,5 +1,5 @@
 /**
- * The file transfer protocol: frames of the feature `files`.
+ * The file transfer protocol: frames of the subprotocol `files`.
  *
  *     FIND 1 · digest 32                                    asks which chunks a peer has
  *     HAVE 2 · digest 32 · chunk bitmap                     the reply; also sent when a file becomes complete or incomplete

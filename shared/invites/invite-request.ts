@@ -11,5 +11,5 @@ export const INVITE_REFUSALS = ['declined', 'unanswered', 'closed', 'busy'] as c
 
 export type InviteRefusal = (typeof INVITE_REFUSALS)[number];
 
-/** `unreachable`: no peer is at that address, or it has gone. `older-app`: the peer there does not know invite requests. */
-export type InviteRequestFailure = InviteRefusal | 'unreachable' | 'older-app';
+/** `unreachable`: no peer is at that address, or it has gone. */
+export type InviteRequestFailure = InviteRefusal | 'unreachable';

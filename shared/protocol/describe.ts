@@ -89,7 +89,7 @@ function describeDetails(frame: ProtocolFrame, nameOf: NameOf): string {
       const role = leader === null ? 'no leader' : `leader ${leader} ${state}`;
       const sync = synchronising === null ? '' : ` synchronising ${synchronising}`;
       const leaving = frame.leaving ? ' leaving' : '';
-      const { purpose = 'report', about } = frame.testimony ?? {};
+      const { purpose, about } = frame.testimony;
       const asks = purpose === 'report' ? '' : `, ${purpose} on ${about}`;
       return `${role}, ${describePosition(last)} final ${commitIndex}, hears ${hears.join(' ')}${sync}${leaving}${asks}`;
     }

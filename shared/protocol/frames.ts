@@ -59,7 +59,11 @@ export interface Heartbeat {
   readonly intervalMs: number;
   /** The receiver's last stamp and how long it was held before this frame; null before the first. */
   readonly echo: { readonly stamp: number; readonly heldMs: number } | null;
-  /** Null from an older app. */
+  readonly testimony: Testimony;
+}
+
+/** A heartbeat as its recipient keeps it. An untrusted peer's has no testimony (trust.ts). */
+export interface KeptHeartbeat extends Omit<Heartbeat, 'testimony'> {
   readonly testimony: Testimony | null;
 }
 
@@ -73,8 +77,7 @@ export interface Testimony {
   readonly silenceMs: number | null;
   /** How often the sender writes to its deputies while it leads, whatever interval it announces, milliseconds. */
   readonly deputyIntervalMs: number;
-  /** Null from an older app. */
-  readonly line: LineReport | null;
+  readonly line: LineReport;
 }
 
 /** The state of the sender's links (election/links.ts). Times are in milliseconds. */

@@ -3,7 +3,7 @@ import { VOTERS_MAX } from '../model.ts';
 import { ScriptedCluster } from '../sim/scripted.ts';
 import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
 import type { Heartbeat, ProtocolFrame } from './frames.ts';
-import { memberOf, messageOf } from './testing/entries.ts';
+import { memberOf, messageOf, PLAIN_TESTIMONY } from './testing/entries.ts';
 import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
 import { decodeProtocolFrame, encodeProtocolFrame } from './wire/codec.ts';
 import { expect, test } from 'vitest';
@@ -59,7 +59,7 @@ function heartbeatOf(change: Partial<Heartbeat>): Heartbeat {
     stamp: 0,
     intervalMs: 250,
     echo: null,
-    testimony: null,
+    testimony: PLAIN_TESTIMONY,
     ...change,
   };
 }

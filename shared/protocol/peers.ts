@@ -6,7 +6,7 @@ import type { TokenBucket } from '../util/token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { DelayEstimate } from './delay-estimate.ts';
 import { FailureDetector } from './election/failure-detector.ts';
-import type { Heartbeat, ProvisionalRun, Testimony } from './frames.ts';
+import type { KeptHeartbeat, ProvisionalRun, Testimony } from './frames.ts';
 import type { ConnectedPeer } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';
@@ -29,7 +29,7 @@ export class PeerState {
   hearsUs = true;
   /** The peer's history differs from this one's, so it does not count towards quorums. */
   diverged = false;
-  heartbeat: Heartbeat | null = null;
+  heartbeat: KeptHeartbeat | null = null;
   heartbeatAt = 0;
   nextHeartbeatAt = 0;
   /** A question, verdict or answer for the next heartbeat to the peer; null for an ordinary report. */

@@ -1,6 +1,6 @@
 /**
  * The part of a read receipt that covers messages without a sequence number. It is appended to a presence frame or a
- * letter, because older apps ignore trailing bytes.
+ * letter. A letter that waits on a relay may lack it.
  *
  *     count 1 · [author 4 · message 16]
  */

@@ -4,7 +4,7 @@
  * old invite therefore cannot lead, stall or split the group. All functions are read-only.
  */
 import { assertNever } from '../util/assert.ts';
-import type { Heartbeat, ProtocolFrame } from './frames.ts';
+import type { Heartbeat, KeptHeartbeat, ProtocolFrame } from './frames.ts';
 import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
@@ -113,7 +113,7 @@ function isAllowedUntrusted(frame: ProtocolFrame): boolean {
 }
 
 /** Strips the claims from an untrusted peer's heartbeat. It still shows liveness and which peers the sender hears. */
-export function withoutClaims(heartbeat: Heartbeat): Heartbeat {
+export function withoutClaims(heartbeat: Heartbeat): KeptHeartbeat {
   return {
     ...heartbeat,
     established: false,

@@ -45,7 +45,7 @@ test('weights rank forks whoever this log takes for an admin', () => {
   ]);
 });
 
-test('only an admin adds weight, and the forks of older apps count in full', () => {
+test('only an admin adds weight, and forks without a weight count in full', () => {
   const after = (weight, by) => weightAfter({ weight, forks: 3 }, by);
   expect([after(1, 'member'), after(1, 'admin'), after(null, 'member')]).toEqual([1, 2, 3]);
 });

@@ -4,7 +4,7 @@ import type { PeerKey, Seq } from '../model.ts';
 /** What a fork's signed roots say about its place among the others. Every peer reads them alike, whatever its log holds. */
 export interface ForkOrder<Fork> {
   readonly descends: (fork: Fork, from: Fork) => boolean;
-  /** How many forks of its lineage an admin has made. Null if it doesn't say: an older app has made it, or its group has typed ids. */
+  /** How many forks of its lineage an admin has made. Null if it doesn't say, as with typed ids, and in some stored forks. */
   readonly weightOf: (fork: Fork) => number | null;
   readonly hasLowerId: (fork: Fork, other: Fork) => boolean;
 }
@@ -36,7 +36,7 @@ function areWeighed<Fork>(a: Fork, b: Fork, { weightOf }: ForkOrder<Fork>): bool
 /** How an announced fork compares with this peer's own, if neither descends from the other. */
 export type Rivalry = { readonly kind: 'weighed'; readonly prevails: boolean } | UnweighedRivalry;
 
-/** One of the two has no weight, so each side ranks them by its own log, as older apps do. */
+/** One of the two has no weight, so each side ranks them by its own log. */
 interface UnweighedRivalry {
   readonly kind: 'unweighed';
   readonly hasLowerId: boolean;

@@ -1,5 +1,4 @@
-/** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. Dan has an older app. */
-import { OWN_FEATURES } from '../features.ts';
+/** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. */
 import { HEALTHY } from './recovery.ts';
 import { reactionToRefusal, stanceOf } from './stance.ts';
 import { DAY_MS } from '../util/durations.ts';
@@ -17,7 +16,6 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }
     key,
     voter: voters.includes(key),
     admin: key === 'ada',
-    features: key === 'dan' ? 0 : OWN_FEATURES,
     excluded: changes.isExcludedBySelf?.(key),
   }));
   const { abstains, action, awaited, commitLimit, doubt, hold, splitFrom } = stanceOf({
@@ -176,9 +174,8 @@ test.each([
     'forking, up to 9, follow',
   ],
   ['a lighter rival', weighed(false, 'cleo'), ''],
-  ['… in which an older app is', weighed(false, 'cleo', 'dan'), 'split from dan'],
   [
-    'a worse rival that an older app has made',
+    'a worse rival without a weight',
     forked({ rivalry: UNWEIGHED, heardIn: ['cleo'] }),
     'split from cleo',
   ],

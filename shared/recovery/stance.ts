@@ -3,7 +3,6 @@
  * from the stored `Recovery`, observations and the time alone. main/peer/succession/ gathers those before each turn of the replica, and
  * carries the stance out.
  */
-import { FEATURE, membersWithout } from '../features.ts';
 import {
   type ForkAnnouncement,
   type ForkReaction,
@@ -90,7 +89,7 @@ export interface Stance {
   readonly challenges: boolean;
   /** The attesters that are not connected. */
   readonly unmet: readonly PeerKey[];
-  /** The members in a fork that this peer won't follow, and that they may never leave because an older app is involved (R3). */
+  /** The members in a fork that this peer won't follow, and that they may never leave because one of the two has no weight (R3). */
   readonly splitFrom: readonly PeerKey[];
   /** The highest seq that may become final, because the fork to be followed replaces the later ones. */
   readonly commitLimit: Seq;
@@ -224,14 +223,10 @@ function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerS
 }
 
 function splitBy(fork: SeenFork, status: PeerStatus): readonly PeerKey[] {
-  if (prevails(fork, status)) return [];
-  const judgeByLog =
-    fork.rivalry?.kind === 'weighed'
-      ? membersWithout(FEATURE.forkWeights, status.members)
-      : status.members.filter(isCurrentMember);
-  return judgeByLog.flatMap(({ key }) =>
-    fork.heardIn.includes(key) && !isConnected(status, key) ? key : [],
-  );
+  if (fork.rivalry?.kind === 'weighed' || prevails(fork, status)) return [];
+  return status.members
+    .filter(isCurrentMember)
+    .flatMap(({ key }) => (fork.heardIn.includes(key) && !isConnected(status, key) ? key : []));
 }
 
 function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {

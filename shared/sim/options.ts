@@ -115,7 +115,7 @@ export interface SimOptions {
   readonly steps: number;
   readonly config: ProtocolConfig;
   /**
-   * Half of the hosts have no leadership delay, whatever the others use, because released versions differ in this (E17).
+   * Half of the hosts have no leadership delay, whatever the others use, because each peer has its own `--lead-after-ms` (E17).
    */
   readonly mixed: boolean;
   /** Hosts that may join in addition to the initial ones. */

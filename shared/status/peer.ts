@@ -69,7 +69,7 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly conflict?: true;
   /** Those members' devices. */
   readonly conflictWith?: readonly PeerKey[];
-  /** They are all in a rival fork, and an older app may keep them there. This peer has no entries to give up for them. */
+  /** They are all in a rival fork, and may stay there because one of the two forks has no weight. This peer has no entries to give up for them. */
   readonly isSplit?: true;
   /** This peer has just given up its own order for the group's. */
   readonly isRepaired?: true;

@@ -14,7 +14,6 @@ import {
 } from '../../../main/peer/network/connection/frame-codec.ts';
 import {
   credentialsFrame,
-  featureFrame,
   FRAME,
   helloFrame,
   type Hello,
@@ -25,6 +24,7 @@ import {
   refuseFrame,
   CONFIRM_FRAME,
 } from '../../../main/peer/network/connection/handshake.ts';
+import { subprotocolFrame } from '../../../main/peer/network/connection/subprotocol.ts';
 import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { admissionFromBearerInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
@@ -132,7 +132,7 @@ export function damagedFrames(): (random: Random) => FuzzInput {
   const valid: FuzzInput[] = [
     [knock, refusal],
     handshake,
-    [...handshake, ...passed, featureFrame(3, Buffer.from('a piece'))],
+    [...handshake, ...passed, subprotocolFrame(3, Buffer.from('a piece'))],
     ...others.map((other) => [knock, helloBytes, proof, credentialsFrame(other)]),
   ];
   for (let at = 0; at < messages.length; at += MESSAGES) {
@@ -211,8 +211,8 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
         told.push(message);
         assertInvariant(isSigned, 'a message counts before the proof');
       },
-      handleFeatureFrame: (_connection, _feature, content) => {
-        assertInvariant(isSigned, 'a frame of a feature counts before the proof');
+      handleSubprotocolFrame: (_connection, _subprotocol, content) => {
+        assertInvariant(isSigned, 'a frame of a subprotocol counts before the proof');
         return content.length > 0;
       },
       onEphemeral: (_connection, ephemeral) => {

@@ -1,5 +1,4 @@
 /** Runs a plan's faults and a few drawn ones on laptops whose windows stay open. Everybody writes at once, and again after a while. */
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { assertNever, must } from '../../../shared/util/assert.ts';
@@ -30,7 +29,6 @@ const MAIL_MS = 20_000;
 const ANSWER_MS = 1_000;
 const DRAWN_ROUNDS = 2;
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'];
-const OLDER_FEATURES = OWN_FEATURES & ~(1 << FEATURE.storageReceipts);
 
 interface FaultRun {
   readonly seed: number;
@@ -214,17 +212,13 @@ class OpenGroup {
   }
 
   #open(device: Device): App {
-    const app = new App({ ...device, ...(this.#isOlder(device) && { features: OLDER_FEATURES }) });
+    const app = new App(device);
     const close = openWindow(app, (screen) => {
       device.screen = screen.phase.kind === 'open' ? screen : null;
       this.#checker.checkWindow(device, screen);
     });
     this.#closeWindow.set(device, close);
     return (device.app = app);
-  }
-
-  #isOlder(device: Device): boolean {
-    return this.#isTarget(device, this.#plan.older ?? []);
   }
 
   async #stop(device: Device, how: 'crash' | 'quit'): Promise<void> {
@@ -269,12 +263,9 @@ class OpenGroup {
       const panel = must(panels.get(device), 'the window has a status');
       checker.checkFinality(device, panel, message);
       const hasCompany = running.some(
-        (other) =>
-          other !== device &&
-          checker.canConnect(device, other) &&
-          (panel.kind === 'led' || !this.#isOlder(other)),
+        (other) => other !== device && checker.canConnect(device, other),
       );
-      if (hasCompany && !this.#isOlder(device)) checker.checkTickIsShown(device, message);
+      if (hasCompany) checker.checkTickIsShown(device, message);
     }
     if (this.#plan.works !== 'anywhere') return;
     await advance(MAIL_MS);

@@ -22,8 +22,6 @@ export interface Plan {
   readonly hasMailbox?: true;
   /** The laptops meet in an office, and also move between networks. */
   readonly works?: 'locally' | 'anywhere';
-  /** The devices whose apps send no storage receipts, like the released ones. */
-  readonly older?: readonly number[];
   readonly faults: readonly Fault[];
 }
 
@@ -66,7 +64,6 @@ export const GROUPS: Readonly<Record<string, Plan>> = {
       RETURN,
     ],
   },
-  older: { size: 2, hasTypedIds: true, older: [1], faults: [...LOST_WRITES, ...LEADER_ALONE] },
 };
 
 /** See mutants.ts. */

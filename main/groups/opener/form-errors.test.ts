@@ -30,7 +30,6 @@ function brokenLink(link: string): PeerError {
 test.each([
   [fatal('PORT_IN_USE'), bySeed, 'port', '6001'],
   [fatal('ID_TAKEN'), bySeed, 'id', 'number 5'],
-  [{ ...fatal('NOT_INVITED'), requestFailure: 'older-app' }, bySeed, 'seed', 'too old'],
   [fatal('NOT_INVITED'), byCode, 'code', 'code is wrong'],
   [fatal('NOT_INVITED'), { ...byCode, mayLackPort: true }, 'code', 'not end in :6001'],
   [fatal('INVITE_USED'), byCode, 'code', 'joined with this code'],

@@ -281,7 +281,7 @@ export class AdmissionControl {
 
   /**
    * Decides a join request from the mailbox, whose signatures the caller has verified. Returns the timestamp for the admission
-   * record. Released apps void an admission that is dated after the invite's expiry, so a request within the grace period is
+   * record. The roster voids an admission that is dated after the invite's expiry, so a request within the grace period is
    * backdated to the expiry.
    */
   authoriseByMail(

@@ -7,7 +7,7 @@ import type { Refusal } from '../network/connections.ts';
 export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
 
 /**
- * The refusal that a browser gets if an admin has forbidden browsers. Its code is NOT_INVITED, which older apps know. The evidence is an
+ * The refusal that a browser gets if an admin has forbidden browsers. Its code is NOT_INVITED. The evidence is an
  * unsigned marker, so the refused peer reports the ban but does not treat it as fatal.
  */
 export const BROWSERS_FORBIDDEN_REFUSAL: Refusal = {

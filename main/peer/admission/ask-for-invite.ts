@@ -15,8 +15,6 @@ const FAILURE_MESSAGES: Readonly<Record<InviteRequestFailure, string>> = {
   busy: 'That peer has too many requests. Ask again in a minute.',
   unreachable:
     'The peer at that address does not answer any more. Check that it runs, and ask again.',
-  'older-app':
-    'That peer is an older Lockstep, which takes no requests. Join with an invite link or a code of a member.',
 };
 
 /** Asks at each place in turn, until a member has seen the request. Open the peer with the link and `isInviteRequested`. */

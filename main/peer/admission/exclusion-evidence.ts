@@ -10,7 +10,7 @@ export const VOUCHERS_MAX = 32;
 export interface ExclusionEvidence {
   /** The signed removal or retirement. */
   readonly message: Message;
-  /** The admissions and appointments that a shorter log needs to accept it (`Roster.exclusionProofFor`). Older apps read only the admissions. */
+  /** The admissions and appointments that a shorter log needs to accept it (`Roster.exclusionProofFor`). */
   readonly vouchers?: readonly Message[];
   /** Whether the sender has committed it. */
   readonly isFinal: boolean;
@@ -20,7 +20,6 @@ export function encodeExclusionEvidence(evidence: ExclusionEvidence): Uint8Array
   const { isFinal, message, vouchers = [] } = evidence;
   const w = new ByteWriter();
   writeMessages(w, [message, ...vouchers]);
-  // Older apps ignore this byte.
   if (isFinal) w.u8(1);
   return w.take();
 }

@@ -51,7 +51,7 @@ export class ForkEvidence {
   isByMember(by: PeerKey, evidence: Uint8Array): boolean {
     const r = new ByteReader(evidence);
     readRoots(r);
-    // Older apps send the roots alone.
+    // The roots may come alone, see `encode`.
     const credentials = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
     return this.#admissions.wouldAdmit(by, credentials?.ok ? credentials.value : null);
   }

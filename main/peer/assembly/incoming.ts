@@ -1,5 +1,4 @@
 /** Routes the events of a peer's connections to its components, and validates protocol frames before the replica sees them. */
-import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { type Heartbeat, messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
@@ -7,7 +6,8 @@ import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
-import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
+import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
+import type { ConnectionRefused, SubprotocolFrameHandler } from '../network/connections.ts';
 import { RESTORE_REQUEST } from '../services/void-erasures.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Startup } from './startup.ts';
@@ -36,12 +36,12 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       deps.recovery.dispatch({ kind: 'met', by: peer.key });
       onlinePeers.onConnected(peer, features);
       files.onConnected(peer);
-      recentExchange.onConnected(peer, features);
+      recentExchange.onConnected(peer);
       runner.queueAndSchedule({ kind: 'connected', peer });
       clockMonitor.sendTime(peer.id);
       deps.readReceipts.onConnected(peer.id);
       deps.voidErasures.onConnected(peer.id);
-      deps.storageReceipts.onConnected(peer, features);
+      deps.storageReceipts.onConnected(peer);
     },
     onDisconnected: (peer, refused) => {
       const key = onlinePeers.onDisconnected(peer);
@@ -59,17 +59,20 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     onProtocolFrame: (from, frame, key) => onProtocolFrame(deps, from, key, frame),
     onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
     onRefused: (refused) => onRefused(deps, refused),
-    frames: new Map<number, FeatureFrameHandler>([
+    frames: new Map<number, SubprotocolFrameHandler>([
       [
-        FEATURE.files,
+        SUBPROTOCOL.files,
         (from, content) => {
           deps.reach.wake();
           return files.handleFrame(from, content);
         },
       ],
-      [FEATURE.recent, recentExchange.handleFrame],
-      [FEATURE.storageReceipts, deps.storageReceipts.handleFrame],
-      [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
+      [SUBPROTOCOL.recent, recentExchange.handleFrame],
+      [SUBPROTOCOL.storageReceipts, deps.storageReceipts.handleFrame],
+      [
+        SUBPROTOCOL.compactEntries,
+        (from, content, key) => onCompactEntries(deps, from, key, content),
+      ],
     ]),
     onStatusChange: () => status.invalidate(),
   };
@@ -92,7 +95,6 @@ function onProtocolFrame(
   if (deps.stance.refusesFrame(key, frame)) return;
   if (frame.kind === 'join' && !deps.succession.mayGetVote(key)) return;
   if (frame.kind === 'heartbeat') compareHistories(deps, from, key, frame);
-  deps.storageReceipts.onProtocolFrame(from, key, frame);
   const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
   if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
   const verified = isKnownNeverToHaveVoted

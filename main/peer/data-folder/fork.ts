@@ -138,8 +138,8 @@ export async function cutAfter(
 }
 
 /**
- * The group that results from a fork after the commit index, signed with `privateKey`. Older apps that are in a fork follow another one
- * only if its id is lower. So this tries nonces, and takes the highest of several lower ids, which leaves room for later forks.
+ * The group that results from a fork after the commit index, signed with `privateKey`. Where weights don't decide, the lower id
+ * prevails, and a fork must prevail wherever its parent does. So this tries nonces, and takes the highest of several lower ids, which leaves room for later forks.
  */
 function createFork(
   currentGroup: GroupIdentity,

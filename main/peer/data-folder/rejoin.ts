@@ -23,16 +23,17 @@ export interface Rollback {
   readonly keepsId: boolean;
 }
 
-/** Marks a stopped peer's folder, or gives it a new id. The stored promise is raised too, because older apps compare promises regardless of the id. */
+/** Gives a stopped peer a new id, or else marks its folder and raises the stored promise. */
 export async function rejoin(
   { metadata, store }: { readonly metadata: MetadataStore; readonly store: LogStore },
   ownPromise: Epoch,
   { keepsId, promised }: Rollback,
 ): Promise<void> {
+  if (!keepsId) return metadata.update({ selfId: randomJoinerId() });
   // This comes first, so that a crash can't pair the old vote with the new promise.
-  await metadata.update(keepsId ? { stale: 'restored' } : { selfId: randomJoinerId() });
-  // Any member can tell an old copy what it is, but only a voter can cost a peer its id.
-  const isPlausible = !keepsId || (promised?.number ?? 0) <= UNTRUSTED_EPOCH_MAX;
+  await metadata.update({ stale: 'restored' });
+  // Any member can tell an old copy what it is.
+  const isPlausible = (promised?.number ?? 0) <= UNTRUSTED_EPOCH_MAX;
   const epoch = promiseAfterRefusal(ownPromise, isPlausible ? promised : null);
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

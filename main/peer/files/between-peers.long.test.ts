@@ -51,8 +51,8 @@ function filesOf(id: number, quota?: DiskQuota, life = { isClosingOrFailed: fals
   };
   const links = {
     sendFrame,
-    sendFrameAndWait: async (to: number, feature: number, content: Uint8Array) => {
-      sendFrame(to, feature, content);
+    sendFrameAndWait: async (to: number, subprotocol: number, content: Uint8Array) => {
+      sendFrame(to, subprotocol, content);
       return true;
     },
     ping: () => Promise.resolve(1),
@@ -310,14 +310,6 @@ describe('holders of a file', () => {
       holders: [keyOf(2)],
       isUndelivered: false,
     });
-  });
-
-  test('an older app, which does not announce files, is asked after its download', async () => {
-    const [ada] = [await start(1), await start(2)];
-    isLost = (from, { kind }) =>
-      from === 2 && kind === 'have' && frames.filter((one) => one.frame.kind === 'have').length < 3;
-    const { id } = await send(1, 1_000);
-    await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([keyOf(2)]), patient);
   });
 
   test('a learner serves its file, but never counts as a copy', async () => {

@@ -2,7 +2,6 @@
  * Runs the file transfer protocol (shared/files/frames.ts) for one group: routes frames to downloads, uploads and
  * copy checks.
  */
-import { FEATURE } from '../../../shared/features.ts';
 import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import {
   bitmapCount,
@@ -12,9 +11,9 @@ import {
 } from '../../../shared/files/frames.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import { Alarm } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { ConnectionManager } from '../network/connection-manager.ts';
+import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import type { BlobStore } from './blob-store.ts';
 import { Download } from './download.ts';
 import { FindResponder } from './find-responder.ts';
@@ -25,8 +24,6 @@ import { Uploader } from './upload.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
-/** Older apps don't announce a finished download, so this peer sends FIND this long after its last PART of an undelivered file. */
-const DELIVERY_CHECK_MS = 3_000;
 
 export interface FileExchangeDeps {
   readonly guard: Guard;
@@ -45,8 +42,6 @@ export interface FileExchangeDeps {
   readonly onProgress: (digest: string) => void;
   /** Called when a member reports whether it has the complete file. */
   readonly onHolderReport: (digest: string, key: PeerKey, hasAll: boolean) => void;
-  /** Whether this user sent the file, and no other member is known to have it. */
-  readonly isUndelivered: (digest: string) => boolean;
   /** Called after each PART. `failure` says why it was not stored: the disk is full, or the file was just deleted. */
   readonly onPartResult: (digest: string, failure: string | null) => void;
 }
@@ -63,12 +58,6 @@ export class FileExchange {
   readonly #flowControl = new DownloadFlowControl({
     ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
     onRoom: () => this.#fillWindows(),
-  });
-  readonly #uploadedUndelivered = new Set<string>();
-  readonly #deliveryCheck = new Alarm(() => {
-    for (const digest of this.#uploadedUndelivered)
-      if (this.#deps.isUndelivered(digest)) this.find(digest);
-    this.#uploadedUndelivered.clear();
   });
 
   constructor(deps: FileExchangeDeps) {
@@ -193,25 +182,19 @@ export class FileExchange {
   close(): void {
     this.#copyCheck.end();
     this.#findResponder.close();
-    this.#deliveryCheck.clear();
     this.#peers.clear();
     this.#downloads.clear();
     this.#withSources = [];
   }
 
   #send(to: PeerId, frame: FileFrame): void {
-    this.#deps.connections()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
+    this.#deps.connections()?.sendFrame(to, SUBPROTOCOL.files, encodeFileFrame(frame));
   }
 
   /** Sends a PART with backpressure. False if the connection is gone. */
   async #sendPart(to: PeerId, frame: FileFrame): Promise<boolean> {
-    if (this.#peers.has(to) && this.#deps.isUndelivered(frame.digest)) {
-      this.#uploadedUndelivered.add(frame.digest);
-      this.#deliveryCheck.clear();
-      this.#deliveryCheck.within(DELIVERY_CHECK_MS);
-    }
     const connections = this.#deps.connections();
-    return connections?.sendFrameAndWait(to, FEATURE.files, encodeFileFrame(frame)) ?? false;
+    return connections?.sendFrameAndWait(to, SUBPROTOCOL.files, encodeFileFrame(frame)) ?? false;
   }
 
   /** Handles a frame. False if it is malformed, or the peer floods. */

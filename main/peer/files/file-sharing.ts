@@ -207,7 +207,6 @@ export class FileSharing implements QuotaTenant {
         const isFirstDelivery = hasAll && isOtherPerson && holders.markDelivered(digest);
         if (hasChanged || isFirstDelivery) this.#changes.add(digest, 'holders');
       },
-      isUndelivered: (digest) => holders.undelivered.has(digest),
       onPartResult: (digest, failure) =>
         this.#deps.guard(() => this.#onPartStored(digest, failure)),
     });

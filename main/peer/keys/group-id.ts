@@ -100,7 +100,7 @@ export function isInvitedGroup(
   return bytesEqual(group.id, id) || (bytesEqual(group.origin, origin) && hasHadId(group, id));
 }
 
-/** Above every count of tries, and so above the nonces of older apps. */
+/** Above every count of tries, and so above the nonce of every fork without a weight. */
 const WEIGHT_UNIT = 2_048;
 
 /** A fork's nonce carries its weight, and the count of tries for a suitable id (data-folder/fork.ts). */

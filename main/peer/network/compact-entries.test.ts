@@ -1,4 +1,3 @@
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import type { Entries } from '../../../shared/protocol/frames.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
@@ -102,14 +101,11 @@ test('so does one with a single entry, with the longest text, or with more than 
   }
 });
 
-test('so does an ACCEPT, which only a peer with the later feature gets in this encoding', () => {
+test('so does an ACCEPT', () => {
   const { commitIndex, entries, prev } = conversation(new Random(1), 10);
   const accept = { kind: 'accept', epoch: prev.epoch, commitIndex, entries, prev } as const;
   expect(plain(expand(encodeCompactEntries(accept)))).toBe(plain(accept));
-  const earlier = OWN_FEATURES & ~(1 << FEATURE.compactAccepts);
-  expect(travelsCompactly(accept, OWN_FEATURES)).toBe(true);
-  expect(travelsCompactly(accept, earlier)).toBe(false);
-  expect(travelsCompactly(conversation(new Random(1), 10), earlier)).toBe(true);
+  expect(travelsCompactly(accept)).toBe(true);
 });
 
 test('texts take at most 0.6 of their bytes, pasted or typed one by one', () => {

@@ -11,8 +11,7 @@
  *
  * The last entry is in full. The receiver checks its hash against the derived chain, which verifies the entries before it.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { type Features, TIME_MAX } from '../../../shared/model.ts';
+import { TIME_MAX } from '../../../shared/model.ts';
 import type { Accept, Entries, ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import {
   bytesEqual,
@@ -49,11 +48,8 @@ function isEntryBatch(frame: ProtocolFrame): frame is EntryBatch {
   return frame.kind === 'entries' || frame.kind === 'accept';
 }
 
-/** Whether this frame goes in the compact encoding to a peer with these features. */
-export function travelsCompactly(frame: ProtocolFrame, features: Features): frame is EntryBatch {
-  if (!isEntryBatch(frame) || frame.entries.length < ENTRIES_MIN) return false;
-  const feature = frame.kind === 'accept' ? FEATURE.compactAccepts : FEATURE.compactEntries;
-  return hasFeature(features, feature);
+export function travelsCompactly(frame: ProtocolFrame): frame is EntryBatch {
+  return isEntryBatch(frame) && frame.entries.length >= ENTRIES_MIN;
 }
 
 const IN_FULL = 0x80;

@@ -32,7 +32,6 @@ import {
   SEND_BUFFER_BYTES_MAX,
   IDLE_TIMEOUT_MS,
   CONCURRENT_HANDSHAKES_PER_SOURCE,
-  UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from './limits.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import type { Transport } from './transport.ts';
@@ -287,7 +286,7 @@ describe('a client that knows the group id', () => {
   });
 });
 
-test('long evidence in a refusal is sent only to peers that support it', async () => {
+test('a refusal carries long evidence before its sender has identified itself', async () => {
   const evidence = secureRandomBytes(10_000);
   const judge = () => Promise.resolve({ code: 'INVITE_USED', message: 'why', evidence } as const);
   const a = await listening({ id: 1, firstEntryHash: secureRandomBytes(32), judge });
@@ -295,11 +294,6 @@ test('long evidence in a refusal is sent only to peers that support it', async (
   joiner.links.addSeed(a.address);
   await joiner.until(() => joiner.count('refused') > 0, 'refused');
   expect(joiner.refusal()).toMatchObject({ code: 'INVITE_USED', evidence });
-  const older = await raw(a, { id: 3 });
-  await older.introduce();
-  const frame = await older.next();
-  expect(frame?.length).toBeLessThan(UNAUTHENTICATED_FRAME_BYTES_MAX);
-  expect(frame?.[0]).toBe(FRAME.refuse);
 });
 
 describe('an authenticated peer', () => {

@@ -3,13 +3,8 @@
  * the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first is kept for as long as it answers
  * pings. The manager never interprets protocol frames.
  */
-import { asStopped, FEATURE, hasFeature } from '../../../shared/features.ts';
-import {
-  type Features,
-  type PeerInfo,
-  MEMBER_NAME_LENGTH_MAX,
-  type PeerError,
-} from '../../../shared/model.ts';
+import { asStopped } from '../../../shared/features.ts';
+import { type PeerInfo, MEMBER_NAME_LENGTH_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -34,12 +29,12 @@ import { Connection, type ConnectionOwner, type ConnectionEnd } from './connecti
 import { FRAME_HEADER_BYTES, writeFrameHeader } from './connection/frame-codec.ts';
 import {
   badFrame,
-  featureFrame,
   type Hello,
   JOINING_REFUSAL,
   type HandshakeSide,
   protocolRefusal,
 } from './connection/handshake.ts';
+import { SUBPROTOCOL, subprotocolFrame } from './connection/subprotocol.ts';
 import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
 import {
   INDIRECT_PROBE_MS,
@@ -101,7 +96,7 @@ export class ConnectionManager {
   #detachFromPages: (() => void) | undefined;
   #idleCheckedAt = 0;
   #closing: Promise<void> | null = null;
-  readonly #encodedFrames: { frame: ProtocolFrame; isCompact: boolean; bytes: Uint8Array }[] = [];
+  readonly #encodedFrames: { frame: ProtocolFrame; bytes: Uint8Array }[] = [];
   #nextCacheSlot = 0;
 
   constructor(deps: ConnectionManagerDeps, transport: Transport) {
@@ -145,8 +140,8 @@ export class ConnectionManager {
       },
       handleRelaySegment: ({ hello }, payload) =>
         hello !== null && this.#relay.receive(hello.id, payload),
-      handleFeatureFrame: ({ hello }, feature, content) => {
-        const handler = deps.frames.get(feature);
+      handleSubprotocolFrame: ({ hello }, subprotocol, content) => {
+        const handler = deps.frames.get(subprotocol);
         return hello === null || handler === undefined || handler(hello.id, content, hello.key);
       },
       throttle: (connection, traffic) => this.#throttle(connection, traffic),
@@ -185,7 +180,7 @@ export class ConnectionManager {
    */
   send(to: PeerId, frame: ProtocolFrame): void {
     const connection = this.#established.get(to)?.connection;
-    connection?.send(this.#bytesOf(frame, connection.features));
+    connection?.send(this.#bytesOf(frame));
     // A FETCH is flushed at once, so that the other peer prepares the next batch while this peer still applies the last one.
     // So is a heartbeat: one that announces a burst must not share a TLS record with it.
     if (frame.kind === 'fetch' || frame.kind === 'heartbeat') connection?.flush();
@@ -196,23 +191,18 @@ export class ConnectionManager {
     return this.#established.get(peer)?.connection.hasNewBytes() === true;
   }
 
-  /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
-  sendFrame(to: PeerId, feature: number, content: Uint8Array): void {
-    this.#connectionWithFeature(feature, to)?.send(featureFrame(feature, content));
+  /** Like {@link send}, for a subprotocol's frame. */
+  sendFrame(to: PeerId, subprotocol: number, content: Uint8Array): void {
+    this.#established.get(to)?.connection.send(subprotocolFrame(subprotocol, content));
   }
 
   /**
    * Like {@link sendFrame}, with backpressure for bulk data: resolves when the frame is flushed to the OS. False if it
    * was dropped.
    */
-  sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
-    const connection = this.#connectionWithFeature(feature, to);
-    return connection?.sendFrameAndWait(feature, content) ?? Promise.resolve(false);
-  }
-
-  #connectionWithFeature(feature: number, peer: PeerId): Connection | null {
-    const connection = this.#established.get(peer)?.connection;
-    return connection !== undefined && hasFeature(connection.features, feature) ? connection : null;
+  sendFrameAndWait(to: PeerId, subprotocol: number, content: Uint8Array): Promise<boolean> {
+    const connection = this.#established.get(to)?.connection;
+    return connection?.sendFrameAndWait(subprotocol, content) ?? Promise.resolve(false);
   }
 
   /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
@@ -286,14 +276,12 @@ export class ConnectionManager {
   }
 
   /** Encodes a frame once for all its recipients. The cache holds several, because a few frames may go to one peer before the next. */
-  #bytesOf(frame: ProtocolFrame, features: Features): Uint8Array {
-    const isCompact = travelsCompactly(frame, features);
-    for (const cached of this.#encodedFrames)
-      if (cached.frame === frame && cached.isCompact === isCompact) return cached.bytes;
-    const bytes = isCompact
-      ? featureFrame(FEATURE.compactEntries, encodeCompactEntries(frame))
+  #bytesOf(frame: ProtocolFrame): Uint8Array {
+    for (const cached of this.#encodedFrames) if (cached.frame === frame) return cached.bytes;
+    const bytes = travelsCompactly(frame)
+      ? subprotocolFrame(SUBPROTOCOL.compactEntries, encodeCompactEntries(frame))
       : writeFrameHeader(encodeProtocolFrame(frame, FRAME_HEADER_BYTES));
-    this.#encodedFrames[this.#nextCacheSlot] = { frame, isCompact, bytes };
+    this.#encodedFrames[this.#nextCacheSlot] = { frame, bytes };
     this.#nextCacheSlot = (this.#nextCacheSlot + 1) % ENCODED_CACHE_SIZE;
     return bytes;
   }

@@ -50,7 +50,6 @@ export interface TestPeerOptions {
   readonly isStranger?: boolean;
   readonly mayReach?: boolean;
   readonly firstEntryHash?: Uint8Array;
-  readonly features?: ConnectionManagerDeps['features'];
   readonly frames?: ConnectionManagerDeps['frames'];
   readonly dialOverrides?: ReadonlyMap<PeerId, string>;
 }
@@ -114,7 +113,7 @@ export class TestPeer {
         onDhtReachability: () => undefined,
       },
       protocol: PROTOCOL,
-      features: options.features ?? OWN_FEATURES,
+      features: OWN_FEATURES,
       frames: options.frames ?? new Map(),
       logger: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),
       guard: (work) => void work(),
@@ -336,24 +335,20 @@ export function describeConnectionsContract(
       expect([a.up, b.up]).toEqual([[], []]);
     });
 
-    test('hands the frames of a feature to its handler, and sends none to a peer without it', async () => {
+    test('hands the frames of a subprotocol to its handler, and ignores those of an unknown one', async () => {
       const taken: unknown[] = [];
       const handler = (from: PeerId, content: Uint8Array): boolean => {
         taken.push([from, Buffer.from(content).toString()]);
         return content.length > 0;
       };
-      // The second peer announces feature 27 but has no handler for it, so it ignores those frames.
-      const features = (1 << 27) | (1 << 28);
-      const a = await listening({ id: 1, features });
-      const b = await listening({ id: 2, features, frames: new Map([[28, handler]]) });
-      const older = await listening({ id: 3, frames: new Map([[28, handler]]) });
-      a.links.setAddresses([b.member, older.member]);
-      await Promise.all([a.untilUp(b, older), b.untilUp(a), older.untilUp(a)]);
-      const sends = (to: PeerId, feature: number, text: string): Promise<boolean> =>
-        a.links.sendFrameAndWait(to, feature, Buffer.from(text));
+      const a = await listening({ id: 1 });
+      const b = await listening({ id: 2, frames: new Map([[28, handler]]) });
+      a.links.setAddresses([b.member]);
+      await Promise.all([a.untilUp(b), b.untilUp(a)]);
+      const sends = (to: PeerId, subprotocol: number, text: string): Promise<boolean> =>
+        a.links.sendFrameAndWait(to, subprotocol, Buffer.from(text));
       expect(await sends(2, 27, 'ignored')).toBe(true);
       expect(await sends(2, 28, 'for the handler')).toBe(true);
-      expect(await sends(3, 28, 'for nobody')).toBe(false);
       expect(await sends(4, 28, 'for nobody')).toBe(false);
       a.links.sendFrame(2, 28, Buffer.from('and one more'));
       expect(await a.links.ping(2)).toBeGreaterThan(0);
@@ -362,7 +357,7 @@ export function describeConnectionsContract(
         [1, 'for the handler'],
         [1, 'and one more'],
       ]);
-      expect([a.up, b.up, older.up]).toEqual([[2, 3], [1], [1]]);
+      expect([a.up, b.up]).toEqual([[2], [1]]);
       void sends(2, 28, '');
       await a.until(() => a.count('down') > 0, 'down');
       expect(a.refusal()).toMatchObject({ code: 'BAD_FRAME', by: 'them', peer: 2 });

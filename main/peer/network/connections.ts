@@ -69,7 +69,7 @@ export interface Refusal {
 export interface AuthenticatedPeer {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
-  /** The feature bits in its HELLO; absent means none. */
+  /** The subprotocol bits in its HELLO; absent means none. */
   readonly features?: Features;
   /** The protocol number in its HELLO. */
   readonly protocol: number;
@@ -144,8 +144,8 @@ export interface ConnectionHandlers {
   readonly onDhtReachability: TransportOwner['onDhtReachability'];
 }
 
-/** Handles the content of a feature's frame. False means malformed, and closes the connection. */
-export type FeatureFrameHandler = (from: PeerId, content: Uint8Array, key: PeerKey) => boolean;
+/** Handles the content of a subprotocol's frame. False means malformed, and closes the connection. */
+export type SubprotocolFrameHandler = (from: PeerId, content: Uint8Array, key: PeerKey) => boolean;
 
 export interface ConnectionManagerDeps {
   /** See `DiallerOwner.isSparing`; never by default. */
@@ -205,7 +205,7 @@ export interface ConnectionManagerDeps {
   readonly features: Features;
   /** Whether the HELLO says that this peer has stopped. */
   readonly hasStopped?: () => boolean;
-  /** Frame handlers by feature number. Frames of other features are ignored. */
-  readonly frames: ReadonlyMap<number, FeatureFrameHandler>;
+  /** Frame handlers by subprotocol. Frames of other subprotocols are ignored. */
+  readonly frames: ReadonlyMap<number, SubprotocolFrameHandler>;
   readonly logger: Logger;
 }

@@ -26,7 +26,7 @@ export interface InviteRequestOptions {
   /** The request was lost unanswered, and its number with it. It is sent again once the member is reached. */
   readonly lost?: () => void;
   readonly signal: AbortSignal;
-  /** The port is that of a visible group. It takes nothing but requests, so it needs no ALPN, which older apps lack. */
+  /** The port is that of a visible group, which never returns to a port that it has closed. */
   readonly isVisibleGroup?: boolean;
 }
 

@@ -23,7 +23,7 @@ const DEBT_AGE_MS_MAX = 3 * DAY_MS;
 /** While a record waits on the connections, the peers' commit indexes are checked this often. */
 const POLL_MS = 500;
 
-/** An older app confirms no pending record. One that has been connected for this long has it. */
+/** No receipt names a record that an earlier run has left and that is final already. A peer that has been connected for this long has it. */
 const UNCONFIRMED_MS_MAX = 30_000;
 
 export interface MailDebts {

@@ -39,8 +39,8 @@ export class LearnerEnforcer {
   }
 
   /**
-   * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after admission by an older or
-   * dishonest app.
+   * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after an admission that came
+   * without it.
    */
   #correctOwnRecord(): void {
     const { group, network, outbox } = this.#deps;

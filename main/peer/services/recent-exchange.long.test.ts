@@ -1,4 +1,3 @@
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { LAG_THRESHOLD, RecentMessagesExchange } from './recent-exchange.ts';
@@ -36,7 +35,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
 });
 
 describe('the limits of the exchange', () => {
-  function connect({ features = OWN_FEATURES, isAuthorised = true, isIntact = true } = {}) {
+  function connect({ isAuthorised = true, isIntact = true } = {}) {
     const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
     const exchange = new RecentMessagesExchange({
       guard: (work) => void work(),
@@ -50,26 +49,24 @@ describe('the limits of the exchange', () => {
       network: {
         connections: {
           queuedBytes: () => 0,
-          sendFrame: (_to, _feature, bytes) => sent.push(decodeRecentFrame(bytes)),
+          sendFrame: (_to, _subprotocol, bytes) => sent.push(decodeRecentFrame(bytes)),
         },
       },
       recentSource: { select },
     });
-    exchange.onConnected({ id: 2, key: keyOf(2) }, features);
+    exchange.onConnected({ id: 2, key: keyOf(2) });
     const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));
     return { addUnlessLogged, exchange, select, sent, take };
   }
   const REPLY = { kind: 'reply', commit: 9_000, messages: [messageOf(1, 2)] };
 
-  test('only a peer that is far behind asks, once, and never an older app', () => {
-    const [newer, older] = [
-      connect(),
-      connect({ features: OWN_FEATURES & ~(1 << FEATURE.recent) }),
-    ];
-    newer.exchange.trackCommit(2, 10 + LAG_THRESHOLD);
-    expect(newer.sent).toEqual([]);
-    for (const { exchange } of [newer, older, newer]) exchange.trackCommit(2, 9_000);
-    expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);
+  test('only a peer that is far behind asks, once', () => {
+    const { exchange, sent } = connect();
+    exchange.trackCommit(2, 10 + LAG_THRESHOLD);
+    expect(sent).toEqual([]);
+    exchange.trackCommit(2, 9_000);
+    exchange.trackCommit(2, 9_000);
+    expect(sent).toEqual([{ kind: 'request', after: 10 }]);
   });
 
   test('the first request has a head start over a catch-up, which ends also without an answer', async () => {

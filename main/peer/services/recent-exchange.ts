@@ -2,14 +2,14 @@
  * Recent messages first: a peer that is far behind asks a member for the newest messages, and keeps them as detached ones while
  * its history loads. The request goes out before the catch-up's first FETCH, so the answer does not queue behind the history.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import type { Features, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, sleep } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import { FRAME_BYTES_MAX } from '../network/limits.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
 import { ANSWER_BYTES_MAX, type RecentMessagesSource } from './recent-source.ts';
@@ -41,7 +41,7 @@ interface Partner {
 
 export class RecentMessagesExchange {
   readonly #deps: RecentMessagesExchangeDeps;
-  /** The connected peers that announce `FEATURE.recent`. */
+  /** The connected peers. */
   readonly #partners = new Map<PeerId, Partner>();
   /** The rate limit on answers to each member. Indexed by key, so that reconnecting does not refill a bucket. */
   readonly #answerBuckets = new KeyedTokenBuckets<PeerKey>(ANSWER_RATE_LIMIT);
@@ -55,9 +55,8 @@ export class RecentMessagesExchange {
     this.#deps = deps;
   }
 
-  onConnected({ id, key }: ConnectedPeer, features: Features): void {
-    if (hasFeature(features, FEATURE.recent)) this.#partners.set(id, { key, expectedBytes: 0 });
-    else this.#partners.delete(id);
+  onConnected({ id, key }: ConnectedPeer): void {
+    this.#partners.set(id, { key, expectedBytes: 0 });
   }
 
   onDisconnected(id: PeerId): void {
@@ -122,7 +121,7 @@ export class RecentMessagesExchange {
   }
 
   #send(to: PeerId, frame: RecentFrame): void {
-    this.#deps.network.connections?.sendFrame(to, FEATURE.recent, encodeRecentFrame(frame));
+    this.#deps.network.connections?.sendFrame(to, SUBPROTOCOL.recent, encodeRecentFrame(frame));
   }
 }
 

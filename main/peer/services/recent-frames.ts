@@ -1,5 +1,5 @@
 /**
- * The frames of the feature `recent`. A later version may append fields.
+ * The frames of the subprotocol `recent`. A later version may append fields.
  *
  *     request   0 · after 8
  *     reply     1 · commit index 8 · messages

@@ -1,5 +1,5 @@
 /**
- * The frame of the feature `storageReceipts`. A later version may append fields.
+ * The frame of the subprotocol `storageReceipts`. A later version may append fields.
  *
  *     seq 8 · chain hash 32 · count 2 · [message 16]
  */

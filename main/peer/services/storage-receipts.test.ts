@@ -1,5 +1,4 @@
 /** Ann's peer (id 1), whose log is final up to seq 5 and ends at 6. The hash at a seq is that number, repeated. */
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { Timeouts } from '../../util/clock.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 import { StorageReceipts } from './storage-receipts.ts';
@@ -7,7 +6,6 @@ import { beforeEach, expect, test, vi } from 'vitest';
 
 const hashOf = (seq) => new Uint8Array(32).fill(seq);
 const idOf = (n) => `00000000-0000-7000-8000-${String(n).padStart(12, '0')}`;
-const EPOCH = { number: 2, leader: 1 };
 const NOTHING = { committed: [], events: [] };
 
 beforeEach(() => {
@@ -15,17 +13,7 @@ beforeEach(() => {
   return () => vi.useRealTimers();
 });
 
-/** `voters` maps the seq of each voter set to its ids. */
-function start({
-  peers = 1,
-  isLeader = false,
-  features = OWN_FEATURES,
-  voters = { 1: [1, 2] },
-} = {}) {
-  const voterSets = Object.entries(voters).map(([seq, ids]) => ({
-    seq: Number(seq),
-    voters: ids.map((id) => ({ id, key: `k${id}` })),
-  }));
+function start({ peers = 1, isLeader = false } = {}) {
   const [sent, confirmed, uncommitted] = [[], [], []];
   const hashAt = (seq) => (seq <= 6 ? hashOf(seq) : undefined);
   const runner = {
@@ -34,7 +22,7 @@ function start({
     replica: {
       leader: isLeader ? 1 : 2,
       status: () => ({ established: false }),
-      inspect: () => ({ commitIndex: 5, hashAt, leading: isLeader ? EPOCH : null, voterSets }),
+      inspect: () => ({ hashAt }),
     },
   };
   const sendFrame = (to, _, content) => sent.push({ to, ...decodeStorageReceipt(content) });
@@ -48,7 +36,7 @@ function start({
     metadata: { current: { selfId: 1 } },
     network: { connections: { sendFrame } },
   });
-  for (let id = 2; id < 2 + peers; id++) receipts.onConnected({ id, key: `k${id}` }, features);
+  for (let id = 2; id < 2 + peers; id++) receipts.onConnected({ id, key: `k${id}` });
   const arrive = (message) => {
     uncommitted.push(message);
     receipts.afterTurn({ ...NOTHING, events: [{ kind: 'provisional', message }] });
@@ -106,50 +94,4 @@ test('a truncated receipt is malformed, and appended fields are ignored', () => 
   for (let length = 0; length < bytes.length; length++)
     expect(receipts.handleFrame(2, bytes.subarray(0, length), 'k2')).toBe(false);
   expect(receipts.handleFrame(2, Uint8Array.of(...bytes, 7), 'k2')).toBe(true);
-});
-
-const OLDER = OWN_FEATURES & ~(1 << FEATURE.storageReceipts);
-const heartbeat = { kind: 'heartbeat', commitIndex: 4, commitHash: hashOf(4) };
-const ack = { kind: 'ack', seq: 4, epoch: EPOCH };
-
-test.each([
-  ['a heartbeat of an app that sends receipts', {}, heartbeat, []],
-  ['an older app’s heartbeat, if every quorum has it', { features: OLDER }, heartbeat, [4]],
-  [
-    'the same, if others are a quorum',
-    { features: OLDER, voters: { 1: [1, 2, 3] } },
-    heartbeat,
-    [],
-  ],
-  ['the same, if it has no vote', { features: OLDER, voters: { 1: [3] } }, heartbeat, []],
-  [
-    'the same, if others were a quorum then',
-    { features: OLDER, voters: { 1: [1, 2, 3], 5: [1, 2] } },
-    heartbeat,
-    [],
-  ],
-  [
-    'the same, if the voters of that time are unknown',
-    { features: OLDER, voters: { 5: [1, 2] } },
-    heartbeat,
-    [],
-  ],
-  [
-    'the same, beyond the final log',
-    { features: OLDER },
-    { ...heartbeat, commitIndex: 6, commitHash: hashOf(6) },
-    [],
-  ],
-  ['an older follower’s heartbeat', { features: OLDER, isLeader: true }, heartbeat, []],
-  ['an older follower’s ACK', { features: OLDER, isLeader: true }, ack, [4]],
-  [
-    'an ACK of another epoch',
-    { features: OLDER, isLeader: true },
-    { ...ack, epoch: { number: 1, leader: 1 } },
-    [],
-  ],
-])('%s as a receipt', (_, options, frame, seqs) => {
-  const { confirmed, receipts } = start(options);
-  receipts.onProtocolFrame(2, 'k2', frame);
-  expect(confirmed).toEqual(seqs);
 });

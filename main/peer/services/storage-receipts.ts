@@ -2,23 +2,20 @@
  * Storage receipts on connections: once a message is on this peer's disk, its author's connected devices are told so. The tick
  * “Delivered” rests on them. A heartbeat does not suffice: it covers no pending message, and its commit index may be ahead of the fsync.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import {
   CONFIRMED_PENDING_MAX,
-  type Features,
   type MessageId,
   type PeerId,
   type PeerKey,
   type Seq,
 } from '../../../shared/model.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
-import { isQuorum } from '../../../shared/protocol/quorum.ts';
-import type { ConnectedPeer, Inspection, Ready } from '../../../shared/protocol/ready.ts';
-import { bytesEqual, compareEpochs, type Message } from '../../../shared/protocol/types.ts';
+import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import type { Debts } from './debts.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 
@@ -48,7 +45,7 @@ interface StoredLog {
 
 export class StorageReceipts {
   readonly #deps: StorageReceiptsDeps;
-  /** The connected peers that announce the feature. */
+  /** The connected peers. */
   readonly #recipients = new Map<PeerId, Recipient>();
   /** In the order in which they became due. */
   readonly #due = new Set<Recipient>();
@@ -64,9 +61,8 @@ export class StorageReceipts {
   }
 
   /** The peer's messages may have come another way, or an earlier connection may have lost their receipt. */
-  onConnected({ id, key }: ConnectedPeer, features: Features): void {
+  onConnected({ id, key }: ConnectedPeer): void {
     this.onDisconnected(id);
-    if (!hasFeature(features, FEATURE.storageReceipts)) return;
     const recipient = { id, key, named: new Set<MessageId>() };
     this.#recipients.set(id, recipient);
     this.#due.add(recipient);
@@ -114,7 +110,7 @@ export class StorageReceipts {
     await runner.whenDurable();
     for (const [recipient, content] of receipts)
       if (this.#recipients.get(recipient.id) === recipient)
-        network.connections?.sendFrame(recipient.id, FEATURE.storageReceipts, content);
+        network.connections?.sendFrame(recipient.id, SUBPROTOCOL.storageReceipts, content);
     const pauseMs = Math.max(PAUSE_MS_MIN, PAUSE_MS_PER_CONNECTION * this.#recipients.size);
     lifecycle.timeouts.after(pauseMs, () => {
       this.#isInRound = false;
@@ -152,25 +148,6 @@ export class StorageReceipts {
     return true;
   };
 
-  /**
-   * An older app sends no receipts. Its leader has its ACKs, which follow the fsync. Other peers have only its commit index, which may be
-   * ahead of its own disk unless every quorum includes it.
-   */
-  onProtocolFrame(from: PeerId, key: PeerKey, frame: ProtocolFrame): void {
-    if ((frame.kind !== 'ack' && frame.kind !== 'heartbeat') || this.#recipients.has(from)) return;
-    const seq = frame.kind === 'ack' ? frame.seq : frame.commitIndex;
-    if (seq <= (this.#confirmedTo.get(key) ?? 0)) return;
-    const log = this.#deps.runner.replica?.inspect();
-    if (log === undefined) return;
-    if (frame.kind === 'heartbeat') {
-      if (log.leading === null && isInEveryQuorum(key, seq, log))
-        this.#compare(key, { seq, hash: frame.commitHash });
-    } else if (log.leading !== null && compareEpochs(log.leading, frame.epoch) === 0) {
-      const hash = log.hashAt(seq);
-      if (hash !== undefined) this.#compare(key, { seq, hash });
-    }
-  }
-
   /** Call with a member's newest letter, once its numbers are checked. Its entries may not be applied yet. */
   onLetter({ receipt, segment, sender }: Letter): void {
     this.#confirm(sender.key, receipt.commit);
@@ -204,11 +181,4 @@ export class StorageReceipts {
     this.#deps.debts.onStored(seq, []);
     this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids: [] });
   }
-}
-
-/** Whether the entry at `seq` is final here, and could not become so before this device had stored it. */
-function isInEveryQuorum(device: PeerKey, seq: Seq, log: Inspection): boolean {
-  if (seq > log.commitIndex) return false;
-  const voters = log.voterSets.findLast((voterSet) => voterSet.seq <= seq)?.voters;
-  return voters !== undefined && !isQuorum(voters, ({ key }) => key !== device);
 }

@@ -155,7 +155,7 @@ export class Succession implements StatusExtension {
 
   /**
    * Interim admins lose their rights when an admin votes in their fork (roster/admins.ts). An admin without a vote has the same effect
-   * through ordinary records, which older apps understand too.
+   * through ordinary records.
    */
   #dismissInterimAdmins(): void {
     const { group, outbox } = this.#deps;

@@ -7,8 +7,9 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { has } from '../testing/needs.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { createLogger } from '../logger.ts';
-import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { createTlsServer, TlsTransport } from '../network/tls-transport.ts';
+import { INVITE_REQUEST_PROTOCOL } from '../network/invite-request.ts';
 import { requestInvite } from '../network/request-invite.ts';
 import { MdnsDiscovery } from './discovery.ts';
 import { FakeMulticastNetwork } from './testing/fake-network.ts';
@@ -209,7 +210,12 @@ describe.runIf(has('broadcast on loopback'))('on loopback', () => {
       asked.push(name);
       return ok(gone.then(() => err('unanswered')));
     });
-    const dialled = await new TlsTransport().dial(place);
+    const dialled = await new TlsTransport().dialOffering(
+      place,
+      [INVITE_REQUEST_PROTOCOL],
+      0,
+      () => true,
+    );
     if (!dialled.ok) throw new Error(dialled.error.why);
     const { stream } = dialled.value;
     let heard = '';
@@ -239,32 +245,21 @@ async function showTo(
   return { hide, place };
 }
 
-/** Asks at a port like that of an older app's visible group, which has no ALPN. It commits to `fixed`, and answers with `last`. */
-async function askOlderApp(fixed: string, last: object) {
-  const server = createTlsServer(createCertificate()).on('secureConnection', (stream) => {
-    stream.on('error', () => undefined).write(`${JSON.stringify({ fixed })}\n`);
-    stream.once('data', () =>
-      stream.end(`${JSON.stringify({ part: '00'.repeat(16) })}\n${JSON.stringify(last)}\n`),
-    );
+test('a member whose nonce does not match its commitment is rejected', async () => {
+  const lines = [{ fixed: '00'.repeat(32) }, { part: '00'.repeat(16) }, { link: 'x' }];
+  const [commitment, ...rest] = lines.map((line) => `${JSON.stringify(line)}\n`);
+  const server = createTlsServer(createCertificate(), [INVITE_REQUEST_PROTOCOL]);
+  const asked = vi.fn<() => void>();
+  server.on('secureConnection', (stream) => {
+    stream.on('error', () => undefined).write(commitment);
+    stream.once('data', asked).once('data', () => stream.end(rest.join('')));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const shown = vi.fn<(number: string) => void>();
   const { signal } = new AbortController();
-  const answer = await requestInvite({ host: '127.0.0.1', port: server.address().port }, 'Cleo', {
-    isVisibleGroup: true,
-    shown,
-    signal,
-  });
+  const place = { host: '127.0.0.1', port: server.address().port };
+  const answer = await requestInvite(place, 'Cleo', { shown, signal });
   await once(server.close(), 'close');
-  return [answer, shown.mock.calls.length];
-}
-
-test('an older app’s visible group invites or declines', async () => {
-  const fixed = Buffer.from(sha256(new Uint8Array(16))).toString('hex');
-  expect(await askOlderApp(fixed, { link: 'x' })).toEqual([ok('x'), 1]);
-  expect(await askOlderApp(fixed, {})).toEqual([err('declined'), 1]);
-});
-
-test('a member whose nonce does not match its commitment is rejected', async () => {
-  expect(await askOlderApp('00'.repeat(32), { link: 'x' })).toEqual([err('unreachable'), 0]);
+  expect(asked).toHaveBeenCalled();
+  expect([answer, shown.mock.calls]).toEqual([err('unreachable'), []]);
 });

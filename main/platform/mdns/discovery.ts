@@ -14,7 +14,6 @@ import type {
 } from '../../peer/network/local-discovery.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../util/logger.ts';
-import { answerInviteRequest } from '../network/invite-request.ts';
 import { MemberBeacons } from './member-beacons.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 import { type MulticastSocket, type MulticastListener, MdnsSocket } from './mdns-socket.ts';
@@ -25,8 +24,6 @@ import {
   encodeDiscoveryMessage,
 } from './service-records.ts';
 import type { InviteRequestHandler } from '../../peer/network/invite-requests.ts';
-import { originOf } from '../network/subnets.ts';
-import { bareHost } from '../../util/addresses.ts';
 
 /** Longest name of a visible group, UTF-8 bytes. Version 0.1 ignores a group whose name has more than 200 characters. */
 const NAME_BYTES_MAX = 200;
@@ -109,11 +106,7 @@ export class MdnsDiscovery implements LocalDiscovery {
       {
         enter: (from, close) => limiter.enter(from, close),
         onInviteRequest,
-        // An older app asks without ALPN.
-        accepted: (channel) => {
-          const host = bareHost(channel.address.replace(/:\d+$/, ''));
-          void answerInviteRequest(channel, originOf(host), onInviteRequest);
-        },
+        accepted: ({ stream }) => void stream.destroy(),
         onDhtReachability: () => undefined,
         onAddressChanged: () => undefined,
         failed: (why) => this.#options.logger.warn('nearby-failed', { why }),

@@ -8,9 +8,8 @@
  * the number is the right one.
  *
  * While the member decides, each side pings with a space, which JSON ignores before the next message, and gives up on one that is silent.
- * An older app doesn't announce `pings`. It is sent none, and TCP's keep-alive shows whether its computer is still there.
+ * The format has each side's first message say so, with `pings: true`.
  */
-import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
   INVITE_REFUSALS,
@@ -49,7 +48,7 @@ export async function sendInviteRequest(
   shown: (number: string) => void,
 ): Promise<Result<string, InviteRequestFailure>> {
   const lines = new JsonLines(stream);
-  const { fixed, pings } = (await lines.next(STEP_MS)) ?? {};
+  const { fixed } = (await lines.next(STEP_MS)) ?? {};
   const commitment = bytesIn(fixed, HASH_BYTES);
   if (commitment === null) return err('unreachable');
   const ownNonce = secureRandomBytes(NONCE_BYTES);
@@ -59,11 +58,10 @@ export async function sendInviteRequest(
   if (remoteNonce === null || !secretsEqual(sha256(remoteNonce), commitment))
     return err(refusalIn(reply) ?? 'unreachable');
   shown(shortAuthStringOf(binding, ownNonce, remoteNonce));
-  const answer = await lines.nextWhileAlive(pings === true);
+  const answer = await lines.nextWhileAlive();
   if (answer === null) return err('unreachable');
-  // An older app's visible group declines without a reason.
   const { link } = answer;
-  return typeof link === 'string' ? ok(link) : err(refusalIn(answer) ?? 'declined');
+  return typeof link === 'string' ? ok(link) : err(refusalIn(answer) ?? 'unreachable');
 }
 
 /** The member's side. */
@@ -75,14 +73,14 @@ export async function answerInviteRequest(
   const lines = new JsonLines(stream);
   const ownNonce = secureRandomBytes(NONCE_BYTES);
   lines.send({ fixed: hexOf(sha256(ownNonce)), pings: true });
-  const { part, name, pings } = (await lines.next(STEP_MS)) ?? {};
+  const { part, name } = (await lines.next(STEP_MS)) ?? {};
   const remoteNonce = bytesIn(part, NONCE_BYTES);
   if (remoteNonce === null || typeof name !== 'string' || name.length > MEMBER_NAME_LENGTH_MAX) {
     stream.destroy();
     return;
   }
   // The requester has nothing more to say, so a further line ends the request, like the end of the stream.
-  const gone = lines.nextWhileAlive(pings === true).then(() => void stream.destroy());
+  const gone = lines.nextWhileAlive().then(() => void stream.destroy());
   const number = shortAuthStringOf(binding, remoteNonce, ownNonce);
   const shown = handle({ ...from, name, number, gone });
   if (shown.ok) lines.send({ part: hexOf(ownNonce) });
@@ -133,12 +131,9 @@ class JsonLines {
   }
 
   /** Like {@link next}, for as long as a person may take; null also once the other side has vanished. */
-  async nextWhileAlive(isPinging: boolean): Promise<JsonObject | null> {
-    const stream = this.#stream;
-    const pings = isPinging ? setInterval(() => this.#write(' '), KEEP_ALIVE_MS) : undefined;
-    if (isPinging) this.#silence = setTimeout(() => stream.destroy(), STEP_MS);
-    // After this delay Node has the system send ten probes, a second apart.
-    else if (stream instanceof Socket) stream.setKeepAlive(true, KEEP_ALIVE_MS);
+  async nextWhileAlive(): Promise<JsonObject | null> {
+    const pings = setInterval(() => this.#write(' '), KEEP_ALIVE_MS);
+    this.#silence = setTimeout(() => this.#stream.destroy(), STEP_MS);
     const message = await this.next(INVITE_REQUEST_MS + STEP_MS);
     clearInterval(pings);
     clearTimeout(this.#silence);

@@ -29,9 +29,7 @@ export const requestInvite: Network['requestInvite'] = async (
   try {
     for (let requests = 1; ; requests++) {
       const channel = await (hasBeenShown ? dialler.dialAgain(isVisibleGroup) : dialler.dial());
-      if (channel === null) return err('unreachable');
-      if (channel.stream.alpnProtocol !== INVITE_REQUEST_PROTOCOL && !isVisibleGroup)
-        return err('older-app');
+      if (channel?.stream.alpnProtocol !== INVITE_REQUEST_PROTOCOL) return err('unreachable');
       let isShown = false;
       const answer = await sendInviteRequest(channel, name, (number) => {
         isShown = hasBeenShown = true;

@@ -3,12 +3,10 @@ import { Duplex } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
-import { sha256 } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import { ConnectionManager } from '../../peer/network/connection-manager.ts';
 import { TestPeer } from '../../peer/network/connections.acceptance.ts';
 import { InviteRequests } from '../../peer/network/invite-requests.ts';
-import { hexOf } from '../../util/bytes.ts';
 import { createCertificate } from './certificate.ts';
 import { answerInviteRequest, INVITE_REQUEST_PROTOCOL } from './invite-request.ts';
 import { requestInvite } from './request-invite.ts';
@@ -311,30 +309,5 @@ describe('an invite request', () => {
     });
     await pass(20_000);
     expect([requests, guest.answer]).toEqual([5, err('unreachable')]);
-  });
-
-  const part = hexOf(new Uint8Array(16));
-  const line = (message: object): string => `${JSON.stringify(message)}\n`;
-
-  test('to an older member, which does not ping, lasts', async () => {
-    let [heard, member] = ['', null];
-    serve(({ stream }) => {
-      member = stream.on('data', (bytes) => (heard += bytes));
-      stream.write(line({ fixed: hexOf(sha256(new Uint8Array(16))) }) + line({ part }));
-    });
-    const guest = await askAndWait();
-    await pass(30_000);
-    member.write(line({ link: 'link' }));
-    await pass(1_000);
-    expect([guest.answer, heard]).toEqual([ok('link'), expect.stringMatching(/^\{.*\}\n$/)]);
-  });
-
-  test('of an older guest, which does not ping, lasts', async () => {
-    const list = startMember();
-    const dialling = new TlsTransport().dial({ host: HOST, port: 6001 });
-    await pass(1_000);
-    (await dialling).value.stream.write(line({ part, name: 'Ben' }));
-    await pass(30_000);
-    expect(list.pending).toMatchObject([{ name: 'Ben' }]);
   });
 });

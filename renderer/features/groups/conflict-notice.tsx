@@ -19,7 +19,7 @@ export function ConflictNotice() {
   return (
     <NoticeBanner kind="conflict" role="status">
       <p>
-        {conflict.text(names)} {isSplit ? conflict.olderApp : choice}
+        {conflict.text(names)} {isSplit ? conflict.split : choice}
       </p>
       {mayChoose && (
         <>

@@ -129,8 +129,8 @@ export const group = {
       text: (names) => `Die Reihenfolge der Nachrichten ist hier anders als bei ${names}.`,
       choose: 'Wähle, welche bleibt. Keine Nachricht geht verloren.',
       adminChooses: 'Ein Admin wählt, welche bleibt. Keine Nachricht geht verloren.',
-      olderApp:
-        'Bitte alle, Lockstep zu aktualisieren. Bleibt dieser Hinweis, behält auf jeder Seite ein Admin die eigene Reihenfolge, und eine der beiden gilt dann für alle.',
+      split:
+        'Bleibt dieser Hinweis, behält auf jeder Seite ein Admin die eigene Reihenfolge, und eine der beiden gilt dann für alle.',
       keep: 'Diese behalten',
       yield: 'Die andere nehmen',
     },

@@ -166,7 +166,6 @@ export const invite = {
       busy: 'Dort fragen gerade zu viele an. Versuch es in einer Minute wieder.',
       unreachable:
         'Der Computer dort antwortet nicht mehr. Prüfe, ob Lockstep dort offen ist, und frag noch einmal an.',
-      'older-app': 'Das Lockstep dort ist zu alt für Anfragen. Bitte um einen Link oder Code.',
       invalid:
         'Die Gruppe hat diesen Computer nicht aufgenommen. Frag noch einmal an, oder nimm einen Link.',
     },

@@ -136,8 +136,8 @@ export const group = {
       text: (names: string) => `The order of messages here differs from that of ${names}.`,
       choose: 'Choose which one stays. No message is lost.',
       adminChooses: 'An admin chooses which one stays. No message is lost.',
-      olderApp:
-        'Ask everybody to update Lockstep. If this notice stays, an admin on each side keeps their order, and then one of the two holds for all.',
+      split:
+        'If this notice stays, an admin on each side keeps their order, and then one of the two holds for all.',
       keep: 'Keep this order',
       yield: 'Use theirs',
     },

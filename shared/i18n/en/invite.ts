@@ -173,7 +173,6 @@ export const invite = {
       busy: 'Too many people are asking there. Try again in a minute.',
       unreachable:
         'That computer does not answer any more. Check that Lockstep is open there, and ask again.',
-      'older-app': 'Their Lockstep is too old for requests. Ask them for a link or a code.',
       invalid: 'The group has not accepted this computer. Ask again, or use a link.',
     },
     sameNumber: 'Tell them this number:',

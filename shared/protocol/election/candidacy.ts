@@ -3,7 +3,7 @@
  * election.ts decides whether there is a reason to campaign.
  */
 import { quietIntervalMs } from '../config.ts';
-import type { AnnouncedWait, Heartbeat } from '../frames.ts';
+import type { AnnouncedWait, KeptHeartbeat } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
 import { electionStepMs, hasSlowRoundTrips, patienceMs } from '../pace.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
@@ -156,7 +156,7 @@ export function waitForWinner(s: ReplicaState, id: PeerId): void {
 export function extendWaitForWinner(
   s: ReplicaState,
   from: PeerId,
-  { synchronising }: Heartbeat,
+  { synchronising }: KeptHeartbeat,
 ): void {
   const candidacy = s.candidacy as Candidacy;
   const { winner } = candidacy;
@@ -186,7 +186,7 @@ export function forgetLostWinner(s: ReplicaState): void {
 export function forgetWinnerThatFollows(
   s: ReplicaState,
   from: PeerId,
-  { leader }: Heartbeat,
+  { leader }: KeptHeartbeat,
 ): void {
   if (s.candidacy.winner?.id !== from || leader === null || leader === from) return;
   forgetWinner(s);

@@ -58,7 +58,7 @@ function provenMs(s: ReplicaState, { leader, workingLagMs }: Survey, witness: Pe
 /** The longest round trip on a link to the leader that works. A full uplink stalls some connections for seconds, and slows all. */
 function workingLagOf(s: ReplicaState, leader: PeerState, witnesses: PeerState[]): number {
   const lags = witnesses.map((witness) =>
-    reportOf(s, leader, witness) === 0 ? (witness.heartbeat?.testimony?.line?.lagMs ?? 0) : 0,
+    reportOf(s, leader, witness) === 0 ? (witness.heartbeat?.testimony?.line.lagMs ?? 0) : 0,
   );
   return Math.max(missedMs(s, leader) === 0 ? lagMs(s, leader) : 0, ...lags);
 }
@@ -66,7 +66,7 @@ function workingLagOf(s: ReplicaState, leader: PeerState, witnesses: PeerState[]
 /** For how long the witness's own link to the leader has been dead; null without a recent report. */
 function reportOf(s: ReplicaState, leader: PeerState, witness: PeerState): number | null {
   const testimony = witness.heartbeat?.testimony;
-  if (testimony?.about !== leader.id || testimony.line === null) return null;
+  if (testimony?.about !== leader.id) return null;
   const deadMs = testimony.line.missedMs;
   return s.now - witness.heartbeatAt <= 2 * repeatMs(s, deadMs) ? deadMs : null;
 }

@@ -83,7 +83,7 @@ function longestGapMs(s: ReplicaState, peer: PeerState): number {
 /** When the heartbeat after one that announces `intervalMs` is due. */
 export function nextHeartbeatAt(s: ReplicaState, peer: PeerState, intervalMs: number): number {
   const quietMs = quietIntervalMs(s.config);
-  // An older app expects the quiet rate at least. A peer shows that it accepts a longer interval by announcing one.
+  // A connection gets slower than the quiet rate only once both ends have announced that.
   const acceptedMs = Math.max(quietMs, peer.heartbeat?.intervalMs ?? 0);
   const waitMs = Math.min(intervalMs, acceptedMs, longestGapMs(s, peer));
   const next = s.now + waitMs;

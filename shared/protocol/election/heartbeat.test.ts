@@ -2,6 +2,7 @@
 import { ScriptedCluster } from '../../sim/scripted.ts';
 import { defaultConfig, type ProtocolConfig } from '../config.ts';
 import type { Heartbeat } from '../frames.ts';
+import { PLAIN_TESTIMONY } from '../testing/entries.ts';
 import type { Entry } from '../types.ts';
 import { expect, test } from 'vitest';
 
@@ -116,7 +117,7 @@ test('when an idle group wakes, a wrong round-trip time does not delay failure d
     intervalMs: quietMs,
     // Pretend to echo a very old heartbeat.
     echo: { stamp: -1e9, heldMs: 0 },
-    testimony: null,
+    testimony: PLAIN_TESTIMONY,
   };
   stage.input(stage.host(2), { kind: 'frame', from: 1, frame: message });
   stage.crash(stage.host(1), { power: true, survivors: 0 });

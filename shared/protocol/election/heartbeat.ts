@@ -1,7 +1,7 @@
 /** Sends and handles heartbeats. heartbeat-rate.ts says when they are due. */
 import { assertNever, must } from '../../util/assert.ts';
 import { maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
-import { type Heartbeat, messagesIn } from '../frames.ts';
+import { type Heartbeat, type KeptHeartbeat, messagesIn } from '../frames.ts';
 import { markStatusDirty, send, sendFirst } from '../output.ts';
 import { isLargeGroup, overdueLeaderOf } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
@@ -165,7 +165,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   const overdue = overdueLeaderOf(s);
   const line = heartbeat.testimony?.line ?? null;
-  if (isOtherWait(peer.heartbeat?.testimony?.line?.wait ?? null, line?.wait ?? null))
+  if (isOtherWait(peer.heartbeat?.testimony?.line.wait ?? null, line?.wait ?? null))
     markStatusDirty(s);
   if (backlogMs(s, peer) > 0) peer.backlogAt = s.now;
   peer.heartbeat = heartbeat;
@@ -192,12 +192,12 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
 }
 
 /** Whether the sender's commit index counts other entries than this log's. No tick may rest on it then. */
-function hasOtherNumbers(s: ReplicaState, { commitHash, commitIndex }: Heartbeat): boolean {
+function hasOtherNumbers(s: ReplicaState, { commitHash, commitIndex }: KeptHeartbeat): boolean {
   if (commitIndex > s.commitIndex) return s.role.kind === 'leading' && commitIndex > s.log.last.seq;
   return !bytesEqual(s.log.hashAt(commitIndex) ?? commitHash, commitHash);
 }
 
-function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {
+function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: KeptHeartbeat): void {
   const { role } = s;
   const { leader, established, run } = heartbeat;
   if (leader === peer.id && established) {

@@ -16,7 +16,7 @@ export function trackGroupActivity(s: ReplicaState): void {
   if (!wasQuiet) return;
   for (const peer of s.peers.values()) {
     const isFull = hasFullRate(s, peer);
-    // This heartbeat wakes the other peer, which replies at once. An older app expects one on every connection.
+    // This heartbeat wakes the other peer, which replies at once. Only sparse connections are left out (T4).
     if (isFull || peer.detector.intervalMs <= quietIntervalMs(s.config))
       peer.nextHeartbeatAt = s.now;
     if (isFull && !peer.suspected) peer.detector.expectSoon(s.now);

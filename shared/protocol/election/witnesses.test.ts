@@ -1,4 +1,4 @@
-/** Verdicts among peers that differ: older apps, other intervals, and a voter that is wrong. testdata/pace has the ordinary cases. */
+/** Verdicts among peers that differ: other intervals, and a voter that is wrong. testdata/pace has the ordinary cases. */
 import { ScriptedCluster } from '../../sim/scripted.ts';
 import { expect, test } from 'vitest';
 
@@ -35,20 +35,6 @@ function stall(stage, ids, ms) {
   for (const to of ids) stage.addRule('hold', { kind: 'heartbeat', from: 5, to });
   stage.run(ms);
 }
-
-const withOlderApp = { retell: (from, to, told) => (from === 1 || to === 1 ? null : told) };
-
-test('an older app may be the one that hears the leader, so it counts as hearing it', () => {
-  const stage = group(withOlderApp);
-  stall(stage, [3, 4], 3_000);
-  expect(changesOfRole(stage).filter((line) => !line.includes('follows 5'))).toEqual([]);
-});
-
-test('an older app that hears the leader is outvoted like any other', () => {
-  const stage = group(withOlderApp);
-  stall(stage, [2, 3, 4], 2_000);
-  expect(stage.replica(1).status()).toMatchObject({ established: true, leader: 4 });
-});
 
 test("one voter's false report of a dead link deposes nobody", () => {
   const lie = (told) => ({ ...told, line: { ...told.line, missedMs: 60_000 } });

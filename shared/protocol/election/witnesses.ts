@@ -7,7 +7,7 @@
  * the cause, and its *verdict* ends every peer's patience (T11). Slow answers defer the verdict. If a witness hears the leader,
  * dead-links.ts decides. An election's winner counts as a leader from its PREPARE on.
  *
- * Only deputies ask, so an inquiry costs O(n) frames. While an older app leads or follows, the timeouts decide.
+ * Only deputies ask, so an inquiry costs O(n) frames.
  */
 import { must } from '../../util/assert.ts';
 import { defaultConfig, maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
@@ -77,7 +77,7 @@ export function takeTestimony(s: ReplicaState, peer: PeerState): Testimony {
   return { purpose, about, silenceMs, deputyIntervalMs: deputyIntervalMs(s), line };
 }
 
-/** How often a leader has promised to write to its deputies, and the unit in which its lateness counts; null for an older app. */
+/** How often a leader has promised to write to its deputies, and the unit in which its lateness counts; null until a heartbeat of it has counted. */
 function promiseOf(
   { config }: ReplicaState,
   { heartbeat }: PeerState,
@@ -174,7 +174,7 @@ function inquiryOf(s: ReplicaState): Inquiry | null {
   if (rank >= DEPUTIES || witnesses.length === 0) return null;
   if (!isAwaited(s, leader, witnesses)) return null;
   const followers = witnesses.filter((witness) => follows(witness, leader));
-  // An older app may hear the leader, and can't say so.
+  // A new voter's last heartbeat may be from before it was trusted. It may hear the leader.
   if (followers.some(({ heartbeat }) => heartbeat?.testimony === null)) return null;
   let heardAt = Math.max(leader.detector.lastByteAt, leader.detector.resumedAt);
   for (const witness of witnesses) {

@@ -289,8 +289,7 @@ function nextVoters(
   const joining = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
-  // A leading learner adds only the one voter that will replace it: in a voter set of three,
-  // a leader of an older version would never remove the learner (E13).
+  // A leading learner adds only the one voter that will replace it (L7).
   const next = withJoiningPeers(s, old, s.isLearner && old.length > 1 ? [] : joining);
   for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) trackGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);

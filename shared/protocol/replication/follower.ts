@@ -6,7 +6,7 @@
 import { raisePromise } from '../election/promise.ts';
 import { considerProvisional } from '../election/provisional.ts';
 import { resetRequestTimers } from '../membership/membership.ts';
-import type { Accept, Coordinator, Heartbeat } from '../frames.ts';
+import type { Accept, Coordinator, KeptHeartbeat } from '../frames.ts';
 import { send, sendAfterWrites } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { Following } from '../roles.ts';
@@ -92,7 +92,11 @@ export function flushAck(s: ReplicaState, role: Following): void {
  * Applies the commit index in a heartbeat. If the chain hash there matches, the entries up to it are final, whichever
  * peer sent it; otherwise this peer catches up. Different hashes at a seq that is final on both sides mean divergence.
  */
-export function followCommitIndex(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {
+export function followCommitIndex(
+  s: ReplicaState,
+  peer: PeerState,
+  heartbeat: KeptHeartbeat,
+): void {
   const { commitIndex, commitHash } = heartbeat;
   const own = s.log.hashAt(commitIndex);
   const equal = own !== undefined && bytesEqual(own, commitHash);

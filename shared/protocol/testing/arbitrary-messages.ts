@@ -127,15 +127,13 @@ const arbitraryHeartbeat = fc.record({
   stamp: arbitraryNumber,
   intervalMs: arbitraryNumber,
   echo: fc.option(fc.record({ stamp: arbitraryNumber, heldMs: arbitraryNumber })),
-  testimony: fc.option(
-    fc.record({
-      purpose: fc.constantFrom('report', 'question', 'verdict'),
-      about: arbitraryPeer,
-      silenceMs: fc.option(fc.nat()),
-      deputyIntervalMs: fc.nat(),
-      line: fc.option(arbitraryLine),
-    }),
-  ),
+  testimony: fc.record({
+    purpose: fc.constantFrom('report', 'question', 'verdict'),
+    about: arbitraryPeer,
+    silenceMs: fc.option(fc.nat()),
+    deputyIntervalMs: fc.nat(),
+    line: arbitraryLine,
+  }),
 });
 
 type FieldsOf<M extends ProtocolFrame> = Omit<M, 'kind'>;

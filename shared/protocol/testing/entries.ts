@@ -2,6 +2,7 @@
  * Fixtures for unit tests: small entries, voter sets and logs with readable ids and keys, and a readable chain hash
  * that makes a broken chain obvious.
  */
+import type { Testimony } from '../frames.ts';
 import type { DurableState } from '../ready.ts';
 import {
   type ChainHash,
@@ -90,3 +91,12 @@ export function durable(entries: readonly Entry[], commitIndex: number): Durable
     known: [],
   };
 }
+
+/** The testimony of a peer that has never had a leader, and promises its next heartbeat only within a minute. */
+export const PLAIN_TESTIMONY: Testimony = {
+  purpose: 'report',
+  about: 0,
+  silenceMs: null,
+  deputyIntervalMs: 250,
+  line: { writesWithinMs: 60_000, lateMs: 0, missedMs: 0, lagMs: 0, wait: null },
+};

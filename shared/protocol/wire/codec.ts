@@ -294,15 +294,10 @@ const HAS_RUN = 0x04;
 const SYNCHRONISING = 0x08;
 const HAS_ECHO = 0x10;
 const KNOWS_YOU = 0x20;
-/** A testimony trails the heartbeat without a flag, because older apps reject unknown flags. */
-const TESTIMONY_BYTES = 13;
 const PURPOSES = ['report', 'question', 'verdict'] as const;
 const NO_SILENCE = 0xffff_ffff;
-/** A line report trails the testimony in the same way. */
-const LINE_BYTES = 9;
 const U16_MAX = 0xffff;
 const U32_MAX = 0xffff_ffff;
-/** A report with a cause that a later version has added reads as absent, like an older app's. */
 const WAIT_CAUSES = [null, 'unstable', 'cut-off', 'new', 'catching-up'] as const;
 
 function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
@@ -336,13 +331,12 @@ function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
     w.f64(echo.stamp);
     w.f64(echo.heldMs);
   }
-  if (testimony === null) return;
   w.u8(PURPOSES.indexOf(testimony.purpose));
   w.peerOrZero(testimony.about);
   const { silenceMs } = testimony;
   w.u32(silenceMs === null ? NO_SILENCE : wholeMs(silenceMs, NO_SILENCE - 1));
   w.u32(wholeMs(testimony.deputyIntervalMs));
-  if (testimony.line !== null) writeLine(w, testimony.line);
+  writeLine(w, testimony.line);
 }
 
 function writeLine(w: ByteWriter, line: LineReport): void {
@@ -423,7 +417,7 @@ function readHeartbeat(r: ByteReader): FrameOf<'heartbeat'> {
     stamp,
     intervalMs,
     echo,
-    testimony: r.remaining < TESTIMONY_BYTES ? null : readTestimony(r),
+    testimony: readTestimony(r),
   };
 }
 
@@ -437,15 +431,15 @@ function readTestimony(r: ByteReader): Testimony {
     about,
     silenceMs: silenceMs === NO_SILENCE ? null : silenceMs,
     deputyIntervalMs: r.u32(),
-    line: r.remaining < LINE_BYTES ? null : readLine(r),
+    line: readLine(r),
   };
 }
 
-function readLine(r: ByteReader): LineReport | null {
+function readLine(r: ByteReader): LineReport {
   const times = { writesWithinMs: r.u16(), lateMs: r.u16(), missedMs: r.u16(), lagMs: r.u16() };
   const cause = WAIT_CAUSES[r.u8()];
-  if (cause === undefined) return null;
-  if (cause !== 'unstable') return { ...times, wait: cause && { cause } };
+  if (cause === undefined) r.fail('unknown cause of a wait');
+  if (cause !== 'unstable') return { ...times, wait: cause ? { cause } : null };
   return { ...times, wait: { cause, breaks: r.u16(), ms: r.u32() } };
 }
 

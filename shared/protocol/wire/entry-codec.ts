@@ -286,8 +286,7 @@ export function encodeVoters(members: readonly PeerInfo[]): Uint8Array {
 }
 
 /**
- * Decodes the body of a `voters` entry. A later version may append per-voter data, such as capabilities; its absence
- * means the capabilities of the first release.
+ * Decodes the body of a `voters` entry. A later version may append per-voter data, which is skipped.
  */
 export function decodeVoters(body: Uint8Array): Result<PeerInfo[], string> {
   const reader = new ByteReader(body);

@@ -161,7 +161,7 @@ export class Model {
     }
   }
 
-  /** If an ordinary invite's record arrives after the invite's first use, it reopens the invite, as it does in released apps. */
+  /** If an ordinary invite's record arrives after the invite's first use, it reopens the invite, as it does in the roster. */
   #applyInvite(invite: Invite): void {
     const { isEnded = false, used = 0 } = this.#inviteStates.get(invite) ?? {};
     if (isEnded && invite.device !== undefined) return;

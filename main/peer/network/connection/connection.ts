@@ -5,7 +5,6 @@
  * pair. An error here closes only this connection.
  */
 import { runtime } from '#platform/runtime';
-import { FEATURE, hasFeature } from '../../../../shared/features.ts';
 import type { Features } from '../../../../shared/model.ts';
 import {
   decodeEphemeral,
@@ -28,7 +27,6 @@ import {
   HANDSHAKE_MS,
   EPHEMERAL_FRAMES_PER_SECOND,
   SEND_BUFFER_BYTES_MAX,
-  UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from '../limits.ts';
 import type { ReadTraffic } from '../read-budget.ts';
 import { type OverdueHandler, StepTimer } from '../step-timer.ts';
@@ -42,7 +40,6 @@ import {
   credentialsFrame,
   decodeHello,
   decodeRefuse,
-  featureFrame,
   FRAME,
   type Hello,
   helloFrame,
@@ -113,10 +110,10 @@ export interface ConnectionOwner {
   readonly onEphemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
   readonly handleRelaySegment: (connection: Connection, payload: Uint8Array) => boolean;
-  /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
-  readonly handleFeatureFrame: (
+  /** Handles a subprotocol's frame. False if it is malformed. `content` is valid only during the call. */
+  readonly handleSubprotocolFrame: (
     connection: Connection,
-    feature: number,
+    subprotocol: number,
     content: Uint8Array,
   ) => boolean;
   /** Accounts for traffic. Returns how long to pause reading, milliseconds. */
@@ -164,7 +161,7 @@ export class Connection {
   #hasSentConfirm = false;
   /** Ephemeral frames in the current one-second window, and the window's start. */
   #ephemeralFrames = { count: 0, since: 0 };
-  /** The last feature frame that was flushed; its memory is reused. */
+  /** The last subprotocol frame that was flushed; its memory is reused. */
   #reusableFrame: Uint8Array | null = null;
   readonly #pings = new PingTracker(() => this.#write(PING_FRAME));
 
@@ -184,7 +181,7 @@ export class Connection {
       guard: owner.guard,
       handleFrame: (payload) => {
         this.#receive(payload);
-        return payload[0] === FRAME.feature;
+        return payload[0] === FRAME.subprotocol;
       },
       onActivity: () => owner.onActivity(this),
       pause: (traffic) =>
@@ -298,7 +295,7 @@ export class Connection {
     if (this.#state !== 'proven') return;
     this.#state = 'up';
     this.#reader.open();
-    if (hasFeature(this.features, FEATURE.padding)) this.#writer.pad();
+    this.#writer.pad();
     this.#flights.stop();
   }
 
@@ -318,13 +315,11 @@ export class Connection {
   }
 
   /**
-   * Sends a feature's frame and resolves once it is flushed; false if the connection has closed. The frame's
+   * Sends a subprotocol's frame and resolves once it is flushed; false if the connection has closed. The frame's
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
-  async sendFrameAndWait(feature: number, content: Uint8Array): Promise<boolean> {
-    const frame = hasFeature(this.features, FEATURE.padding)
-      ? paddedFrame(feature, content, this.#reusableFrame)
-      : featureFrame(feature, content);
+  async sendFrameAndWait(subprotocol: number, content: Uint8Array): Promise<boolean> {
+    const frame = paddedFrame(subprotocol, content, this.#reusableFrame);
     this.#reusableFrame = null;
     this.send(frame);
     const isFlushed = await this.#writer.flushed();
@@ -347,19 +342,8 @@ export class Connection {
   refuse(refusal: Refusal): void {
     if (this.#isEnded()) return;
     const hasKnocked = this.side === 'dialler' || this.#state !== 'knock';
-    if (hasKnocked || refusal.code !== 'BAD_FRAME') this.#write(this.#refuseFrame(refusal));
+    if (hasKnocked || refusal.code !== 'BAD_FRAME') this.#write(refuseFrame(refusal));
     this.#finish({ refusal, by: 'us', why: refusal.message });
-  }
-
-  /** An older app that has not received this side's HELLO would reject a long REFUSE as oversized. */
-  #refuseFrame(refusal: Refusal): Uint8Array {
-    const frame = refuseFrame(refusal);
-    const acceptsLongRefusal =
-      this.#ownHello !== null || hasFeature(this.features, FEATURE.longRefusals);
-    if (acceptsLongRefusal || frame.length <= FRAME_HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX)
-      return frame;
-    const { code, message } = refusal;
-    return refuseFrame({ code, message });
   }
 
   /** Sends what is queued and closes. */
@@ -428,10 +412,10 @@ export class Connection {
     } else if (kind === FRAME.pass || kind === FRAME.passed) {
       if (!this.#owner.handleRelaySegment(this, payload))
         this.refuse(badFrame('a relay frame for an unknown stream'));
-    } else if (kind === FRAME.feature) {
-      const feature = payload[1] ?? 0;
-      if (this.#owner.handleFeatureFrame(this, feature, payload.subarray(2))) return;
-      this.refuse(badFrame(`a damaged frame of feature ${feature}`));
+    } else if (kind === FRAME.subprotocol) {
+      const subprotocol = payload[1] ?? 0;
+      if (this.#owner.handleSubprotocolFrame(this, subprotocol, payload.subarray(2))) return;
+      this.refuse(badFrame(`a damaged frame of subprotocol ${subprotocol}`));
     } else if (kind === FRAME.pong) {
       this.#pings.onPong();
     } else {

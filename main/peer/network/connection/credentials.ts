@@ -53,7 +53,6 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       w.u8(Math.min(INVITE_CHAIN_MAX, credentials.inviteChain.length));
       for (const admission of credentials.inviteChain.slice(-INVITE_CHAIN_MAX))
         writeAdmission(w, admission);
-      // Older apps stop reading here.
       if (credentials.voucher !== undefined) writeMessages(w, [credentials.voucher]);
       return;
     case 'invited':

@@ -30,7 +30,7 @@ export class FrameWriter {
     return bytes;
   }
 
-  /** Pads all further writes. The other side must support `FEATURE.padding`. */
+  /** Pads all further writes. */
   pad(): void {
     this.#pads = true;
   }

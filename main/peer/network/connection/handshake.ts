@@ -11,7 +11,6 @@
  * A PROOF signs the HELLO with the identity key. CREDENTIALS show that this identity belongs to the group or may join
  * it. KNOCK and PROOF cover the channel binding, so they can't be replayed, nor forwarded by a man in the middle.
  */
-import { runtime } from '#platform/runtime';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import {
   type Features,
@@ -46,9 +45,6 @@ import type { Refusal, ConnectionRefusalCode } from '../connections.ts';
 import { type Credentials, writeCredentials } from './credentials.ts';
 import { FRAME_HEADER_BYTES, writeFrameHeader } from './frame-codec.ts';
 
-/** The frame header, the kind and the feature number. */
-export const FEATURE_HEADER_BYTES = FRAME_HEADER_BYTES + 2;
-
 /** The first payload byte of the connection's own frames; protocol frames stay below 0xf0. */
 export const FRAME = {
   hello: 0xf0,
@@ -61,8 +57,8 @@ export const FRAME = {
   credentials: 0xf7,
   pass: 0xf8,
   passed: 0xf9,
-  /** The next byte is the feature's number (shared/features.ts). */
-  feature: 0xfa,
+  /** The next byte is the subprotocol's number (subprotocol.ts). */
+  subprotocol: 0xfa,
 } as const;
 
 /**
@@ -110,21 +106,6 @@ export const CONFIRM_FRAME = buildFrame(FRAME.confirm);
 /** Asks for a {@link PONG_FRAME} on an established connection. */
 export const PING_FRAME = buildFrame(FRAME.ping);
 export const PONG_FRAME = buildFrame(FRAME.pong);
-
-/** Send it only to peers whose HELLO announces the feature: older ones would close the connection. */
-export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
-  const frame = runtime.allocUnsafe(FEATURE_HEADER_BYTES + content.length);
-  fillFeatureFrame(frame, feature, content);
-  return frame;
-}
-
-/** Builds a feature frame in place. It takes all of `frame`; bytes after the content are left unchanged. */
-export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Uint8Array): void {
-  frame[FRAME_HEADER_BYTES] = FRAME.feature;
-  frame[FRAME_HEADER_BYTES + 1] = feature;
-  frame.set(content, FEATURE_HEADER_BYTES);
-  writeFrameHeader(frame);
-}
 
 function knockOf(key: Uint8Array, side: HandshakeSide, binding: Uint8Array): Uint8Array {
   return hmac(key, concatBytes(encodeUtf8(`lockstep knock ${side}\0`), binding));

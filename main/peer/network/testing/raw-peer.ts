@@ -26,6 +26,7 @@ import {
   verifyProof,
   CONFIRM_FRAME,
 } from '../connection/handshake.ts';
+import { SUBPROTOCOL } from '../connection/subprotocol.ts';
 import type { Refusal } from '../connections.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 import type { Channel } from '../transport.ts';
@@ -96,6 +97,7 @@ export class RawPeer {
   #read(chunk: Uint8Array): void {
     this.#decoder.push(chunk);
     for (let p = this.#decoder.next(); p !== null; p = this.#decoder.next()) {
+      if (p[0] === FRAME.subprotocol && p[1] === SUBPROTOCOL.padding) continue;
       if (p[0] !== FRAME.ping) this.#frames.push(p);
       else if (this.#options.answer !== null) this.write(this.#options.answer ?? PONG_FRAME);
     }
