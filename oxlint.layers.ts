@@ -9,7 +9,9 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'shared/': [
     ['util/', 'browsers.ts', 'page-settings.ts', 'ui-commands.ts', 'webrtc/'],
     ['model.ts'],
-    ['protocol/', 'status/', 'features.ts', 'mute.ts', 'protocol-number.ts', 'short-key.ts'],
+    ['protocol-number.ts'],
+    ['features.ts'],
+    ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
     ['files/', 'fork-policy.ts', 'names.ts', 'succession.ts'],
     ['announcements.ts', 'mentions.ts', 'recovery/'],

@@ -6,7 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { LIMITATION, OWN_FEATURES } from '../shared/features.ts';
+import { LIMITATION } from '../shared/features.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { jsonLine } from './cli/json/json-line.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
@@ -117,7 +117,7 @@ async function main(argv: readonly string[]): Promise<number> {
           ? null
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
-      ...(pages.value && { features: OWN_FEATURES | (1 << LIMITATION.oneGroup) }),
+      ...(pages.value && { features: 1 << LIMITATION.oneGroup }),
     },
     overrides: club?.peerOptions,
     onEvent: (event) => club?.host.onEvent(event),

@@ -1,28 +1,25 @@
-import { hasFeature, membersWithout } from './features.ts';
-import type { MemberDevice } from './model.ts';
+import {
+  asLearner,
+  asStopped,
+  LIMITATION,
+  limitationsIn,
+  publishedFeaturesOf,
+} from './features.ts';
 import { expect, test } from 'vitest';
 
-const member = { id: 1, key: 'a', name: 'Ada', address: '', voter: true };
+/** What the JSON interface has always said of a computer with a current app. */
+const OF_A_COMPUTER = 4_087_546;
 
-test('a feature is identified by its bit number, up to the highest', () => {
-  expect([0, 1, 31].map((feature) => hasFeature(2 ** 31 + 1, feature))).toEqual([
-    true,
-    false,
-    true,
-  ]);
+test('only the limitations of a HELLO go into the log', () => {
+  const limitations = 1 << LIMITATION.oneGroup;
+  expect(limitationsIn(asStopped(asLearner(limitations)))).toBe(limitations);
 });
 
-test('lists the members whose apps lack a feature, except former members', () => {
-  const members: readonly MemberDevice[] = [
-    { ...member, name: 'has it', features: 4 },
-    { ...member, name: 'has another one', features: 2 },
-    { ...member, name: 'has the first release', voter: false },
-    { ...member, name: 'has left', departed: true },
-    { ...member, name: 'was removed', excluded: true },
-    { ...member, name: 'was never let in', uninvited: true },
-  ];
-  expect(membersWithout(2, members).map(({ name }) => name)).toEqual([
-    'has another one',
-    'has the first release',
-  ]);
+test.each([
+  [0, 5, OF_A_COMPUTER],
+  [1 << LIMITATION.oneGroup, 6, OF_A_COMPUTER + 2 ** 29],
+  [1 << LIMITATION.noPush, 5, OF_A_COMPUTER - 2 ** 17 + 2 ** 26],
+  [6, 4, 6],
+])('programs read the bits %d of protocol %d as %d', (features, protocol, published) => {
+  expect(publishedFeaturesOf(features, protocol)).toBe(published);
 });

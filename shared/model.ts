@@ -175,7 +175,7 @@ export interface PictureView extends Attribution {
   readonly isDownloaded: boolean;
 }
 
-/** A bit set of the features that an app supports. */
+/** The bits that say what a device is (features.ts). */
 export type Features = number;
 
 /** One device of a member, online or offline, with all that is known of it. `name` and `nameSeq` are those of its person. */
@@ -215,7 +215,7 @@ export interface MemberDevice extends PeerInfo {
   readonly claimsToBe?: PersonKey;
   /** The log has no admission for this device. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
-  /** Features of the device's app (features.ts); absent if it has none. */
+  /** The device's limitations (features.ts); absent if it has none. */
   readonly features?: Features;
   /** The protocol number that its app was last known to have (protocol-number.ts); absent until it has named one. */
   readonly protocol?: number;

@@ -140,7 +140,7 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
     ...Object.fromEntries(
       Object.entries(optionalFields).filter(([, value]) => value !== undefined),
     ),
-    // A person supports only the features that all of their current devices support.
+    // A person has only the limitations that all of their current devices have.
     features:
       current.reduce((all, { features = 0 }) => all & features, primary?.features ?? 0) >>> 0,
   };

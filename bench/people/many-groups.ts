@@ -15,7 +15,6 @@ import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
 import { hexOf } from '../../main/util/bytes.ts';
-import { OWN_FEATURES, recordFeaturesIn } from '../../shared/features.ts';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry, UnhashedEntry } from '../../shared/protocol/types.ts';
@@ -138,7 +137,7 @@ function logOf(origin: Uint8Array, founder: Identity, members: readonly Person[]
   for (const { device, identity } of phones) {
     const signature = device.sign(deviceProofSignedBytes(origin, identity.publicKey));
     write(identity, [
-      [FEATURES, encodeFeatures({ features: recordFeaturesIn(OWN_FEATURES), protocol: PROTOCOL })],
+      [FEATURES, encodeFeatures({ features: 0, protocol: PROTOCOL })],
       [DEVICE_PROOF, encodeDeviceProof({ id: device.publicKey, signature, colour: 0 })],
     ]);
   }

@@ -9,7 +9,7 @@ import { createClub } from '../../main/cli/serve.ts';
 import type { PeerEvent } from '../../main/peer/peer-event.ts';
 import { pinDatabase } from '../../main/peer/storage/sqlite-log-store.ts';
 import type { Logger } from '../../main/util/logger.ts';
-import { LIMITATION, OWN_FEATURES } from '../../shared/features.ts';
+import { LIMITATION } from '../../shared/features.ts';
 import { MOVE_PATH, type MoveRequest } from '../../shared/mailbox/club-server.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
@@ -91,7 +91,7 @@ export class Server {
       input: null,
       logger,
       overrides: () => ({
-        features: OWN_FEATURES | (1 << LIMITATION.oneGroup),
+        features: 1 << LIMITATION.oneGroup,
         ...peerOptions(),
         ...fakeServices(this.pushed, isKilled),
         createTransport: () => memoryTransport({ host: SERVER_HOST, isKilled }, () => this.#origin),

@@ -1,4 +1,5 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
+import { publishedFeaturesOf } from '../../shared/features.ts';
 import type { Attachment } from '../../shared/files/attachment.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import { UNNAMED_PROTOCOL } from '../../shared/protocol-number.ts';
@@ -147,7 +148,7 @@ export function payloadFields(payload: Payload): {
       return { mailbox: 'checkpoint' };
     case 'features':
       return {
-        features: payload.features,
+        features: publishedFeaturesOf(payload.features, payload.protocol),
         ...(payload.protocol !== UNNAMED_PROTOCOL && { protocol: payload.protocol }),
       };
     case 'erased':

@@ -3,7 +3,6 @@
  * BAD_OPTION.
  */
 import { runtime } from '#platform/runtime';
-import { OWN_FEATURES } from '../../shared/features.ts';
 import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import {
   type Features,
@@ -111,7 +110,7 @@ export interface PeerOptions {
   readonly quota?: DiskQuota;
   /** Download every file, whatever its size and age, up to this many bytes in total; null: only small, recent ones. */
   readonly keepFiles?: number | null;
-  /** The features to announce; those of this build unless a test overrides them. */
+  /** What this device can't do: the bits of `LIMITATION`. */
   readonly features?: Features;
   /** The protocol number; that of this build unless a test overrides it. */
   readonly protocol?: number;
@@ -239,7 +238,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
     isInviteRequested: options.isInviteRequested === true,
     code,
     dial,
-    features: options.features ?? OWN_FEATURES,
+    features: options.features ?? 0,
     protocol: options.protocol ?? PROTOCOL,
   });
 }

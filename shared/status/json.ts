@@ -1,4 +1,5 @@
 /** A peer's status as the JSON interface and the control socket publish it. Fields that are not listed here keep their names. */
+import { publishedFeaturesOf } from '../features.ts';
 import type { MemberDevice } from '../model.ts';
 import { type FormatNames, fromFormat, type RenameKeys, toFormat } from '../util/rename-keys.ts';
 import type { PeerStatus } from './peer.ts';
@@ -10,7 +11,7 @@ const STATUS_JSON_NAMES = {
   voterSets: 'lists',
 } as const;
 
-/** To released programs, the presence of `succession` says that there is no quorum. */
+/** To programs, the presence of `succession` says that there is no quorum. */
 const WITH_QUORUM_JSON_NAMES = { ...STATUS_JSON_NAMES, succession: 'activity' } as const;
 
 export const MEMBER_JSON_NAMES = {
@@ -32,7 +33,8 @@ export interface StatusJson {
 }
 
 export function statusToJson(status: PeerStatus): StatusJson {
-  return translated(status, toFormat);
+  const published = { ...status, members: status.members.map(withPublishedFeatures) };
+  return translated(published, toFormat);
 }
 
 export function statusFromJson(json: StatusJson): PeerStatus {
@@ -40,7 +42,12 @@ export function statusFromJson(json: StatusJson): PeerStatus {
 }
 
 export function memberToJson(member: MemberDevice): object {
-  return withRenamedKeys(member, MEMBER_JSON_NAMES, toFormat);
+  return withRenamedKeys(withPublishedFeatures(member), MEMBER_JSON_NAMES, toFormat);
+}
+
+function withPublishedFeatures(member: MemberDevice): MemberDevice {
+  const features = publishedFeaturesOf(member.features ?? 0, member.protocol ?? 0);
+  return features === 0 ? member : { ...member, features };
 }
 
 function translated(status: StatusJson, rename: RenameKeys): StatusJson {

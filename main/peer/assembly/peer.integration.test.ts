@@ -2,6 +2,7 @@
  * The peer around the replica: a founder's first writes, store failures at and after startup, and state after a
  * restart.
  */
+import { LIMITATION } from '../../../shared/features.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -326,42 +327,40 @@ test.each([false, true])(
   },
 );
 
-test('a member’s features are known to the others, also while it is offline', async () => {
-  /** The first release announces no features. */
-  const [old, polls] = [{ features: 0 }, 1 << 5];
+test('a member’s limitations are known to the others, also while it is offline', async () => {
+  const oneGroup = 1 << LIMITATION.oneGroup;
   const open = async (options: Partial<PeerOptions>, disk: Disk): Promise<Peer> => {
     const opened = await openPeer({ ...optionsOn(disk), ...options }, () => {});
     if (!opened.ok) throw new Error(opened.error.message);
     return opened.value;
   };
   const [adas, bens] = [{ folder: temporaryFolder() }, { folder: temporaryFolder() }];
-  let ada = await open({ id: 9, ...old }, adas);
+  let ada = await open({ id: 9 }, adas);
   const bensInStatus = (): unknown => ada.status().members.find(({ id }) => id === 2)?.features;
   const told = async (): Promise<readonly unknown[]> =>
-    (await ada.history.entries(1, 1_000)).flatMap(({ body, kind }) => {
-      const said = kind === 'message' ? payloadOf(body) : null;
+    (await ada.history.entries(1, 1_000)).flatMap(({ author, body, kind }) => {
+      const said = kind === 'message' && author !== ada.status().key ? payloadOf(body) : null;
       return said?.kind === 'features' ? [said.features] : [];
     });
-  const later = { id: 2, features: polls };
-  let ben = await open({ ...later, inviteLink: await inviteBy(ada) }, bens);
-  await expect.poll(told).toEqual([polls]);
-  expect(bensInStatus()).toBe(polls);
+  const server = { id: 2, features: oneGroup };
+  let ben = await open({ ...server, inviteLink: await inviteBy(ada) }, bens);
+  await expect.poll(told).toEqual([oneGroup]);
+  expect(bensInStatus()).toBe(oneGroup);
   await ben.stop();
   await ada.close();
-  ada = await open({ id: 9, ...old }, adas);
-  expect(bensInStatus()).toBe(polls);
-  // Ben goes back to an app that can't read them.
-  ben = await open({ id: 2, ...old }, bens);
-  await expect.poll(told).toEqual([polls, 0]);
+  ada = await open({ id: 9 }, adas);
+  expect(bensInStatus()).toBe(oneGroup);
+  ben = await open({ id: 2 }, bens);
+  await expect.poll(told).toEqual([oneGroup, 0]);
   expect(bensInStatus()).toBeUndefined();
   await ben.stop();
-  ben = await open({ id: 2, ...old }, bens);
+  ben = await open({ id: 2 }, bens);
   await expect.poll(() => ben.status().established).toBe(true);
   const { commit } = ada.status();
   await ben.messages.sendText({ text: 'I am back' });
   await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
-  // The features are unchanged, so no record is written.
-  expect(await told()).toEqual([polls, 0]);
+  // They are unchanged, so no record is written.
+  expect(await told()).toEqual([oneGroup, 0]);
   await ben.stop();
   await ada.close();
 });

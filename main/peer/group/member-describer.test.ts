@@ -1,16 +1,14 @@
-/** What is known of a member that has announced nothing. */
-import { FEATURE, OWN_FEATURES, recordFeaturesIn } from '../../../shared/features.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { Directories } from './directories.ts';
 import { MemberDescriber } from './member-describer.ts';
 import { OnlinePeers } from './online-peers.ts';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 /** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
 function olgas(
   admissions: readonly (readonly [seq: number | null, sentAt: number])[],
-  { hasMailKeys = false, isLearner = false } = {},
+  { isLearner = false } = {},
 ) {
   const admittedDevices = new Map(
     admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, record: { sentAt } }]),
@@ -39,7 +37,6 @@ function olgas(
     onlinePeers: new OnlinePeers({}),
     checkedOptions: { features: 0 },
   });
-  vi.spyOn(directories.mail, 'hasKeys').mockReturnValue(hasMailKeys);
   return [...admittedDevices.keys()].map((key, at) =>
     memberDescriber.describe(
       { id: at + 2, key, name: 'Olga', address: '', voter: false },
@@ -47,21 +44,6 @@ function olgas(
     ),
   );
 }
-
-const LATER_FEATURES =
-  (1 << FEATURE.mailPush) |
-  (1 << FEATURE.succession) |
-  (1 << FEATURE.people) |
-  (1 << FEATURE.reach) |
-  (1 << FEATURE.forkWeights);
-
-test.each([
-  [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~LATER_FEATURES],
-  [{ isLearner: true }, recordFeaturesIn(OWN_FEATURES) & ~LATER_FEATURES],
-  [{}, undefined],
-])('a member with %j that has announced no features is taken to have %s', (signs, features) => {
-  expect(olgas([[5, 0]], signs)[0]?.features).toBe(features);
-});
 
 test.each([
   ['final', [5, 900], [8, 100]],

@@ -1,5 +1,5 @@
 /** Describes each member for the status, from the roster, the directories and the connections. */
-import { FEATURES_OF_MAIL_APPS, recordFeaturesIn } from '../../../shared/features.ts';
+import { limitationsIn } from '../../../shared/features.ts';
 import {
   type Features,
   firstDeviceOf,
@@ -45,7 +45,7 @@ export class MemberDescriber {
     );
   }
 
-  /** Extends the replica's view of a member with the newest name, the admission, the features and indirect reachability. */
+  /** Extends the replica's view of a member with the newest name, the admission, its app and indirect reachability. */
   describe(
     member: MemberDevice,
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
@@ -63,7 +63,7 @@ export class MemberDescriber {
       : null;
     const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
     const features = this.#featuresOf(key);
-    const protocol = Math.max(group.protocolOf(key), profiles.appOf(key)?.protocol ?? 0);
+    const protocol = this.#protocolOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     const foundedAs = key === group.knownGroup?.roots.founder ? group.founderId : null;
     return {
@@ -85,13 +85,16 @@ export class MemberDescriber {
 
   #featuresOf(key: PeerKey): Features {
     const { checkedOptions, directories, group, onlinePeers } = this.#deps;
-    // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
     const announced = key === group.self ? checkedOptions.features : onlinePeers.featuresOf(key);
-    if (announced !== undefined) return recordFeaturesIn(announced);
-    // An older app writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
-    // status imply `FEATURES_OF_MAIL_APPS`.
-    const isMailCapable = directories.mail.hasKeys(key) || this.isLearner(key);
-    return directories.profiles.appOf(key)?.features ?? (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
+    return limitationsIn(announced ?? directories.profiles.appOf(key)?.features ?? 0);
+  }
+
+  /** 0 if unknown. */
+  #protocolOf(key: PeerKey): number {
+    const { directories, group, onlinePeers } = this.#deps;
+    const connectedWith = onlinePeers.featuresOf(key) === undefined ? 0 : group.protocol;
+    const announced = directories.profiles.appOf(key)?.protocol ?? 0;
+    return Math.max(connectedWith, announced, group.protocolOf(key));
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {

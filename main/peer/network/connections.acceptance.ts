@@ -2,7 +2,6 @@
  * The acceptance suite of `ConnectionManager`, run over every transport. Each test peer records its events, and the tests
  * wait for conditions on these, never for a fixed time.
  */
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -113,7 +112,7 @@ export class TestPeer {
         onDhtReachability: () => undefined,
       },
       protocol: PROTOCOL,
-      features: OWN_FEATURES,
+      features: 0,
       frames: options.frames ?? new Map(),
       logger: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),
       guard: (work) => void work(),

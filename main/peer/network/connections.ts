@@ -69,7 +69,7 @@ export interface Refusal {
 export interface AuthenticatedPeer {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
-  /** The subprotocol bits in its HELLO; absent means none. */
+  /** The bits in its HELLO (features.ts); absent means none. */
   readonly features?: Features;
   /** The protocol number in its HELLO. */
   readonly protocol: number;

@@ -1,7 +1,6 @@
 /** Writes this build's FEATURES record, from which members that are never connected to it learn its protocol number and limitations. */
-import { recordFeaturesIn } from '../../../shared/features.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { type AppAnnouncement, encodeFeatures } from '../../../shared/record/contents.ts';
+import { encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -10,10 +9,6 @@ export type FeatureAnnouncerDeps = Pick<
   GroupParts,
   'checkedOptions' | 'directories' | 'group' | 'outbox'
 >;
-
-export function ownAnnouncementOf({ features, protocol }: AppAnnouncement): AppAnnouncement {
-  return { features: recordFeaturesIn(features), protocol };
-}
 
 export class FeatureAnnouncer {
   readonly #deps: FeatureAnnouncerDeps;
@@ -26,7 +21,7 @@ export class FeatureAnnouncer {
   afterTurn({ status }: Ready): void {
     if (status === null || status.progress !== null) return;
     const { checkedOptions, directories, group, outbox } = this.#deps;
-    const own = ownAnnouncementOf(checkedOptions);
+    const own = { features: checkedOptions.features, protocol: checkedOptions.protocol };
     if (this.#hasAnnounced || isDeepEqual(directories.profiles.appOf(group.self), own)) return;
     if (!status.established && !this.#announcesByMail()) return;
     this.#hasAnnounced = true;

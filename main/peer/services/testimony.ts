@@ -17,7 +17,6 @@ import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
-import { ownAnnouncementOf } from './feature-announcer.ts';
 
 type TestimonyDeps = Pick<
   GroupParts,
@@ -43,7 +42,7 @@ export class Testimony {
   challenge(): void {
     const { checkedOptions, outbox, recovery } = this.#deps;
     recovery.dispatch({ kind: 'challenged', challenge: UNWRITTEN });
-    const content = encodeFeatures(ownAnnouncementOf(checkedOptions));
+    const content = encodeFeatures(checkedOptions);
     outbox.enqueue(
       { type: FEATURES, content, sentAt: wallNow() },
       {

@@ -19,7 +19,7 @@ import { ViewClient } from '../../../main/view/view-client.ts';
 import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
-import { LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
+import { LIMITATION } from '../../../shared/features.ts';
 import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Capabilities } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
@@ -73,7 +73,7 @@ function reachableRelaysOf({ clubServer, site }: PageInfo): Capabilities['relays
 }
 
 function featuresOf({ forwarder, site }: PageInfo): number {
-  const features = forwarder === null ? OWN_FEATURES | (1 << LIMITATION.noPush) : OWN_FEATURES;
+  const features = forwarder === null ? 1 << LIMITATION.noPush : 0;
   return site === null ? features | (1 << LIMITATION.noRelays) : features;
 }
 

@@ -35,7 +35,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
     joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
     stage: { kind: 'invited', parsedLink: { groupId: new Uint8Array(32), relays, bearerInvite } },
-    checkedOptions: { features: 0 },
+    checkedOptions: { protocol: 5 },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,

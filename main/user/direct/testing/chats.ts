@@ -43,7 +43,7 @@ export async function meet(
       const status = app.status(groupName);
       expect([
         status.commit,
-        status.members.every(({ features }) => features !== undefined),
+        status.members.every(({ protocol }) => protocol !== undefined),
       ]).toEqual([commit, true]);
     }
   });
