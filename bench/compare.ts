@@ -3,13 +3,11 @@
  * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
  * table shows the medians, and the median of the per-pair ratios.
  *
- * `--with` also takes the name of a frozen release.
  * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, amend, load, catch-up or failover.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
-import { released, RELEASES } from '../e2e/processes/releases.ts';
 import { loopbackBytes } from '../e2e/usage.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { setUp } from '../scripts/set-up.mjs';
@@ -23,10 +21,9 @@ const { messages, pairs, selected, ...values } = readBenchOptions({
   texts: ['with'],
   parts: ['start', 'join', 'latency', 'amend', 'load', 'catch-up', 'failover'],
 });
-const release = RELEASES.find((name) => name === values.with);
-const other = release === undefined ? resolve(values.with ?? '') : released(release).program;
+const other = resolve(values.with ?? '');
 if (!existsSync(other) || values.with === undefined) {
-  console.error('--with takes the dist/main/cli.js of another build, or a release.');
+  console.error('--with takes the dist/main/cli.js of another build.');
   process.exit(2);
 }
 

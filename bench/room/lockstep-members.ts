@@ -2,7 +2,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Cluster, type StartOptions } from '../../e2e/processes/cluster.ts';
 import type { PeerProcess, StatusEvent } from '../../e2e/processes/peer-process.ts';
-import { released } from '../../e2e/processes/releases.ts';
 import { loopback } from '../../e2e/processes/test-network.ts';
 import { must } from '../../shared/util/assert.ts';
 import { textOf } from '../measure.ts';
@@ -26,7 +25,7 @@ interface Member {
 
 export class LockstepMembers implements Members {
   readonly #cluster: Cluster;
-  readonly #builds: readonly StartOptions[];
+  readonly #build: StartOptions;
   readonly #size: number;
   readonly #live: Member[] = [];
   readonly #hashes = new Map<number, string>();
@@ -35,15 +34,15 @@ export class LockstepMembers implements Members {
   #leaderChanges = 0;
   #slowestTextMs: number | null = null;
 
-  constructor({ args, builds }: LockstepSide, size: number) {
+  constructor({ args, build }: LockstepSide, size: number) {
     this.#cluster = new Cluster(args, { ...loopback, portOf: (id) => 6_000 + id });
-    this.#builds = builds.map((build) => (build === 'this' ? {} : released(build)));
+    this.#build = build;
     this.#size = size;
   }
 
   /** Starts the peer through which the others join. */
   async found(): Promise<void> {
-    const peer = await this.#cluster.startPeer(FOUNDER, [], this.#buildOf(FOUNDER));
+    const peer = await this.#cluster.startPeer(FOUNDER, [], this.#build);
     await peer.statusWhere('it leads', ({ established }) => established);
     this.#add(FOUNDER, peer);
   }
@@ -111,12 +110,8 @@ export class LockstepMembers implements Members {
     return this.#cluster.close();
   }
 
-  #buildOf(id: number): StartOptions {
-    return must(this.#builds[id % this.#builds.length], 'a side has a build');
-  }
-
   #spawn(id: number): Member {
-    return this.#add(id, this.#cluster.spawnPeer(id, [], this.#buildOf(id)));
+    return this.#add(id, this.#cluster.spawnPeer(id, [], this.#build));
   }
 
   #add(id: number, peer: PeerProcess): Member {

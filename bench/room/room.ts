@@ -1,6 +1,5 @@
 /** A room: members that share one network's rate, as on one Wi-Fi, and what is measured there. */
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Release } from '../../e2e/processes/releases.ts';
 
 export interface Room {
   /** The last phase. `failover` follows `join`, and `burst` follows `failover`; `catch-up` follows `join`. */
@@ -29,8 +28,8 @@ export const ROOMS = {
 
 export interface LockstepSide {
   readonly kind: 'lockstep';
-  /** The peers take these in rotation. */
-  readonly builds: readonly (Release | 'this')[];
+  /** Empty for this checkout's build. */
+  readonly build: { readonly program?: string };
   readonly args: readonly string[];
 }
 

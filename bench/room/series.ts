@@ -2,17 +2,18 @@
  * `npm run bench -- --room NAME,NAME` or `--room all`: the rooms of room.ts, each as a table of medians in Markdown. Needs Linux,
  * `unshare`, `ip` and `tc`.
  *
- * --sides LIST   who takes turns; `this` by default. A side is `this`, a release, `this+RELEASE` for half the peers each, or `etcd`.
- *                Options of the peers may follow: `--sides "this,28ed89e6 --heartbeat-ms 2000,etcd"`
+ * --sides LIST   who takes turns; `this` by default. A side is `this`, the dist/main/cli.js of another build, or `etcd`.
+ *                Options of the peers may follow: `--sides "this,this --heartbeat-ms 2000,etcd"`
  * --turns N      measurements of each side
  * --limit N, --rest N   seconds: the time limit of a phase, and the pause before it
  * --peers N, --mbit N, --texts N, --bytes N   replace the room's own
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { RELEASES } from '../../e2e/processes/releases.ts';
 import { oneOf, wholeNumber } from '../../scripts/lib/options.mjs';
 import { say } from '../../scripts/lib/terminal.mjs';
 import { findInstalled } from '../beside/series.ts';
@@ -82,9 +83,13 @@ export async function measureRooms(options: Options): Promise<void> {
 
 function parseSide(title: string): Side {
   if (title === 'etcd') return { kind: 'etcd', program: findInstalled('etcd').path };
-  const [names = '', ...args] = title.trim().split(/\s+/);
-  const builds = names.split('+').map((name) => oneOf('sides', name, ['this', ...RELEASES]));
-  return { kind: 'lockstep', builds, args };
+  const [name = '', ...args] = title.trim().split(/\s+/);
+  if (name === 'this') return { kind: 'lockstep', build: {}, args };
+  if (!existsSync(name)) {
+    console.error('--sides takes this, etcd, or the dist/main/cli.js of another build.');
+    process.exit(2);
+  }
+  return { kind: 'lockstep', build: { program: resolve(name) }, args };
 }
 
 /** After a failure, such as two orders, the series goes on, and ends with exit code 1. */

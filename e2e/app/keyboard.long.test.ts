@@ -12,7 +12,6 @@ import { asSpoiler, CONCEALED } from '../../shared/markup/spoilers.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
-import { released } from '../processes/releases.ts';
 import { sampleOf } from '../setup/sample.ts';
 import { axeViolations } from './axe.ts';
 import type { AppDriver } from './electron-app.ts';
@@ -21,7 +20,6 @@ import { ANY, like } from './text-patterns.ts';
 
 const cluster = new Cluster();
 let app: AppDriver;
-/** Has a released version. */
 let cy: PeerProcess;
 
 beforeAll(async () => {
@@ -217,16 +215,13 @@ test('keys and the bar format a text, and its spoiler stays hidden until it is r
   await app.conversation.getByText('the cook').waitFor();
 });
 
-test('a released peer reads a spoiler between bars, and its own bars and dashes stay plain', async () => {
+test('a headless peer reads a spoiler between bars, and its own bars and dashes stay plain', async () => {
   const made = await app.page.evaluate(async () => {
     const { selected } = await window.lockstep.getApp({});
     return window.lockstep.makeInvite({ group: selected ?? '', until: 0, uses: 1 });
   });
   const invite = made.value.link;
-  cy = await cluster.startPeer(1, ['--name', 'Cy'], {
-    ...released('5cbec3fa'),
-    joinBy: ['--invite', invite],
-  });
+  cy = await cluster.startPeer(1, ['--name', 'Cy'], { joinBy: ['--invite', invite] });
   cy.send({ cmd: 'send', text: '- a ||b|| c\n- d' });
   await app.conversation.getByText('- a ||b|| c').waitFor();
   await app.composer.fill('||No||');

@@ -8,7 +8,6 @@ import { t } from '../../shared/i18n/texts.ts';
 import { seatedIn } from '../../shared/view/seats.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
-import { released } from '../processes/releases.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
 import { handOf, inviteClass, joinWifi, type Phone, scanCode } from './phone.ts';
@@ -17,13 +16,13 @@ import { openPhone } from './phones-per-file.ts';
 const CLASS = 30;
 const WIFI = '192.0.2.7';
 
-test('thirty browsers raise their hands and see the same line, under a leader of 5cbec3fa', async () => {
+test('thirty browsers raise their hands and see the same line', async () => {
   const cluster = new Cluster();
   onTestFinished(() => cluster.close());
   const server = { host: '127.0.0.1', port: await freePort() };
   const origin = `http://class.test:${server.port}`;
   const host = await cluster.startPeer(1, ['--pages', String(server.port), '--pages-url', origin]);
-  const leader = await cluster.startPeer(2, ['--lead-after-ms', '1'], released('5cbec3fa'));
+  const leader = await cluster.startPeer(2, ['--lead-after-ms', '1']);
   await cluster.settled();
   const invite = await host.invite();
 

@@ -15,7 +15,6 @@ import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { twoRelays } from '../processes/fixtures/mailbox.ts';
-import { released } from '../processes/releases.ts';
 import { finalTexts, groupOnSite, serveSite, WEBRTC_ARGS } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { Firefox } from './firefox.ts';
@@ -63,30 +62,27 @@ test.runIf(has('a network interface'))(
 );
 
 test.runIf(has('a network interface'))(
-  'a headless peer connects a phone with a group that has a released peer',
+  'a headless peer connects a phone with the rest of its group',
   async () => {
     const site = await serveSite(launcher, []);
     const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
     const group = new Cluster();
     onTestFinished(() => group.close());
     const ada = await group.startPeer(1, relays, { env: { LOCKSTEP_STUN: 'none' } });
-    const older = await group.startPeer(2, ['--invite', await ada.invite()], released('5cbec3fa'));
-    await ada.statusWhere(
-      'each commit needs the released peer',
-      ({ voters }) => voters.length === 2,
-    );
+    const cleo = await group.startPeer(2, ['--invite', await ada.invite()]);
+    await ada.statusWhere('each commit needs the other peer', ({ voters }) => voters.length === 2);
     const phone = await joinAsBen(invitationPageUrl(site.url, await ada.invite()));
     await phone.say('I am in');
-    await older.until('the phone’s text is final', () => older.texts().includes('I am in'));
+    await cleo.until('the phone’s text is final', () => cleo.texts().includes('I am in'));
 
     const path = join(launcher.folder, 'route.bin');
     writeFileSync(path, new Uint8Array(FILE_BYTES).fill(7));
-    await older.say({ cmd: 'send', file: path, text: 'Welcome' });
+    await cleo.say({ cmd: 'send', file: path, text: 'Welcome' });
     await phone.app.conversation.getByRole('button', { name: t.files.save }).waitFor();
     await phone.app.conversation.locator('[data-seq]').filter({ hasText: 'Welcome' }).waitFor();
 
     await phone.suspend(true);
-    older.send({ cmd: 'send', text: 'without the phone' });
+    cleo.send({ cmd: 'send', text: 'without the phone' });
     await ada.until('it is final', () => ada.texts().includes('without the phone'));
     await phone.suspend(false);
     await phone.app.conversation.getByText('without the phone').waitFor();

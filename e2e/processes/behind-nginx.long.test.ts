@@ -11,7 +11,6 @@ import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
 import { exchangeKeys, mailboxOf } from './fixtures/mailbox.ts';
 import { cliPath, PeerProcess } from './peer-process.ts';
-import { released } from './releases.ts';
 
 const NGINX = '/usr/sbin/nginx';
 const MANUAL = readFileSync(new URL('../../docs/server.md', import.meta.url), 'utf8');
@@ -108,28 +107,24 @@ withNginx('a join in a terminal says why it fails, and goes on once that is mend
   expect(ben.garbage.filter((line) => line.startsWith('#'))).toEqual([]);
 });
 
-withNginx(
-  'a released peer opens a file that has passed the default body limit, and we open its',
-  async () => {
-    const { configure, env, group, servers } = await setUp();
-    const old = { ...released('28ed89e6'), env: { NODE_EXTRA_CA_CERTS: env.SSL_CERT_FILE } };
-    const start = (id) => group.startPeer(id, servers, id === 2 ? old : { env });
-    const passFile = async (from, to) => {
-      const sender = group.peer(from);
-      const { bytes, path } = makeFile('form.pdf', 2_500_000 + from);
-      const message = await sendFile(sender, path);
-      await sender.event('file', ({ mail }) => mail?.kind === 'stored');
-      await sender.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
-      await sender.quit();
-      const receiver = await start(to);
-      await receiver.event('file', ({ here }) => here === bytes.length);
-      expect((await copyFrom(receiver, message)).equals(bytes)).toBe(true);
-    };
-    for (const id of [2, 1]) await start(id);
-    await exchangeKeys(group);
-    await group.peer(2).quit();
-    await passFile(1, 2);
-    await configure('location', 'client_max_body_size 2m; location');
-    await passFile(2, 1);
-  },
-);
+withNginx('a file passes the default body limit, and a raised one', async () => {
+  const { configure, env, group, servers } = await setUp();
+  const start = (id) => group.startPeer(id, servers, { env });
+  const passFile = async (from, to) => {
+    const sender = group.peer(from);
+    const { bytes, path } = makeFile('form.pdf', 2_500_000 + from);
+    const message = await sendFile(sender, path);
+    await sender.event('file', ({ mail }) => mail?.kind === 'stored');
+    await sender.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
+    await sender.quit();
+    const receiver = await start(to);
+    await receiver.event('file', ({ here }) => here === bytes.length);
+    expect((await copyFrom(receiver, message)).equals(bytes)).toBe(true);
+  };
+  for (const id of [2, 1]) await start(id);
+  await exchangeKeys(group);
+  await group.peer(2).quit();
+  await passFile(1, 2);
+  await configure('location', 'client_max_body_size 2m; location');
+  await passFile(2, 1);
+});

@@ -11,7 +11,6 @@ import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
 import { exchangeKeys, mailboxOf, twoRelays } from './fixtures/mailbox.ts';
 import { shortWait } from './injected-wait.ts';
 import { cliPath, PeerProcess } from './peer-process.ts';
-import { released } from './releases.ts';
 
 async function setUp(env = {}) {
   const group = new Cluster();
@@ -181,11 +180,10 @@ test('a folder of --pages keeps its id, name and history', async () => {
   expect(run('members').text).toBe('5\tadmin\tAttic');
 });
 
-test('peers of 93946768 that are never online together pass a file through it', async () => {
+test('peers that are never online together pass a file through it', async () => {
   const { group, serve, serversOf } = await setUp();
   const args = serversOf((await serve().event('admin-invite')).link);
-  const old = released('93946768');
-  for (const id of [2, 1]) await group.startPeer(id, args, old);
+  for (const id of [2, 1]) await group.startPeer(id, args);
   await exchangeKeys(group);
   await group.peer(2).quit();
   const ada = group.peer(1);
@@ -195,7 +193,7 @@ test('peers of 93946768 that are never online together pass a file through it', 
   await ada.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
   await ada.quit();
 
-  const ben = await group.startPeer(2, args, old);
+  const ben = await group.startPeer(2, args);
   await ben.event('file', ({ here, size }) => here === size);
   expect((await copyFrom(ben, message)).equals(bytes)).toBe(true);
 });

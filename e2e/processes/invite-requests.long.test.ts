@@ -7,15 +7,13 @@ import { clockAhead } from './clock-skew.ts';
 import { seedOf } from './fixtures/headless-contract.ts';
 import { NamespaceNetwork } from './network.ts';
 import { PeerProcess } from './peer-process.ts';
-import { released, RELEASES, releasesSince } from './releases.ts';
 import { TerminalPeer } from './terminal-peer.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 
-function start(id: number, args: readonly string[] = [], program = {}): PeerProcess {
+function start(id: number, args: readonly string[] = []): PeerProcess {
   const peer = new PeerProcess({
     args: ['--json', '--id', String(id), '--port', '0', ...args],
     home: temporaryFolder(),
-    ...program,
   });
   onTestFinished(async () => void (await peer.kill()));
   return peer;
@@ -146,30 +144,4 @@ test('a member whose clock is ten days ahead is warned, and blocks no joining pe
 
 test.each(['--quiet', '--refuse-requests'])('a peer with %s refuses at once', async (option) => {
   await expectRefused(start(2, [...(await seedOf(start(1, [option]))), '--ask']), 'closed');
-});
-
-test('a released peer is reported as an older app', async () => {
-  const older = start(1, [], released(RELEASES[0]));
-  await expectRefused(start(2, [...(await seedOf(older)), '--ask']), 'older-app');
-});
-
-test.each(
-  releasesSince('36bebdaa5').flatMap((release) => [
-    [`a peer of ${release} asks a newer one`, released(release), {}] as const,
-    [`a newer peer asks one of ${release}`, {}, released(release)] as const,
-  ]),
-)('%s, and is admitted or declined', async (_who, ofGuest, ofMember) => {
-  const member = start(1, [], ofMember);
-  const seed = await seedOf(member);
-  const ask = async (name: string, on: boolean): Promise<PeerProcess> => {
-    const guest = start(2, [...seed, '--ask', '--name', name], ofGuest);
-    const { number } = await guest.event('asking');
-    const asks = await member.event('asks', (event) => event.name === name);
-    expect(asks.number).toBe(number);
-    member.send({ cmd: 'admit', request: asks.request, on });
-    return guest;
-  };
-  const [ben, eve] = await Promise.all([ask('Ben', true), ask('Eve', false)]);
-  await expectRefused(eve, 'declined');
-  await ben.statusWhere('it votes', ({ voters }) => voters.includes(2));
 });

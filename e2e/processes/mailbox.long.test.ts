@@ -1,4 +1,4 @@
-/** Relays and file servers beside real processes: their options, `check`, and older apps. stories/mailbox.story.test.ts has the stories. */
+/** Relays and file servers beside real processes: their options, `check`, and the exit. stories/mailbox.story.test.ts has the stories. */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,9 +9,8 @@ import { startTestFileServer } from '../../main/server/testing/test-file-server.
 import { decodeRecord } from '../../shared/record/record.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
-import { exchangeKeys, mailboxOf, part, reads, leaves, twoRelays } from './fixtures/mailbox.ts';
+import { mailboxOf, part, reads, twoRelays } from './fixtures/mailbox.ts';
 import { cliPath } from './peer-process.ts';
-import { released } from './releases.ts';
 
 const urlsOf = (relays) => relays.map(({ url }) => url);
 const lockstep = (...args) =>
@@ -27,7 +26,7 @@ async function setUp() {
   onTestFinished(() => group.close());
   const relayArgs = urlsOf(relays).flatMap((url) => ['--mailbox', url]);
   const args = [...relayArgs, ...urlsOf(servers).flatMap((url) => ['--file-server', url])];
-  return { args, group, relayArgs, relays, servers };
+  return { args, group, relays, servers };
 }
 
 function saltOf(folder: string, message: string): Buffer {
@@ -68,13 +67,13 @@ test('a relay that the own options do not name is never contacted, nor any while
   expect(relays.map(({ counters }) => counters.connections)).toEqual([0, 0]);
 });
 
-test('members who are all online post nothing, a released peer is named, and check finds the servers that drop', async () => {
+test('members who are all online post nothing, one without the mailbox is named, and check finds the servers that drop', async () => {
   const { args, group, relays, servers } = await setUp();
   const ada = await group.startPeer(3, args);
-  const older = await group.startPeer(2, [], released('5cbec3fa'));
+  const ben = await group.startPeer(2, ['--no-mailbox']);
   await group.settled();
   await ada.say({ cmd: 'send', text: 'hello' });
-  await reads(older, 'hello');
+  await reads(ben, 'hello');
   expect((await lockstep('status', '--data', group.dataOf(3))).stdout).toContain(
     'mail does not reach peer_2',
   );
@@ -104,16 +103,10 @@ test('members who are all online post nothing, a released peer is named, and che
   }
 });
 
-test('a peer of 74bf3fa6 goes on by mail beside a file on the servers, gets it over a connection, and erases its key', async () => {
-  const { args, group, relayArgs, servers } = await setUp();
-  const startOlder = () => group.startPeer(1, relayArgs, released('74bf3fa6'));
+test('an upload goes on after an exit, and a deletion erases the file’s key and its copies on the servers', async () => {
+  const { args, group, servers } = await setUp();
   await group.startPeer(2, args);
-  await startOlder();
-  // The file is uploaded for this member. Once the older app has posted a letter, the sender knows that it can't fetch one.
-  const absent = await group.startPeer(3, relayArgs);
-  await group.settled();
-  await exchangeKeys(group);
-  await absent.quit();
+  await group.startPeer(1, args);
   await part(group);
   const { bytes, path } = makeFile('form.pdf', 90_000);
   for (const { faults } of servers) faults.stalls = true;
@@ -128,13 +121,10 @@ test('a peer of 74bf3fa6 goes on by mail beside a file on the servers, gets it o
   await ada.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
   await ada.quit();
   const salt = saltOf(group.dataOf(2), message);
-  await reads(await startOlder(), 'the form');
-  await leaves(group.peer(1), 'thanks');
-  await reads(await group.startPeer(2, args), 'thanks');
-
-  const older = await startOlder();
-  await older.event('file', ({ here }) => here === bytes.length);
-  expect((await copyFrom(older, message)).equals(bytes)).toBe(true);
+  const ben = await group.startPeer(1, args);
+  await ben.event('file', ({ here }) => here === bytes.length);
+  expect((await copyFrom(ben, message)).equals(bytes)).toBe(true);
+  await group.startPeer(2, args);
   const holders = () => [1, 2].filter((id) => filesWith(group.dataOf(id), salt).length > 0);
   await expect.poll(holders).toEqual([1, 2]);
   await group.allFinal([await group.peer(2).say({ cmd: 'delete', message })]);

@@ -1,10 +1,10 @@
 /**
  * Freezes the checked-out commit as a release: `node e2e/processes/make-fixtures.ts RELEASE`, once (testdata/README.md). This
- * file packs the headless peer and the data folders that it writes; the files named make-*-fixtures.ts do the rest.
+ * file packs the data folders of two headless peers; the files named make-*-fixtures.ts do the rest.
  * A further argument runs only those of their tests whose name contains it.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startVitest } from 'vitest/node';
@@ -13,9 +13,9 @@ import { pack } from '../../main/platform/testing/tarballs.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
 import { Cluster } from './cluster.ts';
-import { leaves, mailboxOf, reads } from './fixtures/mailbox.ts';
+import { exchangeKeys, leaves, reads } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
-import { released, RELEASES } from './releases.ts';
+import { RELEASES } from './releases.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const release = RELEASES.find((each) => each === process.argv[2]);
@@ -30,15 +30,6 @@ execFileSync('git', ['diff', '--exit-code', '--stat', release, '--', ...product,
   stdio: 'inherit',
 });
 Object.assign(process.env, ISOLATED_ENV, { LOCKSTEP_FROZEN: release });
-
-async function packProgram({ home }: Cluster): Promise<void> {
-  const built = join(root, 'dist', 'server');
-  for (const name of readdirSync(built).filter((one) => one.endsWith('.js'))) {
-    const code = readFileSync(join(built, name), 'utf8');
-    writeFileSync(join(home, name), code.replace(/^\/\/# sourceMappingURL=.*\n?/m, ''));
-  }
-  pack(home, new URL(`testdata/${release}.tar.gz`, import.meta.url));
-}
 
 /** One peer quits, the other is killed, and `told.json` in each folder records what that peer reported. */
 const packFolders = async (group: Cluster): Promise<void> => {
@@ -58,8 +49,8 @@ const packFolders = async (group: Cluster): Promise<void> => {
     pack(group.dataOf(id), tarball);
   };
 
-  const ada = await group.startPeer(1, ['--name', 'Ada'], released(release));
-  const ben = await group.startPeer(2, ['--name', 'Ben'], released(release));
+  const ada = await group.startPeer(1, ['--name', 'Ada']);
+  const ben = await group.startPeer(2, ['--name', 'Ben']);
   await group.settled();
   await final(ada, { cmd: 'name-group', name: 'Lake weekend' });
   const typo = await final(ada, { cmd: 'send', text: 'Who is comming?' });
@@ -83,7 +74,7 @@ const packFolders = async (group: Cluster): Promise<void> => {
   await ben.kill();
   keep(2, `${release}-killed`, [ben]);
 
-  const alone = await group.startPeer(1, [], released(release));
+  const alone = await group.startPeer(1, []);
   await alone.say({ cmd: 'send', text: 'Until Friday, then.' });
   await alone.quit();
   keep(1, release, [ada, alone]);
@@ -94,12 +85,11 @@ const packMail = async (group: Cluster): Promise<void> => {
   const relays = [await startTestRelay(), await startTestRelay()];
   const args = relays.flatMap(({ url }) => ['--mailbox', url]);
   const start = (id: number, name: string): Promise<PeerProcess> =>
-    group.startPeer(id, ['--name', name, ...args], released(release));
+    group.startPeer(id, ['--name', name, ...args]);
   try {
     await start(1, 'Ada');
     await start(2, 'Ben');
-    await group.allStatus('both have keys', (s) => mailboxOf(s)?.unreachable.length === 0);
-    await group.settled();
+    await exchangeKeys(group);
     // A read queues behind all earlier writes, so the kill loses no commit index.
     await Promise.all(group.running().map((peer) => peer.ask({ cmd: 'history', limit: 1 })));
     await group.stop();
@@ -125,7 +115,7 @@ const packMail = async (group: Cluster): Promise<void> => {
   pack(both, new URL(`testdata/${release}-mail.tar.gz`, import.meta.url));
 };
 
-for (const step of only === undefined ? [packProgram, packFolders, packMail] : []) {
+for (const step of only === undefined ? [packFolders, packMail] : []) {
   const group = new Cluster();
   try {
     await step(group);
@@ -134,14 +124,16 @@ for (const step of only === undefined ? [packProgram, packFolders, packMail] : [
   }
 }
 
-// The helpers for apps and browsers work only inside a test.
-const vitest = await startVitest('test', [], {
-  root,
-  config: false,
-  watch: false,
-  testTimeout: 180_000,
-  expect: { poll: WINDOW_POLL },
-  include: ['e2e/processes/make-*-fixtures.ts'],
-  testNamePattern: only ?? '',
-});
-await vitest.close();
+// The helpers for apps and browsers work only inside a test. The reports are about the other fixtures, so they come last.
+for (const file of ['make-*-fixtures.ts', 'make-reports.ts']) {
+  const vitest = await startVitest('test', [], {
+    root,
+    config: false,
+    watch: false,
+    testTimeout: 180_000,
+    expect: { poll: WINDOW_POLL },
+    include: [`e2e/processes/${file}`],
+    testNamePattern: only ?? '',
+  });
+  await vitest.close();
+}

@@ -1,27 +1,24 @@
-/** Lists, topics, events, pins, devices and learners through the JSON interface: in the exports, and beside released peers. */
+/** Lists, topics, events, pins and devices through the JSON interface, and in the exports. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import {
-  finalAt,
-  joinPeer,
-  linkOf,
-  startPeer,
-  temporaryFolder,
-  until,
-} from '../../main/peer/testing/peers.ts';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
-import { sampleOf } from '../setup/sample.ts';
 import { Cluster } from './cluster.ts';
 import { reads } from './fixtures/mailbox.ts';
-import { group, sendAndCommitOnAll } from './fixtures/released.ts';
+import { commit } from './fixtures/restore.ts';
 import { cliPath, type PeerProcess } from './peer-process.ts';
-import { released, RELEASES, releasesBefore } from './releases.ts';
 
-function run(cli: string, ...args: string[]) {
+function newGroup(): Cluster {
+  const group = new Cluster();
+  onTestFinished(() => group.close());
+  return group;
+}
+
+function run(...args: string[]) {
   const env = { ...process.env, LC_ALL: 'en_US' };
-  return spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8', env, input: '' });
+  return spawnSync(process.execPath, [cliPath, ...args], { encoding: 'utf8', env, input: '' });
 }
 
 describe('in a group of three', () => {
@@ -132,11 +129,12 @@ describe('in a group of three', () => {
   });
 });
 
-test('an event is an ordinary list to an older app, changes only for its author and admins, and is erased whole', async () => {
+test('an event changes only for its author and admins, and is erased whole', async () => {
+  const group = newGroup();
   const admin = await group.startPeer(3, []);
   const invite = ['--invite', await admin.invite()];
   let author = await group.startPeer(2, invite);
-  const older = await group.startPeer(1, invite, released('93946768'));
+  const guest = await group.startPeer(1, invite);
   const says = async (peer, command) => {
     const message = await peer.say(command);
     await group.allFinal([message]);
@@ -157,16 +155,16 @@ test('an event is an ordinary list to an older app, changes only for its author 
     place: 'Zanzibar',
     cancelled: false,
   });
-  expect((await resultAt(older)()).text).toMatch(/^Regatta\n.*Mar 2127.* · Zanzibar$/);
+  expect(guest.texts().at(-1)).toMatch(/^Regatta\n.*Mar 2127.* · Zanzibar$/);
 
   await says(author, { cmd: 'pick', message });
-  await says(older, { cmd: 'pick', message });
+  await says(guest, { cmd: 'pick', message });
   await says(author, { cmd: 'pick', message, option: 2 });
-  const { key } = await older.event('ready');
+  const { key } = await guest.event('ready');
   await expect
     .poll(() => author.final.flatMap(({ movedUp }) => movedUp ?? []))
     .toEqual([{ message, who: key }]);
-  const { options } = await resultAt(older)();
+  const { options } = await resultAt(guest)();
   expect(options[0]).toMatchObject({ label: 'Going', seated: [key] });
   expect((await resultAt(admin)()).options).toEqual(options);
 
@@ -178,7 +176,6 @@ test('an event is an ordinary list to an older app, changes only for its author 
     place: null,
     options,
   });
-  expect((await resultAt(older)()).text).toMatch(/^Race\n.* 3 Apr 2127$/);
 
   const others = await says(admin, event);
   await expect
@@ -189,8 +186,7 @@ test('an event is an ordinary list to an older app, changes only for its author 
   });
   await says(admin, { cmd: 'cancel-event', message });
   await expect.poll(resultAt(author)).toMatchObject({ cancelled: true, closed: true });
-  await expect.poll(resultAt(older)).toMatchObject({ closed: true });
-  expect(older.texts().at(-1)).toMatch(/^Cancelled: /);
+  await expect.poll(() => guest.texts().at(-1)).toMatch(/^Cancelled: /);
 
   // The author finds its schedules again after a restart.
   await author.kill();
@@ -200,23 +196,21 @@ test('an event is an ordinary list to an older app, changes only for its author 
   await expect.poll(() => group.isOnDisk('Zanzibar')).toBe(false);
 });
 
-test('a program pins, describes and sets pictures beside both releases, and the exports have all of it', async () => {
+test('a program pins, describes and sets pictures, and the exports have all of it', async () => {
+  const group = newGroup();
   const ada = await group.startPeer(1);
-  const older = [
-    await group.startPeer(2, [], released('5cbec3fa')),
-    await group.startPeer(3, [], released('e07d30d')),
-  ];
-  await group.allStatus('all have a vote', ({ voters }) => voters.length === 3);
+  const ben = await group.startPeer(2);
+  await group.settled();
   const folder = temporaryFolder();
   const file = join(folder, 'photo.jpg');
   writeFileSync(file, photoOf(64, 64));
-  const message = await older[0]!.say({ cmd: 'send', text: 'Booking <4711>' });
+  const message = await ben.say({ cmd: 'send', text: 'Booking <4711>' });
   await reads(ada, 'Booking <4711>');
   await ada.say({ cmd: 'pin', message });
   await ada.say({ cmd: 'description', text: '3 to 5 July\n#1 forged line' });
   await ada.say({ cmd: 'picture', file });
   await ada.say({ cmd: 'group-picture', file });
-  await sendAndCommitOnAll(ada, 'done');
+  await commit(group, 1, ['done']);
   const { key, members, ...status } = await ada.status();
   expect(status).toMatchObject({
     pins: [{ message, by: key }],
@@ -232,8 +226,8 @@ test('a program pins, describes and sets pictures beside both releases, and the 
   await ada.ask({ cmd: 'save', message: status.picture?.message, to: saved });
   expect(readFileSync(saved, 'latin1')).not.toContain(PLACE);
 
-  const exported = (name: string, id = 1, cli = cliPath): string => {
-    expect(run(cli, 'export', join(folder, name), '--data', group.dataOf(id)).status).toBe(0);
+  const exported = (name: string): string => {
+    expect(run('export', join(folder, name), '--data', group.dataOf(1)).status).toBe(0);
     return readFileSync(join(folder, name), 'utf8');
   };
   const text = exported('chat.txt');
@@ -244,36 +238,17 @@ test('a program pins, describes and sets pictures beside both releases, and the 
   expect(page).toMatch(/class="pin">.*Booking &lt;4711&gt;/);
   expect(page.split(`data:image/jpeg;base64,${readFileSync(saved, 'base64')}`)).toHaveLength(3);
   expect(exported('chat.json')).toContain('"description":"3 to 5 July');
-  expect(run(cliPath, 'verify', join(folder, 'chat.json')).status).toBe(0);
-  // The released app's export has the rows of its window.
-  const rows = exported('older.txt', 2, released('5cbec3fa').program).split('\n');
-  expect(rows.slice(rows.findIndex((row) => row.includes('Booking')) + 1).filter(Boolean)).toEqual([
-    expect.stringContaining('done'),
-  ]);
-
-  // The first release would show a placeholder for a pending record.
-  await Promise.all(older.map((peer) => peer.kill()));
-  await ada.statusWhere('there is no quorum', ({ established }) => !established);
-  expect(await ada.ask({ cmd: 'unpin', message })).toMatchObject({
-    message: expect.stringContaining('first Lockstep'),
-  });
+  expect(run('verify', join(folder, 'chat.json')).status).toBe(0);
 });
 
-test('a program links, lists and retires a device once the released app is out, and the exports name the person', async () => {
+test('a program links, lists and retires a device, and the exports name the person', async () => {
+  const group = newGroup();
   const laptop = await group.startPeer(9, ['--name', 'Ada']);
-  const older = await group.startPeer(1, ['--name', 'Ben'], released('5cbec3fa'));
-  await group.allStatus('both have a vote', ({ voters }) => voters.length === 2);
+  await group.settled();
   const person = (await laptop.status()).key;
-  expect(await laptop.ask({ cmd: 'link-device' })).toMatchObject({
-    code: 'VERSION',
-    message: expect.stringContaining('Ben'),
-  });
-  await laptop.say({ cmd: 'remove', member: (await older.status()).key });
-  await older.until('it has ended', () => older.exit !== null);
-
   const { link } = await laptop.ask({ cmd: 'link-device' });
   const phone = await group.startPeer(2, ['--device-link', link]);
-  await sendAndCommitOnAll(phone, 'from the phone');
+  await commit(group, 2, ['from the phone']);
   const device = (await phone.status()).key;
   expect(laptop.final).toContainEqual(
     expect.objectContaining({ text: 'from the phone', author: device, person }),
@@ -284,33 +259,9 @@ test('a program links, lists and retires a device once the released app is out, 
     invites: [{ device: 'link', used: 1 }],
   });
 
-  for (const release of releasesBefore('74bf3fa6')) {
-    const joinWith = (invite: string) =>
-      run(
-        released(release).program,
-        '--id',
-        '3',
-        '--port',
-        '0',
-        '--data',
-        temporaryFolder(),
-        '--invite',
-        invite,
-      );
-    expect(joinWith(link).stderr).toContain('lockstep://join');
-    const late = group.spawnPeer(
-      3 + RELEASES.indexOf(release),
-      ['--invite', await laptop.invite()],
-      released(release),
-    );
-    expect(await late.event('error', ({ code }) => code === 'VERSION')).toMatchObject({
-      message: expect.stringContaining('Update it'),
-    });
-  }
-
   const exported = (name: string): string => {
     const file = join(temporaryFolder(), name);
-    expect(run(cliPath, 'export', file, '--data', group.dataOf(9)).status).toBe(0);
+    expect(run('export', file, '--data', group.dataOf(9)).status).toBe(0);
     return file;
   };
   expect(await laptop.ask({ cmd: 'link-device', recovery: true })).toMatchObject({
@@ -324,42 +275,9 @@ test('a program links, lists and retires a device once the released app is out, 
   expect(text).toContain('Ada: from the phone');
   expect(text).not.toContain('Ada (2)');
   const file = exported('chat.json');
-  expect(run(cliPath, 'verify', file).status).toBe(0);
+  expect(run('verify', file).status).toBe(0);
   const json = readFileSync(file, 'utf8');
   expect(json).toContain(`"author":"${device}","person":"${person}","text":"from the phone"`);
   writeFileSync(file, json.replaceAll(`"person":"${person}"`, `"person":"${'ab'.repeat(32)}"`));
-  expect(run(cliPath, 'verify', file).status).toBe(1);
+  expect(run('verify', file).status).toBe(1);
 });
-
-test.each(sampleOf(RELEASES, 2))(
-  '%s takes over from a founding learner, admits another, and goes on when browsers are forbidden',
-  async (release) => {
-    const founder = await startPeer(1_000_000, { learner: true });
-    const older = await group.startPeer(
-      2,
-      ['--invite', await linkOf(founder.peer)],
-      released(release),
-    );
-    await until(() => expect(founder.peer.status()).toMatchObject({ leader: 2, voterSets: [[2]] }));
-    const { peer: admin } = await joinPeer(1, founder.peer);
-    await finalAt(
-      admin,
-      founder.peer.membership.setAdmin({ who: admin.status().key, isAdmin: true }),
-    );
-    await founder.peer.close();
-    await sendAndCommitOnAll(older, 'without the founder');
-
-    const { peer: mia } = await startPeer(9, { inviteLink: await older.invite(), learner: true });
-    await finalAt(mia, mia.messages.sendText({ text: 'from a phone' }));
-    await until(() =>
-      expect(admin.status().members).toContainEqual(
-        expect.objectContaining({ id: 9, learner: true }),
-      ),
-    );
-    await finalAt(admin, admin.membership.allowBrowsers({ isAllowed: false }));
-    await joinPeer(3, admin);
-    await sendAndCommitOnAll(older, 'from the older app');
-    expect(older.texts()).toEqual(['without the founder', 'from a phone', 'from the older app']);
-    expect(admin.status().voters).toEqual([1, 2, 3]);
-  },
-);

@@ -32,7 +32,7 @@ import { setClockAfter } from './fixtures/frozen-mailbox.ts';
 import { ADA, agreedTexts, BEN, CLEO, numbered } from './fixtures/restore.ts';
 import { weeklyBackupsOf } from './fixtures/weekly-backups.ts';
 import { PeerProcess } from './peer-process.ts';
-import { frozenData, type Release, released, releasesSince } from './releases.ts';
+import { frozenData, type Release, releasesSince } from './releases.ts';
 
 test.each(releasesSince('28ed89e6'))(
   'a backup file of %s brings back groups, file, settings and draft, and the chat goes on',
@@ -199,7 +199,7 @@ async function frozenGroup(release: Release, kind: string) {
   cpSync(frozen, group.home, { recursive: true });
   const frozenAt = Date.parse(readFileSync(join(frozen, 'frozen-at.txt'), 'utf8'));
   const env = clockAhead(frozenAt + HOUR_MS - Date.now());
-  const start = (id: number, build = {}) => group.startPeer(id, [], { joinBy: [], env, ...build });
+  const start = (id: number) => group.startPeer(id, [], { joinBy: [], env });
   return { group, start };
 }
 
@@ -215,7 +215,7 @@ test.each(releasesSince('36bebdaa5'))(
       stale: true,
     });
 
-    await start(CLEO, released(release));
+    await start(CLEO);
     expect(await agreedTexts(group)).toEqual(['missed', 'meanwhile']);
     expect(await ada.status()).not.toHaveProperty('stale');
     await start(BEN);
@@ -227,7 +227,7 @@ test.each(releasesSince('36bebdaa5'))(
   'a repair of %s that needs further cuts ends without another command',
   async (release) => {
     const { group, start } = await frozenGroup(release, 'repair');
-    await Promise.all([start(ADA), start(BEN, released(release))]);
+    await Promise.all([start(ADA), start(BEN)]);
     const cleo = await start(CLEO);
     await cleo.until('it has the group’s order', () => cleo.texts().includes('kept 0'));
     expect(await agreedTexts(group)).toEqual([...numbered('kept', 60), ...numbered('lost', 50)]);
@@ -240,9 +240,20 @@ test.each(releasesSince('cff1efbd2'))(
     const { group, start } = await frozenGroup(release, 'conflict');
     const cleo = await start(CLEO);
     expect(await cleo.status()).toMatchObject({ diverged: true, pending: 1 });
-    await Promise.all([start(ADA), start(BEN, released(release))]);
+    await Promise.all([start(ADA), start(BEN)]);
     cleo.send({ cmd: 'use-group-order' });
     await cleo.until('it has the group’s order', () => cleo.texts().includes('kept'));
     expect(await agreedTexts(group)).toEqual(['kept', 'lost', 'while stopped']);
   },
 );
+
+test('a member that 28ed89e6 has stopped is repaired, and stays an admin', async () => {
+  const { group, start } = await frozenGroup('28ed89e6', 'stopped');
+  const [ada, ben] = await Promise.all([start(ADA), start(BEN)]);
+  await ben.event('error', ({ code }) => code === 'DIVERGED');
+  await ben.statusWhere('it has stopped', ({ diverged }) => diverged);
+  ben.send({ cmd: 'use-group-order' });
+  await ben.until('it has the group’s order', () => ben.texts().includes('kept 0'));
+  expect(await agreedTexts(group)).toEqual([...numbered('kept', 5), 'lost', 'while stopped']);
+  expect((await ada.status()).members.map(({ admin }) => admin)).toEqual([true, true]);
+});

@@ -1,6 +1,6 @@
 /**
  * What released versions have stored opens whole, and goes on working. make-fixtures.ts has written it. Backups, and what
- * needs a process, are in released-data.long.test.ts.
+ * needs a process, are in released-data.long.test.ts; logs, links and letters in released-groups.story.test.ts.
  */
 import { scryptSync } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';

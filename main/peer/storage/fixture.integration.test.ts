@@ -91,6 +91,8 @@ test.each([
   ['36bebdaa5-killed', 2, PACKED],
   ['cff1efbd2', 1, ['Until Friday, then.']],
   ['cff1efbd2-killed', 2, PACKED],
+  ['d2b2d5906', 1, ['Until Friday, then.']],
+  ['d2b2d5906-killed', 2, PACKED],
 ])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
   const { names, history, waiting } = await contentsOf(name);
   const told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')) as Record<

@@ -1,4 +1,4 @@
-/** Frozen programs and data are stored as `.tar.gz`, and packed and unpacked by the system's `tar`. */
+/** Frozen data is stored as `.tar.gz`, and packed and unpacked by the system's `tar`. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -13,7 +13,6 @@ import {
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Below node_modules, where an unpacked program finds its native addons. */
 const CACHE = fileURLToPath(new URL('../../../node_modules/.cache/unpacked', import.meta.url));
 
 /** The folder with a tarball's files. All tests share it, so one that writes makes a copy. */
@@ -31,8 +30,6 @@ function unpack(bytes: Uint8Array, folder: string): void {
   mkdirSync(CACHE, { recursive: true });
   const partial = mkdtempSync(`${folder}.partial-`);
   try {
-    // The repository's package.json does not apply inside node_modules.
-    writeFileSync(join(partial, 'package.json'), '{ "type": "module" }\n');
     mkdirSync(join(partial, 'files'));
     execFileSync('tar', ['-xzf', '-'], { cwd: join(partial, 'files'), input: bytes });
     renameSync(partial, folder);
