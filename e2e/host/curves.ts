@@ -15,7 +15,7 @@ export const x25519: object = {
 
 const getPublicKey = memoised(realSchnorr.getPublicKey);
 
-function checksum(message: Uint8Array, publicKey: Uint8Array): Buffer {
+export function checksum(message: Uint8Array, publicKey: Uint8Array): Buffer {
   return hash('sha512', Buffer.concat([message, publicKey]), 'buffer');
 }
 

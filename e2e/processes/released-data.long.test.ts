@@ -97,7 +97,7 @@ test.each(releasesSince('36bebdaa5'))(
 const withoutSeedPort = (link: string): string => link.replace(/(&seed=[^&]+):\d+/, '$1');
 
 test.each(releasesSince('28ed89e6'))(
-  'a club server of %s keeps its pass, admin link, history, mail and blob',
+  'a club server of %s keeps its pass, history, mail and blob, and its admin link admits',
   async (release) => {
     const home = copyOfFolder(frozenData(release, 'server'));
     const told = JSON.parse(readFileSync(join(home, 'told.json'), 'utf8'));
@@ -132,6 +132,13 @@ test.each(releasesSince('28ed89e6'))(
     const authorization = tokenOf({ t: 'delete', x: told.blob, pass: told.pass });
     await fetch(url, { method: 'DELETE', headers: { authorization } });
     expect((await fetch(url)).status).toBe(404);
+
+    const ada = await openApp('Ada', temporaryFolder(), Number(port));
+    const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
+    valueOf(await ada.session.startScreen.joinGroup({ ...form, inviteLink: told.link }));
+    await peer.statusWhere('Ada is an admin', ({ members }) =>
+      members.some(({ admin, name }) => name === 'Ada' && admin),
+    );
   },
 );
 
