@@ -49,7 +49,8 @@ export class SqliteConnection implements SqlDatabase {
   }
 
   exec(source: string): void {
-    this.#call(() => this.#db.exec(source));
+    // Unlike better-sqlite3, SQLite's WebAssembly build throws on an empty source.
+    if (source !== '') this.#call(() => this.#db.exec(source));
   }
 
   pragma(source: string, options?: { simple: boolean }): unknown {
