@@ -17,6 +17,7 @@ import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { assert, must } from '../../shared/util/assert.ts';
 import { encodeLetter } from '../../shared/mailbox/letter.ts';
 import { ackRangesOf, type Planned, selectMail } from '../../shared/mailbox/select-records.ts';
+import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import { shortKeyOf } from '../../shared/short-key.ts';
@@ -56,6 +57,7 @@ function post(member: (typeof members)[number], now: number): void {
   member.reader.holds = pending.length;
   const promised = { number: 1, leader: 1 };
   const blank = {
+    protocol: PROTOCOL,
     groupId: GROUP,
     sender: member.sender,
     sentAt: now,
