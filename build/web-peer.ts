@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { BUILD_TARGETS } from '../shared/browsers.ts';
+import { PROTOCOL } from '../shared/protocol-number.ts';
 import { classicScript } from './classic-script.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { onlyUsedTexts } from './used-texts.ts';
@@ -98,7 +99,7 @@ function progressiveWebApp(): Plugin {
         const onDemand = names.filter((name) => !first.includes(name));
         const code = await classicScript(`${root}web/peer/service-worker.ts`, BUILD_TARGETS);
         // A classic script, which every browser can register.
-        const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code}`;
+        const source = `const BUILD = ${JSON.stringify({ id, protocol: PROTOCOL, first, onDemand })};\n${code}`;
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
         // A manifest without `start_url`, for web/peer/page/home-screen.ts.
         const manifest = readFileSync(root + copies['manifest.webmanifest'], 'utf8');

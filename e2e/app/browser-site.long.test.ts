@@ -5,15 +5,18 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { linkOf, startPeer } from '../../main/peer/testing/peers.ts';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
+import { PROTOCOL } from '../../shared/protocol-number.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts } from './browser-peer.ts';
 import { eraseStorage } from './browser-storage.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
-import { lasting, openPhone } from './phones-per-file.ts';
+import { lasting, openPhone, openTab } from './phones-per-file.ts';
 
 const FIRST_LOAD_BYTES_MAX = 1_500_000;
 
@@ -45,6 +48,28 @@ test('a private tab on the site gets the history from the mailbox again after a 
 let group: Awaited<ReturnType<typeof groupOnSite>>;
 let phone: Phone;
 const said = ['Who brings bread?', 'I do'];
+
+function release(name: string, from: string | RegExp, to: string): void {
+  const file = join(group.folder, 'app', name);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+}
+
+function releaseBuild(build: string, protocol: number | null): void {
+  release('index.html', /<body[^>]*>/, `<body data-build="${build}">`);
+  release(
+    'service-worker.js',
+    /"id":"\w+","protocol":\w+/,
+    `"id":"${build}","protocol":${protocol}`,
+  );
+}
+
+/** Types for longer than any pause that an update waits for, and returns the text. */
+async function typeSlowly(): Promise<string> {
+  const text = 'a thought that takes its time';
+  await phone.app.composer.fill('');
+  await phone.app.composer.pressSequentially(text, { delay: 200 });
+  return text;
+}
 
 async function lose(kind: 'indexed-db' | 'opfs'): Promise<void> {
   // The pool drops a file that was being created when its worker ended.
@@ -120,10 +145,6 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   await phone.say('unsent');
   await expect.poll(() => shownTexts(phone)).toContain('unsent');
 
-  const release = (name: string, from: string, to: string): void => {
-    const file = join(folder, 'app', name);
-    writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
-  };
   const dialogFile = `assets/${assets.find((name) => name.startsWith('group-info-dialog-'))}`;
   const openDialog = async (): Promise<void> => {
     await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
@@ -173,6 +194,66 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   for (const relay of relays) relay.reappear();
   const ada = await restart();
   await expect.poll(() => finalTexts(ada)).toEqual([...said, 'unsent']);
+});
+
+test('a member with a higher protocol makes the page update itself, once the user has paused', async () => {
+  const { composer, page } = phone.app;
+  const spy = await page.addInitScript(() => {
+    const postMessage = Reflect.get(Worker.prototype, 'postMessage');
+    Worker.prototype.postMessage = function (...args) {
+      Object.assign(window, { peers: this });
+      postMessage.apply(this, args);
+    };
+  });
+  await page.reload();
+  await spy.dispose();
+  await phone.say('just sent');
+  // The check that follows the reload must be over.
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  releaseBuild('fourth', PROTOCOL + 1);
+  await page.evaluate(async (protocol) => {
+    const { selected } = await window.lockstep.getApp({});
+    const { status } = await window.lockstep.getSnapshot({ group: selected });
+    const members = status.members.map((member) => ({ ...member, protocol }));
+    const event = { kind: 'status-changed', group: selected, payload: { ...status, members } };
+    window.peers.dispatchEvent(new MessageEvent('message', { data: { kind: 'event', event } }));
+  }, PROTOCOL + 1);
+  const draft = await typeSlowly();
+  await page.locator('[data-build=fourth]').waitFor();
+  await expect.poll(() => composer.inputValue()).toBe(draft);
+  await expect.poll(() => shownTexts(phone)).toContain('just sent');
+});
+
+test('a page that names no protocol is reloaded by its successor, with its draft, its invitation and its tab lock', async () => {
+  const { composer, page } = phone.app;
+  const checkForUpdate = () => page.evaluate(() => dispatchEvent(new Event('visibilitychange')));
+  releaseBuild('unnamed', null);
+  await checkForUpdate();
+  const deaf = await page.addInitScript(
+    'ServiceWorkerContainer.prototype.addEventListener = () => {}',
+  );
+  await phone.tap(page.getByRole('button', { name: english.update.take, exact: true }));
+  await page.locator('[data-build=unnamed]').waitFor();
+  await deaf.dispose();
+  await composer.waitFor();
+  const second = await openTab(phone, `${group.site.url}/app/`);
+  const otherTab = second.getByRole('heading', { name: english.obstacles['other-tab'].title });
+  await otherTab.waitFor();
+  const { peer: stranger } = await startPeer(3, { groupName: 'Choir' });
+  const { hash } = new URL(invitationPageUrl(group.site.url, await linkOf(stranger)));
+
+  releaseBuild('fifth', PROTOCOL);
+  await checkForUpdate();
+  const draft = await typeSlowly();
+  await page.evaluate((link) => void (location.hash = link), hash);
+  await page.locator('[data-build=fifth]').waitFor();
+  await page.getByLabel(t.start.name).waitFor();
+  expect(page.url()).toBe(`${group.site.url}/app/${hash}`);
+  await second.locator('[data-build=fifth]').waitFor();
+  await otherTab.waitFor();
+  await second.close();
+  await page.goto(`${group.site.url}/app/`);
+  await expect.poll(() => composer.inputValue()).toBe(draft);
 });
 
 test('a group that was left loses its mark on the site, and neither store brings it back', async () => {

@@ -1,22 +1,36 @@
 /**
  * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is installed
- * beside it, and waits until the user accepts the update or all tabs have closed. The service worker touches none of the user's
- * data. It also shows push notifications, counts them on the icon, and receives content shared by other apps.
+ * beside it, and waits until the user accepts the update or all tabs have closed. With a higher protocol number it takes over at once.
+ * The service worker changes none of the user's data. It also shows push notifications, counts them on the icon, and receives
+ * content shared by other apps.
  */
 import { incrementBadge } from './app-badge.ts';
+import { forceReload, untilDraftsRest } from './forced-reload.ts';
 import { storeShare } from './share-target.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** From build/web-peer.ts: the files of the first load, with the page's script first, and those loaded on demand. */
 declare const BUILD: {
   readonly id: string;
+  readonly protocol: number;
   readonly first: readonly [string, ...string[]];
   readonly onDemand: readonly string[];
 };
 
 const { scope } = self.registration;
-const CACHE = `${scope} ${BUILD.id}`;
+const CACHE = `${scope} ${BUILD.id} ${BUILD.protocol}`;
 const FILES = new Set([...BUILD.first, ...BUILD.onDemand].map((file) => scope + file));
+
+/** The caches of all builds, oldest first. Activation deletes all others, so the first is that of the build in use. */
+async function buildCaches(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(`${scope} `));
+}
+
+/** The protocol number of the build in use; null if its cache names none. */
+async function protocolInUse(): Promise<number | null> {
+  const [name = CACHE] = await buildCaches();
+  return Number(name.split(' ')[2]) || null;
+}
 
 async function install(): Promise<void> {
   const page = await fetch(scope, { cache: 'no-cache' });
@@ -27,7 +41,11 @@ async function install(): Promise<void> {
   await cache.put(scope, page);
   // By the time an update is activated, the server may no longer have its files, so cache them all now. On the first
   // installation the page requests this later.
-  if (self.registration.active !== null) await completeCache();
+  if (self.registration.active === null) return;
+  await completeCache();
+  const protocol = await protocolInUse();
+  if (protocol === null) await untilDraftsRest();
+  if (protocol === null || protocol < BUILD.protocol) await self.skipWaiting();
 }
 
 /** Caches the files that load on demand, since the next release removes them from the server. A failed download does not stop the rest. */
@@ -44,10 +62,11 @@ async function completeCache(): Promise<void> {
 }
 
 async function activate(): Promise<void> {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(`${scope} `) && name !== CACHE) await caches.delete(name);
-  }
+  const replaced = await protocolInUse();
+  for (const name of await buildCaches()) if (name !== CACHE) await caches.delete(name);
   await self.clients.claim();
+  // Not awaited: the page's request is served only after the activation.
+  if (replaced === null) void forceReload(await openPages(), scope);
 }
 
 async function serve(url: string): Promise<Response> {

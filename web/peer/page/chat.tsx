@@ -15,6 +15,8 @@ import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { Button } from '../../../renderer/ui/button.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
+import { newerMembersOf } from '../../../shared/protocol-number.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
@@ -62,6 +64,10 @@ export function closeWorker(worker: WorkerPort): Promise<void> {
   return waitAtMost(Promise.allSettled([closed]), CLOSE_WAIT_MS);
 }
 
+function hasNewerMember(status: PeerStatus | null): boolean {
+  return status !== null && newerMembersOf(status).length > 0;
+}
+
 /** Connects the renderer's store to the worker, and returns the page's root element. `onOpen` gets the wait for the first live screen. */
 export function openChat(
   worker: WorkerClient,
@@ -74,11 +80,16 @@ export function openChat(
   if (lastScreen === null) void restoreDeferredTexts(worker);
   const link = invitationInAddress();
   const updates = new PageUpdates();
-  void updates.watch(link !== null, () => usePage.setState({ isUpdateReady: true }));
   const installUpdate = async (): Promise<void> => {
+    // What is typed from now on could not be saved.
+    document.body.inert = true;
     await closeWorker(port);
     updates.accept();
   };
+  void updates.watch(link !== null, {
+    onReady: () => usePage.setState({ isUpdateReady: true }),
+    onReplaced: () => void installUpdate(),
+  });
   const bridge = createBridge(port, forgetInvitation);
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
@@ -94,6 +105,9 @@ export function openChat(
   if (tapped !== null) void bridge.selectGroup({ group: tapped.group });
   const chat = createChatStore(bridge, lastScreen);
   onNotificationTap(createTapHandler(chat));
+  chat.store.subscribe(({ status }, before) => {
+    if (hasNewerMember(status) && !hasNewerMember(before.status)) updates.check();
+  });
   return (
     <ChatProvider chat={chat}>
       <ChatPage

@@ -4,6 +4,7 @@
  */
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
+import { RELOADED_QUERY } from '../forced-reload.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
@@ -104,7 +105,17 @@ function properOrigin(): string {
   return new URL(forwarder ?? location.href).origin;
 }
 
+/** Puts the tab's earlier URL back, if the service worker has reloaded it. */
+function restoreAddress(): void {
+  if (location.search !== RELOADED_QUERY) return;
+  // The service worker may know only the URL with which the page was first loaded.
+  const { navigation } = window as { navigation?: { activation?: { from?: { url?: string } } } };
+  const { hash } = new URL(navigation?.activation?.from?.url ?? location.href);
+  history.replaceState(null, '', location.pathname + hash);
+}
+
 function launchPage(): Launch {
+  restoreAddress();
   const parcel = parcelInAddress();
   const inviteLink = invitationInAddress();
   const decision = DECISIONS.find((choice) => choice === history.state) ?? null;

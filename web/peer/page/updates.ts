@@ -3,12 +3,54 @@
 /** While joining, caching of the lazily loaded files is delayed this long, so that their download doesn't slow the join. */
 const PRECACHE_DELAY_MS = 10_000;
 
+/** How long the user must have left the page alone before it reloads unasked, milliseconds. */
+const PAUSE_MS = 2_000;
+/** What a reload would cut short: a form in a dialog, or a voice message that is being recorded. */
+const UNFINISHED = 'dialog[open], [role=timer]';
+
+/** The service worker that has served this page, if any. Read at once, since another may take over while the worker starts. */
+const servedBy = 'serviceWorker' in navigator ? navigator.serviceWorker.controller : null;
+
+/** Resolves once the user has paused, with nothing unfinished on the screen. */
+function untilPause(): Promise<void> {
+  return new Promise((resolve) => {
+    const listening = new AbortController();
+    let isUsed = false;
+    for (const type of ['input', 'pointerdown'])
+      addEventListener(type, () => (isUsed = true), { capture: true, signal: listening.signal });
+    const timer = setInterval(() => {
+      const isBusy = isUsed || document.querySelector(UNFINISHED) !== null;
+      isUsed = false;
+      if (isBusy) return;
+      clearInterval(timer);
+      listening.abort();
+      resolve();
+    }, PAUSE_MS);
+  });
+}
+
+interface UpdateListener {
+  /** A new build is installed. */
+  readonly onReady: () => void;
+  /** A new build has taken over unasked, and the user has paused: reload now. */
+  readonly onReplaced: () => void;
+}
+
 export class PageUpdates {
   #registration: ServiceWorkerRegistration | null = null;
 
-  /** Does nothing where there are no service workers, as on plain http. `onReady`: a new build is installed. */
-  async watch(isJoining: boolean, onReady: () => void): Promise<void> {
+  /** Does nothing where there are no service workers, as on plain http. */
+  async watch(isJoining: boolean, { onReady, onReplaced }: UpdateListener): Promise<void> {
     if (!('serviceWorker' in navigator)) return;
+    let own = servedBy;
+    const checkController = (): void => {
+      const { controller } = navigator.serviceWorker;
+      // The first installation replaces nothing.
+      if (own !== null && own !== controller) void untilPause().then(onReplaced);
+      own = controller;
+    };
+    checkController();
+    navigator.serviceWorker.addEventListener('controllerchange', checkController);
     // Without a service worker the page still works while its server is reachable.
     const registration = await navigator.serviceWorker
       .register('service-worker.js')
@@ -29,9 +71,14 @@ export class PageUpdates {
     // The browser checks for updates on navigation, and an installed page may run for weeks without one.
     addEventListener('visibilitychange', () => {
       if (document.hidden) return;
-      registration.update().catch(() => undefined);
+      this.check();
       completeCache();
     });
+  }
+
+  /** Asks the page's server for a new build. */
+  check(): void {
+    this.#registration?.update().catch(() => undefined);
   }
 
   /** Reloads into the new build. */
