@@ -30,6 +30,12 @@ export function describeSqlContract(sql: Sql, newFolder: () => string): void {
     },
   );
 
+  test('runs an empty script, as of a migration that changes no table', () => {
+    const db = withRows();
+    db.exec('');
+    expect(count(db)).toBe(2);
+  });
+
   test('binds positional, array and named parameters together', () => {
     const select = withRows().prepare('SELECT ?, @name, ?, ?').raw();
     expect(select.get(2 ** 53 - 1, ['ä', null], { name: 'x' })).toEqual([
