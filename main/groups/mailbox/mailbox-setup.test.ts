@@ -16,7 +16,8 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** An app whose candidates are the relays a to g. Those in `failing` fail a probe; no socket is opened. */
-function setUp({ failing = '', isAdmin = true } = {}) {
+function setUp({ failing = '', isAdmin = true, stored = {} } = {}) {
+  const line = { isSlow: false };
   const [probed, chosen]: [string[], string[][]] = [[], []];
   const provider = new MailServerProvider({
     candidates: 'abcdefg'.split('').map(url),
@@ -28,6 +29,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   provider.probeFileServer = async (one) => {
     probed.push(one);
     await new Promise((resolve) => setTimeout(resolve, 5_000));
+    if (line.isSlow) return { url: one, result: 'unreachable' };
     return { url: one, result: failing.split('').map(server).includes(one) ? 'refusing' : 'keeps' };
   };
   const chosenServers: string[][] = [];
@@ -42,11 +44,19 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const [self] = statusAt(1).members;
   let status = { ...statusAt(1), members: [{ ...self, ...(isAdmin && { admin: true }) }] };
   const chooseRelays = async ({ relays }) => ok(String(chosen.push(relays)));
+  const servers = {
+    chooseFileServers,
+    chooseRelays,
+    areFileServersDecided: false,
+    get relays() {
+      return chosen.at(-1) ?? status.mailbox?.relays.map((relay) => relay.url) ?? [];
+    },
+  };
   const peer = {
     status: () => status,
-    whenRunning: async () => ({ mailbox: { servers: { chooseFileServers, chooseRelays } } }),
+    whenRunning: async () => ({ mailbox: { servers } }),
   };
-  const mailbox = new MailboxSetup(fakeSession({ peer }), { provider, logger: SILENT });
+  const mailbox = new MailboxSetup(fakeSession({ peer, stored }), { provider, logger: SILENT });
   /** Reports the relays' states, and waits for what the app does about them. */
   const report = async (states: Record<string, string | object>, state = 'on') => {
     const relays = Object.entries(states).map(([name, is]) => ({
@@ -58,7 +68,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     mailbox.onStatus(status);
     await vi.runAllTimersAsync();
   };
-  return { mailbox, probed, chosen, chosenServers, report };
+  return { mailbox, probed, chosen, chosenServers, report, line, servers };
 }
 
 test('switching on keeps five relays that pass', async () => {
@@ -72,6 +82,46 @@ test('switching on picks three file servers without waiting for them', async () 
   await mailbox.chooseRelays({ customUrls: null });
   await vi.runAllTimersAsync();
   expect(chosenServers).toEqual([['p', 'r', 's'].map(server)]);
+});
+
+test('the wish for file servers outlasts timeouts', async () => {
+  const { chosenServers, line, mailbox } = setUp();
+  line.isSlow = true;
+  await mailbox.chooseRelays({ customUrls: null });
+  await vi.advanceTimersByTimeAsync(DAY_MS);
+  line.isSlow = false;
+  await vi.runAllTimersAsync();
+  expect(chosenServers).toEqual([['p', 'q', 'r'].map(server)]);
+});
+
+test('the wish for file servers outlasts a timeout and a restart', async () => {
+  const stored = {};
+  const before = setUp({ stored });
+  before.line.isSlow = true;
+  await before.mailbox.chooseRelays({ customUrls: null });
+  await vi.advanceTimersByTimeAsync(60_000);
+  before.mailbox.onStopping();
+  const { chosenServers, report } = setUp({ stored });
+  await report({ a: 'ok' });
+  expect([chosenServers.length, stored.seeksFileServers]).toEqual([1, undefined]);
+});
+
+test('the wish for file servers outlasts a search for relays that another admin has finished', async () => {
+  const { chosenServers, mailbox, report } = setUp({ failing: 'abcdefg' });
+  await mailbox.chooseRelays({ customUrls: null });
+  await report({ a: 'ok' });
+  expect(chosenServers).toHaveLength(1);
+});
+
+test.each([
+  ['decided on file servers', true, { a: 'ok' }],
+  ['chosen relays of their own', false, { x: 'ok' }],
+])('the wish for file servers ends once another admin has %s', async (_, isDecided, relays) => {
+  const stored = { seeksFileServers: true };
+  const { probed, report, servers } = setUp({ stored });
+  servers.areFileServersDecided = isDecided;
+  await report(relays);
+  expect([probed, stored.seeksFileServers]).toEqual([[], undefined]);
 });
 
 test.each(['switchMailboxOff', 'switchFileServersOff'])(

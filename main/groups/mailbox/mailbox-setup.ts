@@ -25,7 +25,7 @@ import type { MailServerProvider } from './mail-server-provider.ts';
 /** Minimum interval between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
-/** The first and the longest wait before an admin's app looks for the relays that a group lacks. */
+/** The first and the longest wait before an admin's app looks again for the relays or file servers that a group lacks. */
 const WISH_RETRY_MS = { first: 10_000, longest: 15 * 60_000 };
 
 export interface MailboxSetupDeps {
@@ -37,8 +37,10 @@ export interface MailboxSetupDeps {
 export class MailboxSetup {
   readonly #context: SessionContext;
   readonly #deps: MailboxSetupDeps;
-  /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
+  /** The search for the wished file servers whose result is awaited. A later decision of the user discards it. */
   #fileServerSearch: Promise<readonly string[]> | null = null;
+  readonly #fileServerAlarm = new Alarm(() => void this.#findWishedFileServers());
+  #fileServerFailures = 0;
 
   readonly #wishAlarm = new Alarm(() => void this.findWishedRelays());
   #wishSearch: Promise<unknown> | null = null;
@@ -62,6 +64,18 @@ export class MailboxSetup {
     const search =
       customUrls === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
     if (search !== null || customUrls !== null) this.#setFileServerSearch(search);
+    const chosen = await this.#probeAndSetRelays(provider, customUrls, isStillWanted);
+    if (search === null || this.#fileServerSearch !== search) return chosen;
+    if (chosen.ok) void this.#adoptFileServers(search);
+    else this.#fileServerSearch = null;
+    return chosen;
+  }
+
+  async #probeAndSetRelays(
+    provider: MailServerProvider,
+    customUrls: string | null,
+    isStillWanted: () => boolean,
+  ): Promise<Result<null, PeerError>> {
     const relays =
       customUrls === null
         ? ok(await provider.findRelays([]))
@@ -70,9 +84,9 @@ export class MailboxSetup {
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     if (!isStillWanted()) return ok(null);
     const chosen = await this.#setRelays(relays.value);
-    if (chosen.ok && areClubRelays(relays.value)) return this.#useClubFileServers(relays.value);
-    if (chosen.ok && search !== null) void this.#adoptFileServers(search);
-    return chosen;
+    return chosen.ok && areClubRelays(relays.value)
+      ? this.#useClubFileServers(relays.value)
+      : chosen;
   }
 
   /** Switches the mailbox on, if the group is to work from anywhere and lacks it. Tries again later if no relay passes. */
@@ -98,6 +112,8 @@ export class MailboxSetup {
 
   onStopping(): void {
     this.#wishAlarm.clear();
+    this.#fileServerAlarm.clear();
+    this.#fileServerSearch = null;
   }
 
   switchMailboxOff(): Promise<ResponseTo<'switchMailboxOff'>> {
@@ -153,23 +169,49 @@ export class MailboxSetup {
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#context.updateSettingsLater({ isMailboxDecided: true });
     if (status.mailbox.state !== 'on' || !mayChooseServers(status)) return;
-    this.#resumeFileServerSearch();
+    if (this.#seeksFileServers && !this.#fileServerAlarm.isSet) this.#fileServerAlarm.within(0);
     void this.#replaceFailing(chosenRelaysOf(status));
   }
 
   #setFileServerSearch(search: Promise<readonly string[]> | null): void {
     this.#fileServerSearch = search;
+    this.#fileServerAlarm.clear();
+    this.#fileServerFailures = 0;
     const seeksFileServers = search !== null || undefined;
     if (this.#context.groupSettings?.seeksFileServers !== seeksFileServers)
       this.#context.updateSettingsNow({ seeksFileServers });
   }
 
-  #resumeFileServerSearch(): void {
+  /** The wish for file servers is open, and no search is under way. */
+  get #seeksFileServers(): boolean {
+    return (
+      this.#context.groupSettings?.seeksFileServers === true && this.#fileServerSearch === null
+    );
+  }
+
+  async #findWishedFileServers(): Promise<void> {
+    const isWanted = await this.#areFileServersWanted();
+    const permitted = this.#providerForAdmin();
+    if (!isWanted || !permitted.ok || !this.#seeksFileServers) return;
+    this.#fileServerSearch = permitted.value.findFileServers();
+    await this.#adoptFileServers(this.#fileServerSearch);
+  }
+
+  /**
+   * False while the mailbox is not on. The wish ends if an admin has decided on file servers, or has left the default relays, since the
+   * group may want to avoid public servers.
+   */
+  async #areFileServersWanted(): Promise<boolean> {
+    const peer = await this.#context.peerHandle?.whenRunning();
     const { provider } = this.#deps;
-    const isWanted = this.#context.groupSettings?.seeksFileServers === true;
-    if (!isWanted || provider === null || this.#fileServerSearch !== null) return;
-    this.#fileServerSearch = provider.findFileServers();
-    void this.#adoptFileServers(this.#fileServerSearch);
+    const servers = peer?.mailbox.servers;
+    if (servers === undefined || provider === null || servers.relays.length === 0) return false;
+    const isWanted =
+      !servers.areFileServersDecided &&
+      servers.relays.some((url) => provider.isCandidate(url)) &&
+      provider.fileServers.candidates.length > 0;
+    if (!isWanted) this.#setFileServerSearch(null);
+    return isWanted;
   }
 
   /** They stay stored while the mailbox is off, because a club server's page needs the pass to switch it on again. */
@@ -242,21 +284,20 @@ export class MailboxSetup {
     return ok(provider);
   }
 
-  /**
-   * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that the app still
-   * suggests file servers to a group that has not decided on them.
-   */
+  /** Stores the file servers that the search finds. If none passes its probe, the wish stands, and the search is repeated. */
   async #adoptFileServers(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;
-    const usesFileServers = (this.#mailboxStatus?.fileServers ?? []).length > 0;
-    if (this.#fileServerSearch === search && servers.length > 0 && !usesFileServers) {
-      const stored = await this.#run(({ mailbox }) =>
-        mailbox.servers.chooseFileServers({ servers }),
-      );
-      // The peer may have stopped meanwhile. The next start searches again.
-      if (!stored.ok) return;
-    }
-    if (this.#fileServerSearch === search) this.#setFileServerSearch(null);
+    const isWanted = await this.#areFileServersWanted();
+    if (this.#fileServerSearch !== search) return;
+    const stored =
+      isWanted &&
+      servers.length > 0 &&
+      (await this.#run(({ mailbox }) => mailbox.servers.chooseFileServers({ servers }))).ok;
+    if (this.#fileServerSearch !== search) return;
+    if (stored) return this.#setFileServerSearch(null);
+    this.#fileServerSearch = null;
+    const { first, longest } = WISH_RETRY_MS;
+    this.#fileServerAlarm.within(backoffMs(this.#fileServerFailures++, first, longest));
   }
 
   #setRelays(relays: readonly string[]): Promise<Result<null, PeerError>> {

@@ -193,7 +193,7 @@ export const groupSchema = v.object({
   ),
   /** When this app last tried to replace failing relays, milliseconds since 1970. */
   relaysCheckedAt: v.optional(number),
-  /** The user has switched the mailbox on with the default servers, and the search for file servers has not ended. */
+  /** The user has switched the mailbox on with the default servers, and the group has neither got file servers nor decided against them. */
   seeksFileServers: v.optional(v.literal(true)),
   /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),

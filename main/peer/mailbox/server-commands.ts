@@ -44,6 +44,12 @@ export class ServerCommands {
     return Math.max(0, ...directories.mail.choices(group.roster).map(({ sentAt }) => sentAt));
   }
 
+  /** Whether the group has file servers, or an admin has switched them off since the relays were chosen. */
+  get areFileServersDecided(): boolean {
+    const choice = this.#topology.fileServerChoice;
+    return choice !== null && (choice.servers.length > 0 || choice.record.sentAt > this.chosenAt);
+  }
+
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
   async chooseRelays({ relays }: RelayChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
