@@ -26,6 +26,8 @@ interface Flow {
 class Direction {
   /** The bytes that HTTP connections have sent. */
   httpBytes = 0;
+  /** All bytes that have gone onto the line, also of messages that were cut. */
+  bytes = 0;
   readonly #shape: LineShape;
   readonly #busy = new Set<Flow>();
   #isSending = false;
@@ -58,6 +60,7 @@ class Direction {
     const packet = flow.packets.shift();
     if (packet === undefined) return this.#sendNext();
     this.#busy.add(flow);
+    this.bytes += packet.bytes;
     later((8 * packet.bytes) / this.#shape.kbitPerSecond, () => {
       later(this.#shape.roundTripMs / 2, packet.arrive);
       this.#sendNext();
@@ -67,6 +70,7 @@ class Direction {
 
 let line: { readonly shape: LineShape; readonly up: Direction; readonly down: Direction } | null =
   null;
+const drops = new Set<() => void>();
 const timers = new Set<ReturnType<typeof setTimeout>>();
 
 function later(ms: number, action: () => void): void {
@@ -77,10 +81,29 @@ function later(ms: number, action: () => void): void {
   timers.add(timer);
 }
 
+export interface Traffic {
+  /** Sent on HTTP connections. */
+  readonly httpBytes: number;
+  readonly downBytes: number;
+}
+
 /** Applies to connections that are made from now on. A later change of `shape` applies to all of them. */
-export function slowDownLine(shape: LineShape): { readonly httpBytes: number } {
-  line = { shape, up: new Direction(shape), down: new Direction(shape) };
-  return line.up;
+export function slowDownLine(shape: LineShape): Traffic {
+  const [up, down] = [new Direction(shape), new Direction(shape)];
+  line = { shape, up, down };
+  return {
+    get httpBytes() {
+      return up.httpBytes;
+    },
+    get downBytes() {
+      return down.bytes;
+    },
+  };
+}
+
+/** Breaks all WebSockets behind the line, and drops what is on its way to them. */
+export function dropSockets(): void {
+  for (const drop of drops) drop();
 }
 
 /** Drops what is on its way. */
@@ -88,6 +111,7 @@ export function resetLine(): void {
   line = null;
   for (const timer of timers) clearTimeout(timer);
   timers.clear();
+  drops.clear();
 }
 
 /** Puts the line before the client's end of an HTTP connection. As with a socket's buffer, writes complete at once. */
@@ -150,12 +174,16 @@ export function socketBehindLine(
     message: (text) => carry(down, back, text.length, () => listener.message(text)),
     ended: (cause) => carry(down, back, 0, () => listener.ended(cause)),
   });
-  return {
-    send: (text) => carry(up, out, text.length, () => socket.send(text)),
-    close() {
-      isClosed = true;
-      out.packets.length = back.packets.length = 0;
-      socket.close();
-    },
+  const close = (): void => {
+    isClosed = true;
+    drops.delete(drop);
+    out.packets.length = back.packets.length = 0;
+    socket.close();
   };
+  const drop = (): void => {
+    close();
+    listener.ended('lost');
+  };
+  drops.add(drop);
+  return { send: (text) => carry(up, out, text.length, () => socket.send(text)), close };
 }

@@ -1,15 +1,23 @@
 /**
- * Tracks from which time on each relay must be read. Relays filter by an event's timestamp, which comes from its author's clock. So
- * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailState.stamp`).
+ * Tracks which times have been read at each relay, for each author and tag. Relays filter by an event's timestamp, which comes from its
+ * author's clock. Each author's timestamps only grow (`MailMachine.nextEventTime`), so an author and a second name one event, and nothing
+ * after an author's newest event ever counts as read.
  */
 import { HOUR_MS } from '../util/durations.ts';
-import { CLOCK_ERROR_MS, type Cursor, type MailState, RETENTION_MS } from './state.ts';
+import {
+  CLOCK_ERROR_MS,
+  type Cursor,
+  type KeyCursor,
+  LATE_MS,
+  type MailState,
+  RETENTION_MS,
+} from './state.ts';
+import { gapsOf, rangesBefore, secondsOf, type TimeRange, withRange } from './time-ranges.ts';
 
-/**
- * A read also reaches back this far before the previous read: an older app's timestamps may go backwards, and the events under one tag
- * come from many clocks.
- */
-const OVERLAP_MS = 2 * HOUR_MS;
+/** A late event is looked for between this many of its author's newest events. Each costs a filter. */
+const RECENT_MAX = 8;
+/** Non-members can post under a tag. Beyond this many ranges, an event that starts another is fetched again if the read is cut. */
+const RANGES_MAX = 256;
 /** A join request may carry any timestamp, so at this interval all events under the open invites' tags are fetched again. */
 const SWEEP_MS = HOUR_MS;
 /** The times of events are whole seconds. */
@@ -34,21 +42,23 @@ export interface StoredEvent {
   readonly tag: string | null;
 }
 
-/** The read progress at one relay since startup. */
-interface ReadProgress {
-  /** When the relay's stored events were requested; null until all of them have arrived. */
-  syncedAt: number | null;
-  isSweep: boolean;
-  readonly newest: Map<string, number>;
+/** One relay's progress, including the events that are not applied yet. */
+interface Reading {
+  at: number;
+  isUnfinished: boolean;
+  readonly byKey: Map<string, KeyCursor>;
+  /** This connection continues a read that was cut. */
+  isResumed: boolean;
+  isSynced: boolean;
 }
+
+const UNREAD: KeyCursor = { read: [], recent: [], sweptAt: 0 };
 
 const keyPrefix = (key: string): string => key.slice(0, KEY_DIGITS);
 
 export class Cursors {
   readonly #state: MailState;
-  readonly #readings = new Map<string, ReadProgress>();
-  /** The events of letters that still lack a fragment. Cursors do not advance past them, so they are fetched again. */
-  readonly #held = new Map<string, StoredEvent>();
+  readonly #readings = new Map<string, Reading>();
   #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
 
   constructor(state: MailState) {
@@ -59,101 +69,127 @@ export class Cursors {
     const before = new Set([...this.#watch.authors, ...this.#watch.tags]);
     this.#watch = watch;
     if ([...watch.authors, ...watch.tags].every((key) => before.has(key))) return;
-    for (const reading of this.#readings.values()) reading.syncedAt = null;
+    for (const reading of this.#readings.values()) reading.isSynced = false;
   }
 
-  /** The time from which to request an author's or a tag's events. The relay counts as unread until {@link synced}. */
-  beginRead(relay: string, key: string, wall: number): number {
+  /** Call it for each connection, before the relay serves anything. Returns whether the last read was cut. */
+  beginRead(relay: string): boolean {
     const reading = this.#reading(relay);
-    reading.syncedAt = null;
-    const cursor = this.#state.cursors[relay];
-    if (cursor?.keys.includes(keyPrefix(key)) !== true || key === this.#watch.welcome) return 0;
-    if (this.#watch.invites.includes(key) && Math.abs(wall - cursor.sweptAt) > SWEEP_MS) {
-      reading.isSweep = true;
-      return 0;
-    }
-    const byOwnClock = Math.min(cursor.at, wall) - OVERLAP_MS;
-    if (!this.#watch.authors.includes(key)) return byOwnClock;
+    reading.isResumed = reading.isUnfinished;
+    reading.isSynced = false;
+    return reading.isResumed;
+  }
+
+  /** The times for which to request an author's or a tag's events. The relay counts as unread until {@link synced}. */
+  unread(relay: string, key: string, wall: number): readonly TimeRange[] {
+    const reading = this.#reading(relay);
+    const stored = reading.byKey.get(keyPrefix(key)) ?? { ...UNREAD, sweptAt: wall };
+    // A resumed read fetches nothing again, or it might never end.
+    const { at, isResumed } = reading;
+    const isAuthor = this.#watch.authors.includes(key);
+    const cursor = isAuthor || isResumed ? stored : this.#reopenedTag(key, stored, wall);
+    reading.byKey.set(keyPrefix(key), cursor);
+    reading.isUnfinished = true;
+    reading.isSynced = false;
+    const { read, recent } = cursor;
+    if (!isAuthor) return gapsOf(read);
+    // Look for late events between the recent ones, without requesting those.
+    const since = Math.max(secondsOf(Math.min(at, wall) - LATE_MS), recent.at(-RECENT_MAX) ?? 0);
+    const known = recent.reduce(
+      (ranges, second) => withRange(ranges, [second, second]),
+      rangesBefore(read, since),
+    );
     // After a long absence, request the newest known event again: if it is still there, the later ones have not expired either.
-    const skipMs = wall - cursor.at > RETENTION_MS ? 0 : EVENT_TIME_RESOLUTION_MS;
-    return Math.min(byOwnClock, (cursor.newest[keyPrefix(key)] ?? -skipMs) + skipMs);
+    const isReturning = !isResumed && wall - at > RETENTION_MS;
+    return gapsOf(isReturning ? rangesBefore(known, recent.at(-1) ?? 0) : known);
   }
 
-  trackServed(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
-    // Don't advance the cursor to a far-future timestamp: once the author's clock is corrected, its new events would be skipped.
+  #reopenedTag(tag: string, cursor: KeyCursor, wall: number): KeyCursor {
+    return this.#watch.invites.includes(tag) && Math.abs(wall - cursor.sweptAt) > SWEEP_MS
+      ? { ...UNREAD, sweptAt: wall }
+      : { ...cursor, read: rangesBefore(cursor.read, secondsOf(wall - LATE_MS)) };
+  }
+
+  /** The event's second counts as read, so a page that is cut is not lost, in whatever order the relay has sent it. */
+  trackServed(relay: string, { author, createdAt, tag }: StoredEvent, wall: number): void {
+    const { isSynced } = this.#reading(relay);
+    const second = secondsOf(createdAt);
+    if (tag !== null && !isSynced && this.#watch.tags.includes(tag))
+      this.#update(relay, tag, ({ read }) => ({
+        read: read.length < RANGES_MAX ? withRange(read, [second, second]) : read,
+      }));
+    // Ignore a far-future timestamp: once the author's clock is corrected, its new events would be skipped.
     if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
-    const { newest } = this.#reading(relay);
-    newest.set(author, Math.max(createdAt, newest.get(author) ?? 0));
+    this.#update(relay, author, ({ read, recent }) => ({
+      read: withRange(read, [isSynced ? 0 : second, second]),
+      recent: [...new Set([...recent, second])].sort((a, b) => a - b).slice(-RECENT_MAX),
+    }));
   }
 
+  /** The relay has served all events of an author or a tag within this range. */
+  trackRead(relay: string, key: string, [since, until]: TimeRange, wall: number): void {
+    this.#update(relay, key, ({ read, recent }) => {
+      const last = this.#watch.authors.includes(key)
+        ? (recent.at(-1) ?? -1)
+        : secondsOf(wall - LATE_MS) - 1;
+      return { read: withRange(read, [since, Math.min(until, last)]) };
+    });
+  }
+
+  /** The relay has served all events that it had stored at the time `at`, and serves the later ones as they come. */
   synced(relay: string, at: number): void {
-    this.#reading(relay).syncedAt = at;
+    const reading = this.#reading(relay);
+    const { authors, tags, welcome } = this.#watch;
+    Object.assign(reading, { at, isUnfinished: false, isSynced: true });
+    const watched = new Set([...authors, ...tags].map(keyPrefix));
+    for (const key of reading.byKey.keys()) if (!watched.has(key)) reading.byKey.delete(key);
+    // A tag's events come from many clocks, and several may share a second. So the next read fetches the latest ones again.
+    for (const tag of tags) this.#update(relay, tag, () => ({ read: [] }));
+    for (const key of [...authors, ...tags])
+      if (key !== welcome) this.trackRead(relay, key, [0, Infinity], at);
   }
 
   isSynced(relay: string): boolean {
-    return (this.#readings.get(relay)?.syncedAt ?? null) !== null;
+    return this.#readings.get(relay)?.isSynced === true;
   }
 
-  hold(event: StoredEvent): void {
-    this.#held.set(event.id, event);
-  }
-
-  release(events: readonly string[]): void {
-    for (const id of events) this.#held.delete(id);
-  }
-
-  /** Advances the cursors of the synced relays. Call it only while no complete letter waits to be applied. */
-  advance(): void {
-    const { relays } = this.#watch;
-    if (relays.every((relay) => this.isSynced(relay))) this.#dropAbandoned();
-    this.#state.cursors = Object.fromEntries(
-      relays.flatMap((relay) => {
-        const cursor = this.#advanced(relay);
-        return cursor === undefined ? [] : [[relay, cursor]];
+  /** The progress so far. Give it to {@link store} once all events that were served before this call are durable. */
+  snapshot(): MailState['cursors'] {
+    return Object.fromEntries(
+      this.#watch.relays.flatMap((relay): [string, Cursor][] => {
+        const { at, byKey, isUnfinished } = this.#reading(relay);
+        return byKey.size === 0 && at === 0
+          ? []
+          : [[relay, { at, isUnfinished, byKey: Object.fromEntries(byKey) }]];
       }),
     );
   }
 
-  /** Drops incomplete letters whose missing fragments no relay has, and whose authors have posted much later ones. */
-  #dropAbandoned(): void {
-    const readings = [...this.#readings.values()];
-    for (const { author, createdAt, id } of this.#held.values()) {
-      if (readings.some(({ newest }) => (newest.get(author) ?? 0) > createdAt + OVERLAP_MS))
-        this.#held.delete(id);
-    }
+  store(snapshot: MailState['cursors']): void {
+    this.#state.cursors = snapshot;
   }
 
-  #advanced(relay: string): Cursor | undefined {
-    const before = this.#state.cursors[relay];
-    const reading = this.#reading(relay);
-    if (reading.syncedAt === null) return before;
-    const { authors, tags } = this.#watch;
-    const newest: Record<string, number> = {};
-    for (const author of authors) {
-      const time = Math.max(
-        before?.newest[keyPrefix(author)] ?? 0,
-        reading.newest.get(author) ?? 0,
-      );
-      if (time > 0) newest[keyPrefix(author)] = time;
-    }
-    for (const { author, createdAt } of this.#held.values()) {
-      const time = newest[keyPrefix(author)];
-      if (time !== undefined)
-        newest[keyPrefix(author)] = Math.min(time, createdAt - EVENT_TIME_RESOLUTION_MS);
-    }
-    return {
-      at: reading.syncedAt,
-      keys: [...authors, ...tags].map(keyPrefix),
-      sweptAt: reading.isSweep || before === undefined ? reading.syncedAt : before.sweptAt,
-      newest,
-    };
+  /** Forgets the progress that is not stored. Call it if served events are dropped before they are applied. */
+  revert(): void {
+    this.#readings.clear();
   }
 
-  #reading(relay: string): ReadProgress {
-    const reading = this.#readings.get(relay) ?? {
-      syncedAt: null,
-      isSweep: false,
-      newest: new Map<string, number>(),
+  #update(relay: string, key: string, change: (cursor: KeyCursor) => Partial<KeyCursor>): void {
+    const { byKey } = this.#reading(relay);
+    const cursor = byKey.get(keyPrefix(key)) ?? UNREAD;
+    byKey.set(keyPrefix(key), { ...cursor, ...change(cursor) });
+  }
+
+  #reading(relay: string): Reading {
+    const known = this.#readings.get(relay);
+    if (known !== undefined) return known;
+    const { at = 0, byKey = {}, isUnfinished = false } = this.#state.cursors[relay] ?? {};
+    const reading = {
+      at,
+      isUnfinished,
+      byKey: new Map(Object.entries(byKey)),
+      isResumed: false,
+      isSynced: false,
     };
     this.#readings.set(relay, reading);
     return reading;

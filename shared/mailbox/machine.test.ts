@@ -503,7 +503,10 @@ test.each([
   ['one of three relays has', [30, 14, 14], true, true],
   ['all have, but an old letter expires earlier', [30, 30, 30], false, true],
 ])('the warning of expired mail after 30 days, if %s', (_, ages, hasPush, isShown) => {
-  const cursor = { at: START, keys: [], sweptAt: 0, newest: { 22222222: START } };
+  const cursor = {
+    at: START,
+    byKey: { 22222222: { read: [], recent: [START / 1_000], sweptAt: 0 } },
+  };
   const { hear, machine, now, plan } = adaWith({ cursors: { a: cursor, b: cursor, c: cursor } });
   hear({ sentAt: now.wall, ...(hasPush && { push: { held: [], subscriptions: [] } }) });
   now.wall += 30 * DAY_MS;
@@ -513,6 +516,14 @@ test.each([
   }
   plan();
   expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
+});
+
+test('no two events get the same second, also before a relay has stored the first', () => {
+  const { machine, now } = adaWith();
+  const [first, second] = [0, 1].map(() => machine.nextEventTime(now.wall));
+  expect(second - first).toBe(1_000);
+  // Relays have refused these for a clock that was ahead.
+  expect(machine.nextEventTime(now.wall - DAY_MS)).toBe(first - DAY_MS);
 });
 
 test('a device asks for a refill in every letter until it is answered, so that nobody takes its letters for complete', () => {

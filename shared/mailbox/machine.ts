@@ -56,6 +56,8 @@ const SILENCE_MS = 7 * DAY_MS;
  * the request was posted.
  */
 const WELCOME_LOST_MS = DAY_MS;
+/** An event that no relay has stored delays the next one's time by at most this. Relays may have refused it for a clock that was ahead. */
+const UNSTORED_LEAD_MS = 60_000;
 /** Room for push subscriptions in one letter: about 45. */
 export const SUBSCRIPTIONS_BYTES = 48 * 1024;
 
@@ -111,6 +113,7 @@ export class MailMachine {
   /** The last pending record that came by mail. Until it is final, `lastMailedSeq` follows the commit index. */
   #lastMailedPendingId: MessageId | null = null;
   #lastContactAt: number;
+  #lastEventTime = 0;
   /** The length of the long absence that has ended since startup; Infinity if none has. */
   #absenceMs = Infinity;
   /** For each relay that had letters at the last read: the age of the oldest letter that it has served since startup. */
@@ -122,8 +125,8 @@ export class MailMachine {
     this.cursors = new Cursors(state);
     this.deliveries = new Deliveries(state.own);
     this.#deposits = new Deposits(state);
-    const used = Object.entries(state.cursors).filter(
-      ([, { newest }]) => Object.keys(newest).length > 0,
+    const used = Object.entries(state.cursors).filter(([, { byKey }]) =>
+      Object.values(byKey).some(({ recent }) => recent.length > 0),
     );
     this.#keptMs = new Map(used.map(([relay]) => [relay, 0]));
     this.#lastContactAt = Math.max(
@@ -384,9 +387,25 @@ export class MailMachine {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
   }
 
+  /**
+   * A letter could not be attached to the log. Relays serve the newest first, so this is normal until {@link onBacklogRead}. Till then no
+   * letter goes out for the receipt alone, which would make the others post the backlog again, and no relay is checked.
+   */
+  onGap(): void {
+    this.#state.hasGap = true;
+  }
+
+  /** All mail of the relays that can be reached is applied. `isGapOpen`: a record or an entry still lacks its predecessor. */
+  onBacklogRead(isGapOpen: boolean): void {
+    if (this.#state.hasGap && isGapOpen) this.requireReceipt('refill');
+    this.#state.hasGap = false;
+  }
+
   /** The events that a relay should be asked for now. Report the missing ones with {@link onLost}, and then ask again. */
   toCheck(relay: string, now: Now): readonly string[] {
-    return this.cursors.isSynced(relay) ? this.#deposits.toCheck(relay, now) : [];
+    return this.cursors.isSynced(relay) && !this.#state.hasGap
+      ? this.#deposits.toCheck(relay, now)
+      : [];
   }
 
   /** The relay may come back with less than it has served, or may not have answered a check. */
@@ -544,16 +563,19 @@ export class MailMachine {
   }
 
   /**
-   * The timestamp for this device's next event. It exceeds the timestamps of all events that this device has stored on relays, because
-   * readers request only events after their cursor.
+   * The timestamp for this device's next event. It exceeds the timestamps of all events that this device has stored on relays, or is
+   * posting, because readers request no second again in which they know an event.
    */
   nextEventTime(wall: number): number {
     const { stamp } = this.#state;
     if (stamp > wall + 2 * CLOCK_ERROR_MS) this.#state.stamp = 0;
-    return Math.max(
+    const earliest = Math.max(
       wall - (wall % EVENT_TIME_RESOLUTION_MS),
       this.#state.stamp + EVENT_TIME_RESOLUTION_MS,
     );
+    const next = this.#lastEventTime + EVENT_TIME_RESOLUTION_MS;
+    this.#lastEventTime = next > earliest + UNSTORED_LEAD_MS ? earliest : Math.max(earliest, next);
+    return this.#lastEventTime;
   }
 
   /** Call it when a relay has stored an event of this device. */

@@ -237,8 +237,8 @@ export class Planner {
 
   #receipt(): PostJob | null {
     const { group, state } = this.#parts;
-    if (!this.#isReady('receipt', state.receipt !== 'none', 0) || !this.#hasSpareTokens())
-      return null;
+    const isDue = state.receipt !== 'none' && !state.hasGap;
+    if (!this.#isReady('receipt', isDue, 0) || !this.#hasSpareTokens()) return null;
     return { kind: 'receipt', task: 'receipt', relays: group.relays };
   }
 

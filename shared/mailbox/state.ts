@@ -1,9 +1,10 @@
 /** The persistent state of the mailbox's state machine, and its view of the group. Neither holds the text of a message. */
 import { MESSAGE_ID, PEER_KEY, type PeerKey, type Seq } from '../model.ts';
 import type { SignedSubscription } from '../push/section.ts';
-import { DAY_MS } from '../util/durations.ts';
+import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { mapValues } from '../util/rename-keys.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
+import { rangesBefore, secondsOf } from './time-ranges.ts';
 import * as v from 'valibot';
 
 /** Relays are assumed to keep an event for this long after its timestamp. */
@@ -14,6 +15,8 @@ export const LETTER_EXPIRY_MS = 42 * DAY_MS;
 export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */
 export const CLOCK_ERROR_MS = 7 * DAY_MS;
+/** An event may reach a relay after a read although it is dated up to this long before it: its clock is behind, or its post was slow. */
+export const LATE_MS = 2 * HOUR_MS;
 
 export type MailDeviceInfo = Pick<
   MailDevice,
@@ -124,16 +127,26 @@ const DEPOSIT = v.object({
   seqRanges: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
 });
 
-/** How far one relay has been read. Author keys and tags are abbreviated to their first hex digits. */
+/** What has been read of one author or tag at one relay. Event times are in seconds. */
+export type KeyCursor = Readonly<v.InferOutput<typeof KEY_CURSOR>>;
+const KEY_CURSOR = v.object({
+  /** The time ranges whose events have all been read. */
+  read: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
+  /** The times of an author's newest events, oldest first. */
+  recent: counts,
+  /** When a read of it last began with nothing, on this peer's clock. */
+  sweptAt: count,
+});
+
+/** How far one relay has been read. The files of older versions have only `at`, so their relays are read anew. */
 export type Cursor = Readonly<v.InferOutput<typeof CURSOR>>;
 const CURSOR = v.object({
-  /** When the relay was last read for the authors and tags in `keys`, on this peer's clock. */
+  /** When the last complete read began, on this peer's clock; 0 if there was none. */
   at: count,
-  keys: strings,
-  /** When the join requests were last read from their beginning. */
-  sweptAt: zero,
-  /** The time of each author's newest event there, on that author's clock. */
-  newest: v.optional(v.record(v.string(), v.number()), {}),
+  /** A read has begun since then. */
+  isUnfinished: v.optional(v.boolean(), false),
+  /** By the first hex digits of the author's key or of the tag. */
+  byKey: v.optional(v.record(v.string(), KEY_CURSOR), {}),
 });
 
 /** One of the user's records, in author order. */
@@ -191,6 +204,8 @@ export const MAIL_STATE = v.object({
   returnedAt: zero,
   /** Whether this peer has to post a receipt. With `refill`, that receipt also asks for everything that this peer lacks. */
   receipt: v.picklist(['none', 'due', 'refill']),
+  /** A letter has shown a gap, which mail that is not read yet may fill. */
+  hasGap: v.optional(v.boolean(), false),
   /** How much of the daily budget for retransmissions is spent: `bytes` were posted on `day`, counted since 1970. */
   refill: v.object({ day: count, bytes: count }),
 });
@@ -208,6 +223,7 @@ export function freshState(wall: number): MailState {
     postedAt: wall,
     returnedAt: 0,
     receipt: 'none',
+    hasGap: false,
     refill: { day: 0, bytes: 0 },
   };
 }
@@ -248,6 +264,17 @@ export function subscriptionsOf(state: MailState, group: MailGroup): readonly Si
   return group.devices.flatMap(({ member }) => state.subscriptions[member.key] ?? []);
 }
 
+function rewound(cursor: Cursor, to: number): Cursor {
+  const at = Math.min(cursor.at, to);
+  const end = secondsOf(at - LATE_MS);
+  const byKey = mapValues(cursor.byKey, ({ read, recent, sweptAt }) => ({
+    read: rangesBefore(read, end),
+    recent: recent.filter((second) => second < end),
+    sweptAt,
+  }));
+  return { ...cursor, at, byKey };
+}
+
 /**
  * The state for a fork that shares the entries up to `sharedTo`. The letters so far carry another group id, so they no longer count as
  * stored. The mail since `unappliedSince` is read again, because the fork's letters among it were applied only in part.
@@ -256,10 +283,7 @@ export function stateAfterFork(state: MailState, sharedTo: Seq, unappliedSince: 
   const shared = (seq: Seq): Seq => Math.min(seq, sharedTo);
   return {
     ...state,
-    cursors: mapValues(state.cursors, (cursor) => ({
-      ...cursor,
-      at: Math.min(cursor.at, unappliedSince),
-    })),
+    cursors: mapValues(state.cursors, (cursor) => rewound(cursor, unappliedSince)),
     members: mapValues(state.members, (progress) => ({
       ...progress,
       letterAt: 0,

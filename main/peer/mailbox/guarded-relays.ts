@@ -1,4 +1,5 @@
 /** One group's access to the relay pool, which all groups share: no exception of the group's callbacks reaches the pool. */
+import { allSince, type TimeRange } from '../../../shared/mailbox/time-ranges.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Relays } from '../network/nostr-relays.ts';
@@ -13,7 +14,12 @@ export function guardedRelays(pool: Relays, guard: Guard): Relays {
     line: pool.line,
     subscribe: (filter, listener) =>
       pool.subscribe(filter, {
-        since: (relay, key) => valueOr(wallNow(), () => listener.since(relay, key)),
+        unread: (relay, key) =>
+          valueOr<readonly TimeRange[]>([allSince(wallNow())], () => listener.unread(relay, key)),
+        tracker: {
+          begin: (relay) => valueOr(false, () => listener.tracker?.begin(relay) === true),
+          read: (relay, key, range) => guard(() => listener.tracker?.read(relay, key, range)),
+        },
         event: (event) => guard(() => listener.event(event)),
         served: (relay, event) => guard(() => listener.served(relay, event)),
         synced: (relay, at) => guard(() => listener.synced(relay, at)),

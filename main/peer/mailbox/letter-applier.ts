@@ -111,7 +111,7 @@ export class LetterApplier {
     for (const [i, mail] of acceptedLetters.entries())
       this.#trackLetter(mail, comparisons[i] ?? []);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detachedMessages.flush()]);
-    await this.#requestRefillIfNeeded(letters, newIds);
+    await this.#reportGap(letters, newIds);
   }
 
   /** What a letter means in this peer's fork of the group. With typed ids, forks are separate groups. A repair takes no numbers from a device that it avoids. */
@@ -299,13 +299,10 @@ export class LetterApplier {
   }
 
   /**
-   * Asks for a refill if a new record or segment could not be attached to the log. Letters with nothing new cause no request, so requests
-   * and refills can't loop.
+   * Reports a gap, which may lead to a refill, if a new record or segment could not be attached to the log. Letters with nothing new cause
+   * no request, so requests and refills can't loop.
    */
-  async #requestRefillIfNeeded(
-    letters: readonly Letter[],
-    newIds: ReadonlySet<MessageId>,
-  ): Promise<void> {
+  async #reportGap(letters: readonly Letter[], newIds: ReadonlySet<MessageId>): Promise<void> {
     const { mailStore, runner, store } = this.#deps;
     const notPendingIds = [...newIds].filter((id) => runner.pendingMessage(id) === undefined);
     const isDetached =
@@ -319,8 +316,8 @@ export class LetterApplier {
         segment.prev.seq > coveredTo &&
         data.members[sender.key]?.letterAt === sentAt,
     );
-    if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.requireReceipt('refill');
-    else if (newIds.size > 0) mailStore.requireReceipt('due');
+    if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.machine.onGap();
+    if (newIds.size > 0) mailStore.requireReceipt('due');
     mailStore.scheduleSave();
   }
 }

@@ -3,9 +3,12 @@ import type { SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import { isRelayUnavailable, type RelayStatus } from '../../../shared/status/mailbox.ts';
-import { wallNow } from '../../util/clock.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 import { now } from './now.ts';
+
+/** Once one relay is read, the others are awaited until they have brought no further letter for this long. */
+const PROGRESS_MS = 60_000;
 
 export interface MailFeedDeps {
   readonly machine: MailMachine;
@@ -20,11 +23,16 @@ export interface MailFeedDeps {
 export class MailFeed {
   readonly #deps: MailFeedDeps;
   readonly #states = new Map<string, RelayStatus['state']>();
+  /** The letters' events that each relay has served in a read that is not complete yet. */
+  readonly #served = new Map<string, Set<string>>();
+  /** When one of those last came, or else when the first read was complete; monotonic. */
+  #progressAt: number | null = null;
   #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
   #subscription: RelaySubscription | null = null;
 
   constructor(deps: MailFeedDeps) {
     this.#deps = deps;
+    deps.machine.cursors.revert();
   }
 
   get relays(): readonly string[] {
@@ -34,6 +42,22 @@ export class MailFeed {
   /** Whether every relay has delivered its stored events, or can't. */
   get isSynced(): boolean {
     return this.relays.every((url) => this.availabilityOf(url).state !== 'syncing');
+  }
+
+  /** Whether every relay has delivered its stored events. */
+  get isComplete(): boolean {
+    return this.relays.every((url) => this.#deps.machine.cursors.isSynced(url));
+  }
+
+  /** The monotonic time until which more of the backlog is expected; Infinity until a relay is read. */
+  get readingUntil(): number {
+    const { machine, relays } = this.#deps;
+    const unread = this.relays.filter((url) => !machine.cursors.isSynced(url));
+    if (unread.length === this.relays.length) return Infinity;
+    // A relay that has dropped the connection in the middle of a read is expected back.
+    const isExpected = (url: string): boolean =>
+      relays.statusOf(url).state === 'ok' || this.#served.has(url);
+    return unread.some(isExpected) ? (this.#progressAt ?? 0) + PROGRESS_MS : -Infinity;
   }
 
   availabilityOf(url: string): RelayAvailability {
@@ -57,14 +81,24 @@ export class MailFeed {
       return;
     }
     this.#subscription = relays.subscribe(watch, {
-      since: (relay, key) => machine.cursors.beginRead(relay, key, wallNow()),
+      unread: (relay, key) => machine.cursors.unread(relay, key, wallNow()),
+      tracker: {
+        begin: (relay) => machine.cursors.beginRead(relay),
+        read: (relay, key, range) => {
+          machine.cursors.trackRead(relay, key, range, wallNow());
+          onChange();
+        },
+      },
       event: onEvent,
       served: (relay, event) => {
         machine.onServed(relay, event, now());
+        if (event.tag === null) this.#trackProgress(relay, event.id);
         onChange();
       },
       synced: (relay, at) => {
         machine.onSynced(relay, at);
+        this.#served.delete(relay);
+        this.#progressAt ??= monotonicNow();
         this.#deps.onSynced();
         onChange();
       },
@@ -73,6 +107,13 @@ export class MailFeed {
         onChange();
       },
     });
+  }
+
+  #trackProgress(relay: string, event: string): void {
+    const served = this.#served.get(relay) ?? new Set<string>();
+    if (this.#deps.machine.cursors.isSynced(relay) || served.has(event)) return;
+    this.#served.set(relay, served.add(event));
+    this.#progressAt = monotonicNow();
   }
 
   #trackStates(): void {

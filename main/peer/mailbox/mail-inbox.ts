@@ -1,11 +1,17 @@
-/** Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. */
+/**
+ * Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. It stores the cursors once
+ * each event that they cover is either applied or held on disk.
+ */
+import { LATE_MS, type MailState } from '../../../shared/mailbox/state.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
+import { wallNow } from '../../util/clock.ts';
 import { type GroupIdentity, lineageOf } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { Sealer } from '../sealing/envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
+import { type Awaited, HeldEvents } from './held-events.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import { groupOfWelcome } from './joining/mail-joiner.ts';
 import { WelcomeSightings } from './joining/welcome-sightings.ts';
@@ -17,7 +23,14 @@ import type { MailTopology } from './mail-topology.ts';
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;
 
-export interface MailInboxDeps extends Pick<ServiceParts, 'directories' | 'group' | 'runner'> {
+/** How far the relays are read: `all` of them, those that are `reachable`, or only a `part` of the backlog. */
+export type ReadExtent = 'all' | 'reachable' | 'part';
+
+export interface MailInboxDeps extends Pick<
+  ServiceParts,
+  'detachedMessages' | 'directories' | 'group' | 'logger' | 'runner'
+> {
+  readonly folder: string;
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
@@ -38,12 +51,17 @@ export class MailInbox {
   readonly #deps: MailInboxDeps;
   readonly #assembler = new LetterAssembler();
   readonly #welcomes: WelcomeSightings;
+  readonly #held: HeldEvents;
+  #hasRestored = false;
+  /** The cursors that cover the last batch, until they are stored. */
+  #applied: MailState['cursors'] | null = null;
   #letters: ReceivedLetter[] = [];
   #hasUnapplied = false;
 
   constructor(deps: MailInboxDeps) {
-    const { group, mailStore, topology } = deps;
+    const { folder, group, logger, mailStore, topology } = deps;
     this.#deps = deps;
+    this.#held = new HeldEvents(folder, logger);
     this.#welcomes = new WelcomeSightings({ group, mailStore, topology });
   }
 
@@ -60,37 +78,46 @@ export class MailInbox {
       : welcomeTagOf(group.id, keys.box);
   }
 
+  /** Once after each start, receives the events that the last run has held. Call it when the watched tags are known. */
+  async restore(): Promise<void> {
+    if (this.#hasRestored) return;
+    this.#hasRestored = true;
+    for (const event of await this.#held.load()) this.receive(event);
+  }
+
   receive(event: RelayEvent): void {
-    const { group, applier, sealer, mailStore } = this.#deps;
     this.#hasUnapplied = true;
-    if (this.#deps.receiveOther(event)) return;
+    this.#held.hold(event);
+    this.#held.update(this.#open(event), event.tag === null ? null : { kind: 'backlog' });
+  }
+
+  /** Returns the events that wait for no fragment and no batch any longer. */
+  #open(event: RelayEvent): readonly string[] {
+    const { group, applier, sealer } = this.#deps;
+    if (this.#deps.receiveOther(event)) return [event.id];
     const opened = sealer.open(event.content);
     if (!opened.ok) {
-      if (opened.error !== 'not-for-us') return;
+      if (opened.error !== 'not-for-us') return [event.id];
       if (event.tag === null) this.#onUnreadable(event);
       else this.#welcomes.add(event, null);
-      return;
+      return [event.id];
     }
-    // Events under this device's welcome tag do not block the cursor: that tag is always read from its beginning, and non-members can post
-    // under it.
-    const hasOwnTag = event.tag !== null && event.tag === this.welcomeTag;
-    if (!hasOwnTag) mailStore.machine.cursors.hold(event);
     const received = this.#assembler.add(event, opened.value);
-    if (received === null) return;
-    mailStore.machine.cursors.release(received.events);
+    if (received === null) return [];
     const { recipients, sender, sentAt, welcome } = received.letter;
     // A welcome must have a tag, and any other letter must have none.
-    if ((welcome === null) !== (event.tag === null)) return;
-    if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
-    const isLetterOrOwnWelcome = welcome === null || hasOwnTag;
+    if ((welcome === null) !== (event.tag === null)) return received.events;
+    if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return received.events;
+    const isLetterOrOwnWelcome = welcome === null || event.tag === this.welcomeTag;
     if (!isLetterOrOwnWelcome && !recipients.includes(shortKeyOf(group.self))) {
       if (applier.isFromMember(received)) this.#welcomes.add(event, received);
-      return;
+      return received.events;
     }
     // Treat a welcome that arrives after this device has joined as an ordinary letter: its sender did not know of the join.
     const letter = isLetterOrOwnWelcome ? received.letter : { ...received.letter, welcome: null };
     this.#deps.onLetter();
     if (this.#letters.push({ ...received, letter }) === BATCH_LETTERS_MAX) this.#deps.onFull();
+    return [];
   }
 
   /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
@@ -104,16 +131,24 @@ export class MailInbox {
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
   async applyBatch(): Promise<void> {
-    const { group, join, applier, runner, topology } = this.#deps;
+    const { group, mailStore, runner } = this.#deps;
     const groupId = group.id;
     const batch = this.#letters;
-    if (
-      batch.length === 0 ||
-      groupId === null ||
-      (group.knownGroup !== null && runner.replica === null)
-    )
-      return;
-    this.#letters = [];
+    const cursors = mailStore.machine.cursors.snapshot();
+    if (batch.length > 0) {
+      if (groupId === null || (group.knownGroup !== null && runner.replica === null)) return;
+      this.#letters = [];
+      await this.#apply(batch, groupId);
+    }
+    for (const { events, letter } of batch) {
+      const seq = letter.segment?.entries.at(-1)?.seq ?? 0;
+      this.#held.update(events, { kind: 'log', seq });
+    }
+    this.#applied = cursors;
+  }
+
+  async #apply(batch: readonly ReceivedLetter[], groupId: Uint8Array): Promise<void> {
+    const { group, join, applier, runner, topology } = this.#deps;
     const welcomes = batch.flatMap((received) => {
       const learned = groupOfWelcome(received.letter, groupId, this.#deps.parsedLink?.origin);
       return learned === null ? [] : [{ received, learned }];
@@ -131,14 +166,49 @@ export class MailInbox {
     await applier.apply([...welcomes.map(({ received }) => received), ...letters]);
   }
 
-  /** Saves the cursors, unless more letters have arrived meanwhile. `isSynced`: the relays have served all that they had stored. */
+  /** `isSynced`: the relays have served all that they had stored, or can't. */
   endBatch(isSynced: boolean): void {
-    const { mailStore } = this.#deps;
     this.#hasUnapplied = this.#letters.length > 0;
-    if (!this.#hasUnapplied) {
-      mailStore.machine.cursors.advance();
-      mailStore.scheduleSave();
-    }
     this.#welcomes.report(isSynced);
+  }
+
+  /** Deletes the held events. The relays are then read anew, if the mailbox ever runs again. */
+  async discard(): Promise<void> {
+    const { mailStore } = this.#deps;
+    if (this.#held.all.length > 0) {
+      mailStore.machine.cursors.store({});
+      mailStore.scheduleSave();
+      await mailStore.save();
+    }
+    this.#held.release(() => true);
+    await this.#held.flush(() => this.#deps.runner.whenDurable());
+  }
+
+  /** Stores the cursors that cover the last batch. Call it after {@link endBatch}; calls must not overlap. */
+  async storeProgress(served: ReadExtent): Promise<void> {
+    const { detachedMessages, mailStore, runner } = this.#deps;
+    const cursors = this.#applied;
+    if (cursors === null) return;
+    this.#applied = null;
+    const extent = this.#hasUnapplied ? 'part' : served;
+    const { commitIndex } = runner;
+    const coveredTo = Math.max(commitIndex, mailStore.data.coveredTo);
+    const isBeyond = (awaits: Awaited, seq: number): boolean =>
+      awaits.kind === 'log' && awaits.seq > seq;
+    if (extent !== 'part' && mailStore.data.hasGap)
+      mailStore.machine.onBacklogRead(
+        detachedMessages.all().length > 0 ||
+          this.#held.all.some(({ awaits }) => isBeyond(awaits, coveredTo)),
+      );
+    const wall = wallNow();
+    this.#held.release(({ awaits, since }) => {
+      // What it waits for may still be posted late.
+      if (extent === 'all' && Math.abs(wall - since) > LATE_MS) return true;
+      if (awaits.kind !== 'log') return awaits.kind === 'backlog' && extent !== 'part';
+      return !isBeyond(awaits, extent === 'part' ? commitIndex : coveredTo);
+    });
+    if (!(await this.#held.flush(() => runner.whenDurable()))) return;
+    mailStore.machine.cursors.store(cursors);
+    mailStore.scheduleSave();
   }
 }

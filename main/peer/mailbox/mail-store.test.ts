@@ -46,7 +46,7 @@ test('the file of an older version keeps its choices, and its relays are read an
   });
   const { cursors } = store.machine;
   cursors.watch({ relays: ['relay'], authors: [keyOf(2)], tags: [], invites: [], welcome: null });
-  expect(cursors.beginRead('relay', keyOf(2), 9e11)).toBe(0);
+  expect(cursors.unread('relay', keyOf(2), 9e11)).toEqual([[0, Infinity]]);
   store.scheduleSave();
   await store.save();
   expect((await MailStore.load(folder, GROUP, SILENT)).data).toEqual(store.data);

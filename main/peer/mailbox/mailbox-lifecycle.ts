@@ -288,7 +288,7 @@ export class MailboxLifecycle {
 
   async #stop(running: RunningMailbox): Promise<void> {
     await running.close();
-    await running.transfers.clearSpools();
+    await running.clearSpools();
     this.#running = null;
   }
 

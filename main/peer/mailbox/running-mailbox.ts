@@ -30,6 +30,7 @@ export class RunningMailbox {
   #collectUntil: number | null = monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   #isBacklogApplied = false;
   #refreshing: Promise<void> = Promise.resolve();
+  #storing: Promise<void> = Promise.resolve();
   /** The user's read marks of pending messages as last seen, in JSON, to detect a change. */
   #pendingReads: string | undefined;
   #reachesRelay = false;
@@ -173,7 +174,14 @@ export class RunningMailbox {
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#parts.feed.close();
+    await this.#storing;
     await this.#context.mailStore.save();
+  }
+
+  /** Deletes what is on disk only for work that is under way. Call it after {@link close}, if the mailbox is off now. */
+  async clearSpools(): Promise<void> {
+    await this.transfers.clearSpools();
+    await this.#parts.inbox.discard();
   }
 
   #subscribe(): void {
@@ -212,6 +220,8 @@ export class RunningMailbox {
   /** One pass: waits for the backlog, applies the mail, and then has each part post what is due. */
   async #refreshNow(isForced: boolean): Promise<void> {
     this.#subscribe();
+    await this.#parts.inbox.restore();
+    if (this.#abort.signal.aborted) return;
     this.#retryTransfersIfBack();
     this.#context.onChange();
     const until = this.#collectUntil;
@@ -233,7 +243,8 @@ export class RunningMailbox {
     await this.#parts.mailedLog.checkStored();
     if (this.#abort.signal.aborted) return;
     this.#afterBatch();
-    if (this.#deps.runner.replica === null) return;
+    await this.#storeProgress();
+    if (this.#abort.signal.aborted || this.#deps.runner.replica === null) return;
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
     // before this peer assigns any seq.
     if (this.#collectUntil !== null && !isForced) this.wake();
@@ -257,6 +268,15 @@ export class RunningMailbox {
       this.#joiner = null;
     }
     this.#joiner?.trackUnanswered(feed.isSynced);
+  }
+
+  #storeProgress(): Promise<void> {
+    const { feed, inbox } = this.#parts;
+    const { readingUntil } = feed;
+    const isReading = monotonicNow() < readingUntil;
+    if (isReading && readingUntil < Infinity) this.#alarm.set(readingUntil);
+    this.#storing = inbox.storeProgress(isReading ? 'part' : feed.isComplete ? 'all' : 'reachable');
+    return this.#storing;
   }
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {

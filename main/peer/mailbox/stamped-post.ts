@@ -1,4 +1,4 @@
-/** Posts a Nostr event for relays to store, dated after every reader's cursor so that none skips it. */
+/** Posts a Nostr event for relays to store, dated after this device's other events so that no reader skips it. */
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { PostRequest, Relays } from '../network/nostr-relays.ts';

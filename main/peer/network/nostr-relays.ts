@@ -2,6 +2,7 @@
  * The mailbox's interface to Nostr relays. One implementation (main/peer/mailbox/nostr) serves all groups of an app, with one
  * socket and one rate limit per relay. It opens a socket only while a subscription or a post needs it.
  */
+import type { TimeRange } from '../../../shared/mailbox/time-ranges.ts';
 import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 import type { SharedLine } from './shared-line.ts';
 
@@ -27,12 +28,21 @@ export interface RelayFilter {
   readonly tags: readonly string[];
 }
 
+/** For a listener that continues a read where it was cut. */
+export interface ReadTracker {
+  /** Called on every connect, before the relay serves anything. Returns whether the last read of this relay was cut. */
+  readonly begin: (relay: string) => boolean;
+  /** All stored events of an author or a tag within this range have been delivered. */
+  readonly read: (relay: string, key: string, range: TimeRange) => void;
+}
+
 export interface RelayListener {
   /**
-   * The `since` timestamp for fetching a relay's stored events, milliseconds since 1970. Called for each author and tag on every
-   * connect, and for each one that a filter update adds.
+   * The times for which to fetch a relay's stored events, oldest first. Called for each author and tag on every connect, and for each one
+   * that a filter update adds.
    */
-  readonly since: (relay: string, key: string) => number;
+  readonly unread: (relay: string, key: string) => readonly TimeRange[];
+  readonly tracker?: ReadTracker;
   /** Called once per event, however many relays have it. */
   readonly event: (event: RelayEvent) => void;
   /** A relay serves a stored event. Called for each such relay, after {@link event}. */

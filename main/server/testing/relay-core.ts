@@ -34,6 +34,8 @@ export interface RelayFaults {
   flood?: number;
   /** Accepts connections, and answers nothing. */
   stall?: boolean;
+  /** Never ends a page that has events, but repeats its first one at this interval. */
+  trickleMs?: number | undefined;
   /** Added to the relay's clock. */
   clockOffsetMs?: number;
   /** Results of one filter; 500 by default. */
@@ -61,6 +63,7 @@ interface Client {
   readonly subscriptions: Map<string, readonly Filter[]>;
   readonly challenge: string;
   readonly keys: Set<string>;
+  readonly timers: ReturnType<typeof setInterval>[];
 }
 
 export class RelayCore {
@@ -106,6 +109,7 @@ export class RelayCore {
       subscriptions: new Map(),
       challenge: randomUUID(),
       keys: new Set(),
+      timers: [],
     };
     this.#clients.add(client);
     this.counters.connections++;
@@ -126,6 +130,7 @@ export class RelayCore {
         }
       },
       close: () => {
+        for (const timer of client.timers) clearInterval(timer);
         if (this.#clients.delete(client)) this.counters.openConnections--;
       },
     };
@@ -253,7 +258,12 @@ export class RelayCore {
       client.send('EVENT', id, this.#invent(filters[0] ?? {}, count));
     for (const event of faults.replay === true ? this.events : found)
       this.#serve(client, id, event);
-    client.send('EOSE', id);
+    if (faults.trickleMs === undefined || found[0] === undefined) client.send('EOSE', id);
+    else this.#trickle(client, id, found[0], faults.trickleMs);
+  }
+
+  #trickle(client: Client, id: string, event: NostrEvent, ms: number): void {
+    client.timers.push(setInterval(() => client.send('EVENT', id, event), ms));
   }
 
   #results(client: Client, filters: readonly Filter[]): NostrEvent[] {

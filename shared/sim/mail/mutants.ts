@@ -4,8 +4,8 @@ import type { SourceEdit } from '../mutants/mutant.ts';
 export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'cursor-on-the-readers-clock': {
     file: '../mailbox/cursors.ts',
-    find: 'if (!this.#watch.authors.includes(key)) return byOwnClock;',
-    replace: 'return byOwnClock;',
+    find: '(recent.at(-1) ?? -1)',
+    replace: 'secondsOf(wall)',
   },
   'events-follow-the-clock-back': {
     file: '../mailbox/machine.ts',
@@ -14,7 +14,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'requests-are-never-swept': {
     file: '../mailbox/cursors.ts',
-    find: 'this.#watch.invites.includes(key) &&',
+    find: 'this.#watch.invites.includes(tag) &&',
     replace: 'false &&',
   },
   'posted-is-posted-for-all': {

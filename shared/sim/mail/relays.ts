@@ -1,12 +1,12 @@
-/** Simulated Nostr relays. They filter by an event's `created_at`, expire events, paginate, rate-limit and fail. */
+/** Simulated Nostr relays. They filter by an event's `created_at`, expire events, rate-limit and fail. */
 import type { StoredEvent } from '../../mailbox/cursors.ts';
 import type { LetterSummary } from '../../mailbox/machine.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
+import { secondsOf, type TimeRange } from '../../mailbox/time-ranges.ts';
 import type { PeerKey } from '../../model.ts';
 
 /** A strict relay rejects events whose timestamp is further in the future than this. */
 const AHEAD_MS = 15 * 60_000;
-const PAGE_EVENTS = 5;
 
 export interface SimEvent extends StoredEvent {
   /** When the event was posted, in simulated time, without the author's clock skew. */
@@ -39,13 +39,12 @@ export class SimRelay {
     return dropped;
   }
 
-  /** The matching events in pages, newest first. `since` maps each requested author or tag to its earliest timestamp. */
-  pages(since: ReadonlyMap<string, number>): readonly (readonly SimEvent[])[] {
+  /** The events of an author or a tag within a range, newest first. */
+  query(key: string, [since, until]: TimeRange): readonly SimEvent[] {
     const matches = ({ author, createdAt, tag }: SimEvent): boolean =>
-      createdAt >= Math.min(since.get(author) ?? Infinity, since.get(tag ?? '') ?? Infinity);
-    const all = this.events.filter(matches).sort((a, b) => b.createdAt - a.createdAt);
-    return Array.from({ length: Math.ceil(all.length / PAGE_EVENTS) }, (_, page) =>
-      all.slice(page * PAGE_EVENTS, (page + 1) * PAGE_EVENTS),
-    );
+      (author === key || tag === key) &&
+      secondsOf(createdAt) >= since &&
+      secondsOf(createdAt) <= until;
+    return this.events.filter(matches).sort((a, b) => b.createdAt - a.createdAt);
   }
 }

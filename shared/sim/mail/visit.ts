@@ -26,12 +26,13 @@ import type { MailWorld, SimDevice } from './world.ts';
 const INVITE_TAG = 'invite';
 /** Small, so that a backlog takes several letters. */
 const SPACE = { bytes: 2_000, fillBytes: 500 };
+const STALL_EVENTS = 5;
 const NO_BYTES = new Uint8Array(0);
 const { epoch } = POSITION_ZERO;
 
 export const welcomeTagOf = (key: PeerKey): string => `welcome ${key}`;
 
-/** A connection to a relay. One that `stalls` delivers only its first page. */
+/** A connection to a relay. One that `stalls` delivers only the first {@link STALL_EVENTS} events of a read. */
 export interface Link {
   readonly relay: SimRelay;
   readonly stalls: boolean;
@@ -59,6 +60,7 @@ export class Visit {
     this.machine = new MailMachine(device.state);
     for (const { relay } of links)
       this.#tokens.set(relay, new TokenBucket({ capacity: 10, rate: 10 / 60 }, world.time));
+    this.#inbox = [...device.held];
     this.read();
   }
 
@@ -147,8 +149,20 @@ export class Visit {
       this.#commitAndReportGroup();
       this.#subscribe();
     } while (this.#apply());
-    this.machine.cursors.advance();
+    const { cursors } = this.machine;
+    const { device, links } = this;
+    const isRead = links.length > 0 && links.every(({ relay }) => cursors.isSynced(relay.url));
+    if (isRead) this.machine.onBacklogRead(this.#hasGap);
+    // As in `MailInbox`, the events whose effect is only in memory are kept for the next visit.
+    const isAhead = ({ letter }: SimEvent): boolean =>
+      (letter?.segment?.entries.at(-1)?.seq ?? 0) > device.replica.log.length;
+    device.held = device.held.filter((event) => (event.tag !== null && !isRead) || isAhead(event));
+    cursors.store(cursors.snapshot());
     for (const { relay } of this.links) this.#check(relay);
+  }
+
+  get #hasGap(): boolean {
+    return this.device.replica.detached.length > 0 || this.#entriesAwaitingCommit.size > 0;
   }
 
   #check({ events, url }: SimRelay): void {
@@ -175,13 +189,30 @@ export class Visit {
       const keys = must(this.#subscriptionsByRelay.get(relay.url), 'in use');
       const added = [...authors, ...tags].filter((key) => !keys.has(key));
       if (added.length === 0) continue;
+      if (keys.size === 0) cursors.beginRead(relay.url);
       for (const key of added) keys.add(key);
-      const since = new Map(
-        added.map((key) => [key, cursors.beginRead(relay.url, key, this.now.wall)]),
-      );
-      const pages = relay.pages(since).slice(0, stalls ? 1 : Infinity);
-      for (const event of pages.flat()) this.serve(relay, event);
+      this.#fetch(relay, added, stalls ? STALL_EVENTS : Infinity);
       if (!stalls) this.machine.onSynced(relay.url, this.now.wall);
+    }
+  }
+
+  /** Reads the newest ranges first, until `limit` events have come. */
+  #fetch(relay: SimRelay, keys: readonly string[], limit: number): void {
+    const { cursors } = this.machine;
+    const { wall } = this.now;
+    const queries = keys.flatMap((key) =>
+      cursors
+        .unread(relay.url, key, wall)
+        .toReversed()
+        .map((range) => ({ key, range })),
+    );
+    let left = limit;
+    for (const { key, range } of queries) {
+      const events = relay.query(key, range);
+      for (const event of events.slice(0, left)) this.serve(relay, event);
+      left -= events.length;
+      if (left < 0) return;
+      cursors.trackRead(relay.url, key, range, wall);
     }
   }
 
@@ -199,6 +230,7 @@ export class Visit {
     const inbox = this.#inbox;
     const wasMember = this.isMember;
     this.#inbox = [];
+    this.device.held = [...new Set([...this.device.held, ...inbox])];
     const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
     const opened = inbox.filter(
       (event) =>
@@ -219,8 +251,8 @@ export class Visit {
     for (const { letter } of letters) this.#store(letter);
     this.#commitAndReportGroup();
     for (const { id, letter } of letters) this.machine.onLetter(letter, [id], Infinity, this.now);
-    const hasGap = replica.detached.length > 0 || this.#entriesAwaitingCommit.size > 0;
-    if (fresh.length > 0) this.machine.requireReceipt(hasGap ? 'refill' : 'due');
+    if (fresh.length > 0) this.machine.requireReceipt('due');
+    if (fresh.length > 0 && this.#hasGap) this.machine.onGap();
     for (const event of inbox) if (event.tag !== null && this.isMember) this.#handleTagged(event);
     return inbox.length > 0;
   }

@@ -19,6 +19,8 @@ export interface SimDevice {
   readonly link: { readonly madeAt: number; readonly relays: readonly string[] };
   /** The records that another device has reported as stored on the relays for this one. */
   readonly promised: Set<MessageId>;
+  /** See `HeldEvents`. */
+  held: readonly SimEvent[];
 }
 
 /** The first device's choice of relays. */
@@ -83,6 +85,7 @@ export class MailWorld {
       last: null,
       requestedAt: 0,
       link: { madeAt: this.time, relays: this.#newestRelays },
+      held: [],
       promised: new Set(),
     };
     this.devices.push(device);

@@ -1,4 +1,5 @@
 /** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
+import { allSince } from '../../../../shared/mailbox/time-ranges.ts';
 import {
   type DatedInvitePreview,
   isEmptyInvitePreview,
@@ -31,7 +32,7 @@ export class InvitePreviewReader {
       if (hasPreview || this.#progress.hasReadAll(filter.relays, relays)) this.#progress.finish();
     };
     this.#subscription = relays.subscribe(filter, {
-      since: () => 0,
+      unread: () => [allSince(0)],
       event: ({ content }) => {
         const dated = openInvitePreview(content, inviteLink.bearerInvite);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;

@@ -2,6 +2,7 @@
  * Lets the guests of one invite talk while no member is online: a joining peer reads the others' join requests, which have their greetings
  * and push subscriptions. A guest who has a welcome is left out, since its messages may have been deleted or hidden in the group.
  */
+import { allSince } from '../../../../shared/mailbox/time-ranges.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
@@ -70,7 +71,7 @@ export class WaitingGuests {
     this.#filter = { relays, authors: [], tags: [this.#rendezvous.tag] };
     const changed = (): void => this.#alarm.within(BATCH_MS);
     this.#subscription = deps.relays.subscribe(this.#filter, {
-      since: (_, tag) => (tag === this.#rendezvous.tag ? Math.max(0, wallNow() - AGE_MS_MAX) : 0),
+      unread: (_, tag) => [allSince(tag === this.#rendezvous.tag ? wallNow() - AGE_MS_MAX : 0)],
       event: (event) => {
         if (event.tag === this.#rendezvous.tag) this.#addRequest(event);
         else this.#welcomed.add(event.tag);

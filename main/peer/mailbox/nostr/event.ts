@@ -1,6 +1,7 @@
 /** Nostr events (NIP-01), and how the mailbox's content is written as one. */
 import { crypto } from '#platform/crypto';
 import { LETTER_EXPIRY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { secondsOf } from '../../../../shared/mailbox/time-ranges.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { base64Of, bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
@@ -10,6 +11,8 @@ import {
   type RelayEvent,
 } from '../../network/nostr-relays.ts';
 import { schnorr } from '@noble/curves/secp256k1.js';
+
+export { secondsOf };
 
 export const STORED_KIND = 4_871;
 /** Relays forward ephemeral kinds (NIP-01, 20000–29999), and keep such events for minutes at most. */
@@ -49,10 +52,6 @@ export interface NostrFilter {
   readonly since?: number;
   readonly until?: number;
   readonly limit?: number;
-}
-
-export function secondsOf(ms: number): number {
-  return Math.max(0, Math.floor(ms / 1_000));
 }
 
 export function randomSigner(): Uint8Array {

@@ -1,4 +1,5 @@
 /** Packs author keys and tags into Nostr filters, and filters into REQ messages, within the limits of common relays. */
+import type { TimeRange } from '../../../../shared/mailbox/time-ranges.ts';
 import { EPHEMERAL_KIND, type NostrFilter, STORED_KIND } from './event.ts';
 import type { KeyField } from './subscriber.ts';
 
@@ -10,14 +11,14 @@ const KEYS_PER_FILTER: Readonly<Record<KeyField, number>> = { authors: 500, '#t'
 const KEYS_PER_REQUEST: Readonly<Record<KeyField, number>> = { authors: 500, '#t': 100 };
 /** Maximum number of open subscriptions for each key field. With more keys, each filter gets larger. */
 const LIVE_REQUESTS_MAX = 6;
-/** Backlogs that start within this span share a filter. */
-const MERGE_S = 3_600;
 
-/** One key's stored events, from `since` on, in seconds. */
+/** One key's stored events within a range. */
 export interface BacklogQuery {
   readonly field: KeyField;
   readonly key: string;
-  readonly since: number;
+  readonly range: TimeRange;
+  /** The key has no older unread range. The others mostly lie between known events, and are empty. */
+  readonly isOldest: boolean;
 }
 
 export type BacklogFilter = NostrFilter & { readonly since: number };
@@ -33,28 +34,37 @@ export function liveRequestsOf(field: KeyField, keys: readonly string[]): NostrF
   );
 }
 
-/** One query for as many of the backlogs as fit, and those that it covers. No key is in two of its filters. */
+/** One query for as many of the backlogs as fit, the newest first, and those that it covers. Keys share a filter if their ranges are equal. */
 export function nextQueryOf<Item extends BacklogQuery>(
   backlogs: readonly Item[],
 ): { readonly filters: BacklogFilter[]; readonly covered: Set<Item> } {
   const field = backlogs[0]?.field ?? 'authors';
-  const groups: { readonly since: number; readonly keys: string[] }[] = [];
-  const keys = new Set<string>();
-  const candidates = backlogs.filter((backlog) => backlog.field === field);
-  for (const { key, since } of candidates.toSorted((a, b) => a.since - b.since)) {
-    if (keys.size === KEYS_PER_REQUEST[field]) break;
-    if (keys.has(key)) continue;
+  const groups: { readonly range: TimeRange; readonly keys: Set<string> }[] = [];
+  const covered = new Set<Item>();
+  const candidates = backlogs.filter((backlog) => backlog.field === field).sort(compareUrgency);
+  for (const backlog of candidates) {
+    if (covered.size === KEYS_PER_REQUEST[field]) break;
+    const { key, range } = backlog;
     const last = groups.at(-1);
-    const hasRoom = last !== undefined && last.keys.length < KEYS_PER_FILTER[field];
-    if (hasRoom && since - last.since <= MERGE_S) last.keys.push(key);
-    else if (groups.length < FILTERS_PER_REQUEST) groups.push({ since, keys: [key] });
+    const hasRoom = last !== undefined && last.keys.size < KEYS_PER_FILTER[field];
+    if (hasRoom && last.range.join() === range.join()) last.keys.add(key);
+    else if (groups.length < FILTERS_PER_REQUEST) groups.push({ range, keys: new Set([key]) });
     else break;
-    keys.add(key);
+    covered.add(backlog);
   }
-  return {
-    filters: groups.map((group) => ({ kinds: KINDS, [field]: group.keys, since: group.since })),
-    covered: new Set(candidates.filter(({ key }) => keys.has(key))),
-  };
+  const filters = groups.map(({ keys, range: [since, until] }) => ({
+    kinds: KINDS,
+    [field]: [...keys],
+    since,
+    ...(until < Infinity && { until }),
+  }));
+  return { filters, covered };
+}
+
+/** The oldest ranges go last: a query with one of them may outlast the connection, and its other ranges would stay unread. */
+function compareUrgency(a: BacklogQuery, b: BacklogQuery): number {
+  if (a.isOldest !== b.isOldest) return a.isOldest ? 1 : -1;
+  return a.range[1] === b.range[1] ? b.range[0] - a.range[0] : b.range[1] - a.range[1];
 }
 
 /** Parts of `size` keys, or larger ones if there would be more than `partsMax`. */

@@ -394,7 +394,7 @@ describe('reading', () => {
     pool.subscribe(
       { relays: urls, authors: [ada.key], tags: [] },
       {
-        since: () => 0,
+        unread: () => [[0, Infinity]],
         event: ({ id }) => ids.add(id),
         served: () => {},
         synced: (url) => atSync.push([url, ids.size]),
@@ -414,6 +414,15 @@ describe('reading', () => {
     const heard = listen(pool, { relays: urls });
     await pass(SECOND);
     expect(new Set(heard.texts).size).toBe(100);
+  });
+
+  test('paging finds more events in one second than the first page takes', async () => {
+    const { pool, relays, urls } = setUp({});
+    for (let n = 0; n < 100; n++) relays[0].events.push(stored(`${n}`));
+    relays[0].events.push(stored('older', { ago: SECOND }));
+    const heard = listen(pool, { relays: urls });
+    await pass(SECOND);
+    expect(heard.texts).toHaveLength(101);
   });
 
   test('a subscriber hears of each relay that serves an event, also of an author’s tagged one', async () => {

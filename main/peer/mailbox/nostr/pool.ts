@@ -23,6 +23,7 @@ import { distinctBy, serverOf } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
 import { RateLimitedServers } from './rate-limited-servers.ts';
+import { ReadTurns } from './read-turns.ts';
 import { RelayReadBudget } from './relay-read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
@@ -63,6 +64,7 @@ class RelayPool implements Relays {
   readonly #limits = new Map<string, ServerLimits>();
   readonly #rateLimitedServers: RateLimitedServers;
   readonly #posts = new PostQueue();
+  readonly #readTurns = new ReadTurns();
   readonly #probes = new Map<
     string,
     { readonly prober: Prober; readonly result: Promise<ServerProbe> }
@@ -178,7 +180,7 @@ class RelayPool implements Relays {
         this.#posts.dispatchSoon();
       },
     });
-    const relay: Relay = { connection, reader: new RelayReader(connection) };
+    const relay: Relay = { connection, reader: new RelayReader(connection, this.#readTurns) };
     if (this.#isClosed) connection.close();
     this.#relays.set(url, relay);
     return relay;

@@ -125,6 +125,11 @@ export class RelayConnection {
     this.#connect();
   }
 
+  /** The session has brought a new event, so the next one is worth dialling soon, however short this one is. */
+  trackProgress(): void {
+    this.#failures = 0;
+  }
+
   reportWrite(fault: WriteFault | null): void {
     if (fault !== null)
       this.#logger.info('relay-write-failed', { relay: withoutPass(this.url), ...fault });

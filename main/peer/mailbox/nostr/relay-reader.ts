@@ -1,9 +1,10 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
 import { wallNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
-import { relayEventOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
+import { relayEventOf, type NostrEvent, type NostrFilter, STORED_KIND } from './event.ts';
 import { type BacklogQuery, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
-import { fetchPages } from './pagination.ts';
+import { fetchPages, type PageSource } from './pagination.ts';
+import type { ReadTurns } from './read-turns.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import type { RelaySession } from './relay-session.ts';
 import { KEY_FIELDS, type KeyField, type Subscriber } from './subscriber.ts';
@@ -17,9 +18,15 @@ interface SubscriberProgress {
   version: number;
   backlogs: number;
   askedAt: number;
+  /** It continues a read that was cut. */
+  isResumed: boolean;
 }
 
-type DueBacklog = BacklogQuery & { readonly progress: SubscriberProgress };
+type DueBacklog = BacklogQuery & {
+  readonly progress: SubscriberProgress;
+  /** The subscriber's version in which the key was added. */
+  readonly addedIn: number;
+};
 
 interface SessionState {
   readonly session: RelaySession;
@@ -39,13 +46,15 @@ export class RelayReader {
     () => this.#refresh(),
   );
   readonly #connection: RelayConnection;
+  readonly #turns: ReadTurns;
   /** Maps each subscriber to the function that releases its hold on the connection. */
   readonly #subscribers = new Map<Subscriber, () => void>();
   #state: SessionState | null = null;
   #lastStatusJson: string;
 
-  constructor(connection: RelayConnection) {
+  constructor(connection: RelayConnection, turns: ReadTurns) {
     this.#connection = connection;
+    this.#turns = turns;
     this.#lastStatusJson = JSON.stringify(connection.status);
   }
 
@@ -94,6 +103,8 @@ export class RelayReader {
     const versions = [...this.#subscribers.keys()].map(
       (subscriber) => [subscriber, subscriber.version] as const,
     );
+    if (state.session.end !== null) return;
+    for (const [subscriber] of versions) this.#progressOf(state, subscriber);
     // Open the live subscriptions before fetching the backlogs, so that no event is missed between the two.
     await Promise.all(KEY_FIELDS.map((field) => this.#subscribeLive(state, field)));
     if (state.session.end !== null) return;
@@ -122,26 +133,33 @@ export class RelayReader {
     for (const { id } of open.splice(requests.length)) session.unsubscribe(id);
   }
 
-  #queueBacklogs(state: SessionState, subscriber: Subscriber, version: number): void {
-    const { url } = this.#connection;
-    const progress = state.progressBySubscriber.get(subscriber) ?? {
+  #progressOf({ progressBySubscriber }: SessionState, subscriber: Subscriber): SubscriberProgress {
+    const progress = progressBySubscriber.get(subscriber) ?? {
       subscriber,
       version: -1,
       backlogs: 0,
       askedAt: wallNow(),
+      isResumed: subscriber.listener.tracker?.begin(this.#connection.url) === true,
     };
+    progressBySubscriber.set(subscriber, progress);
+    return progress;
+  }
+
+  #queueBacklogs(state: SessionState, subscriber: Subscriber, version: number): void {
+    const { url } = this.#connection;
+    const progress = this.#progressOf(state, subscriber);
     if (progress.version === version) return;
     for (const field of KEY_FIELDS) {
       for (const [key, addedIn] of subscriber.keys[field]) {
         if (addedIn <= progress.version || addedIn > version) continue;
-        const since = secondsOf(subscriber.listener.since(url, key));
-        state.backlogs.push({ progress, field, key, since });
-        progress.backlogs++;
+        const ranges = subscriber.listener.unread(url, key);
+        for (const [index, range] of ranges.entries())
+          state.backlogs.push({ progress, addedIn, field, key, range, isOldest: index === 0 });
+        progress.backlogs += ranges.length;
         progress.askedAt = wallNow();
       }
     }
     progress.version = version;
-    state.progressBySubscriber.set(subscriber, progress);
     this.#announceSynced(state, progress);
   }
 
@@ -159,8 +177,7 @@ export class RelayReader {
     filters: readonly BacklogFilter[],
     covered: ReadonlySet<DueBacklog>,
   ): Promise<void> {
-    const { session } = state;
-    if (!(await fetchPages(session, filters, (event) => this.#receive(session, event)))) return;
+    if (!(await fetchPages(this.#pageSource(state, [...covered]), filters))) return;
     state.fetches--;
     this.#fetchBacklogs(state);
     for (const { progress } of covered) {
@@ -169,11 +186,45 @@ export class RelayReader {
     }
   }
 
+  #pageSource({ session }: SessionState, backlogs: readonly DueBacklog[]): PageSource {
+    const { url } = this.#connection;
+    const query = (
+      filters: readonly NostrFilter[],
+      ...listeners: readonly ((event: NostrEvent) => void)[]
+    ): Promise<boolean> =>
+      session.query(filters, (event) => {
+        this.#receive(session, event);
+        for (const listener of listeners) listener(event);
+      });
+    return {
+      query: (filters, receive) =>
+        backlogs.some(({ progress }) => progress.isResumed)
+          ? this.#turns.run(url, (onEvent) => query(filters, receive, onEvent))
+          : query(filters, receive),
+      onRead: (filter, range) => {
+        for (const backlog of backlogs)
+          if (filter[backlog.field]?.includes(backlog.key) === true && this.#isCurrent(backlog))
+            backlog.progress.subscriber.listener.tracker?.read(url, backlog.key, range);
+      },
+    };
+  }
+
+  /** False if the subscriber has dropped the key or the relay since it asked, and so may have missed events. */
+  #isCurrent({ addedIn, field, key, progress }: DueBacklog): boolean {
+    const { subscriber } = progress;
+    return (
+      this.#state?.progressBySubscriber.get(subscriber) === progress &&
+      subscriber.keys[field].get(key) === addedIn
+    );
+  }
+
   #announceSynced({ progressBySubscriber }: SessionState, progress: SubscriberProgress): void {
     const { askedAt, backlogs, subscriber, version } = progress;
     if (backlogs > 0 || progressBySubscriber.get(subscriber) !== progress) return;
     // An update may have added keys whose backlogs are not queued yet.
-    if (version === subscriber.version) subscriber.listener.synced(this.#connection.url, askedAt);
+    if (version !== subscriber.version) return;
+    progress.isResumed = false;
+    subscriber.listener.synced(this.#connection.url, askedAt);
   }
 
   #receive(session: RelaySession, event: NostrEvent): void {
@@ -182,6 +233,7 @@ export class RelayReader {
     );
     const isNew = matchingSubscribers.some((subscriber) => !subscriber.hasSeen(event.id));
     const decoded = isNew && session.verify(event) ? relayEventOf(event) : null;
+    if (decoded !== null && event.kind === STORED_KIND) this.#connection.trackProgress();
     for (const subscriber of matchingSubscribers) {
       if (!this.#subscribers.has(subscriber)) continue;
       if (decoded !== null) subscriber.deliver(decoded);

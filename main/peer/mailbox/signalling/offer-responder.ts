@@ -2,6 +2,7 @@
  * A computer's side of WebRTC signalling: validates the SDP offers on the relays, waits for its turn, and answers unless another computer
  * already has.
  */
+import { allSince, type TimeRange } from '../../../../shared/mailbox/time-ranges.ts';
 import { KeyedTokenBuckets } from '../../../../shared/util/token-bucket.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -43,9 +44,9 @@ export interface SignallingDeps {
 
 /** A relay listener for new events only, which ignores the relays' progress and status. */
 export function liveListener(event: RelayListener['event']): RelayListener {
-  const since = (): number => wallNow() - LOOK_BACK_MS;
+  const unread = (): readonly TimeRange[] => [allSince(wallNow() - LOOK_BACK_MS)];
   const ignore = (): void => undefined;
-  return { event, since, served: ignore, synced: ignore, changed: ignore };
+  return { event, unread, served: ignore, synced: ignore, changed: ignore };
 }
 
 export class OfferResponder {

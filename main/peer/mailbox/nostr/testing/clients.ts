@@ -1,4 +1,5 @@
 /** Helpers for tests of the relay pool. */
+import { allSince } from '../../../../../shared/mailbox/time-ranges.ts';
 import { hexOf } from '../../../../util/bytes.ts';
 import type { Logger } from '../../../../util/logger.ts';
 import type {
@@ -61,7 +62,7 @@ export function listen(
     changes: 0,
   };
   const subscription = pool.subscribe(filter, {
-    since,
+    unread: (relay, key) => [allSince(since(relay, key))],
     event: (event) => {
       heard.events.push(event);
       heard.texts.push(new TextDecoder().decode(event.content));
