@@ -1,5 +1,6 @@
 /** A real peer, and a member without a vote whose well-signed letters the test writes. The relays are in memory. */
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
+import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
@@ -100,7 +101,11 @@ async function adaAndEve() {
         { ...sender, key: identity.publicKey },
       );
       const admission = admissionFromBearerInvite(bearerInvite, identity.publicKey);
-      deliver(sealJoinRequest({ admission, greetings, keys }, key), tag, keys.nostr);
+      deliver(
+        sealJoinRequest({ admission, greetings, keys, protocol: PROTOCOL }, key),
+        tag,
+        keys.nostr,
+      );
       return identity.publicKey;
     };
     return { group, request, bearerInvite };
@@ -130,6 +135,7 @@ async function adaAndEve() {
       ...asked,
     };
     const letter = {
+      protocol: PROTOCOL,
       groupId: group,
       sender,
       sentAt: ++sentAt,

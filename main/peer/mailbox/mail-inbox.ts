@@ -11,7 +11,7 @@ import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { Sealer } from '../sealing/envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
-import { type Awaited, HeldEvents } from './held-events.ts';
+import { type Awaited, HeldEvents } from './nostr/held-events.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import { groupOfWelcome } from './joining/mail-joiner.ts';
 import { WelcomeSightings } from './joining/welcome-sightings.ts';

@@ -2,7 +2,7 @@
 import { dropSockets, resetLine, slowDownLine } from '../../../../e2e/host/slow-line.ts';
 import { sleep } from '../../../util/clock.ts';
 import { linkOf, until, valueOf } from '../../testing/peers.ts';
-import { HELD_EVENTS_FILE } from '../held-events.ts';
+import { HELD_EVENTS_FILE } from '../nostr/held-events.ts';
 import {
   DAY_MS,
   finalTexts,

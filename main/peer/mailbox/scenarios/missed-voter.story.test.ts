@@ -2,6 +2,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { checkpointSignedBytes, encodeSegment } from '../../../../shared/mailbox/letter.ts';
 import { APP_FOUNDER_ID } from '../../../../shared/model.ts';
+import { PROTOCOL } from '../../../../shared/protocol-number.ts';
 import { createForkEntry } from '../../../../shared/protocol/membership/membership.ts';
 import { encodeCheckpointRecord } from '../../../../shared/record/mailbox.ts';
 import { CHECKPOINT, TEXT } from '../../../../shared/record/record-types.ts';
@@ -122,6 +123,7 @@ async function adopts(
   const signature = by.sign(checkpointSignedBytes(groupId, last));
   const checkpoint = { by: by.publicKey, seq: last.seq, hash: last.hash, signature };
   const letter = {
+    protocol: PROTOCOL,
     groupId,
     sender: { id: 3, key: from.identity.publicKey, name: 'Dan', address: '' },
     sentAt: Date.now(),

@@ -1,4 +1,4 @@
-import { SILENT, temporaryFolder } from '../testing/peers.ts';
+import { SILENT, temporaryFolder } from '../../testing/peers.ts';
 import { HELD_EVENTS_FILE, HeldEvents } from './held-events.ts';
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';

@@ -6,15 +6,15 @@
  */
 import { files } from '#platform/files';
 import { runtime } from '#platform/runtime';
-import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
-import type { Seq } from '../../../shared/model.ts';
-import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { wallNow } from '../../util/clock.ts';
-import { fileErrorCode } from '../../util/file-error.ts';
-import type { Logger } from '../../util/logger.ts';
-import type { RelayEvent } from '../network/nostr-relays.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import type { Seq } from '../../../../shared/model.ts';
+import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { wallNow } from '../../../util/clock.ts';
+import { fileErrorCode } from '../../../util/file-error.ts';
+import type { Logger } from '../../../util/logger.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
 
 export const HELD_EVENTS_FILE = 'held-mail.bin';
 /** Beyond this the events that were held first are dropped, and a refill brings their records. */
