@@ -85,10 +85,12 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['draft-manager/', 'overview/', 'joins.ts'],
   ],
   'main/user/': [
+    ['jobs/'],
     ['common/', 'forward-file.ts'],
-    ['devices/'],
+    ['devices/', 'leaving.ts'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],
+    ['services.ts'],
     ['user-services.ts'],
     ['window/', 'assemble.ts'],
   ],

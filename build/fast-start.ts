@@ -24,11 +24,6 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
   const groups = [
     // The launchers start the worker threads before they load anything large.
     { name: 'worker-thread', test: /[\\/]worker-thread\.ts$/ },
-    // The services that load after the first screen share these small modules.
-    {
-      name: 'services',
-      test: /[\\/]user[\\/].*\b(?:coverage|reconciler|active-membership)\.ts$/,
-    },
     { name: chunkByPrograms(roots), debugName: 'programs' },
   ];
   return { groups, includeDependenciesRecursively: false };

@@ -65,8 +65,8 @@ function retriedImports(): Plugin {
   };
 }
 
-/** Files of other workers, the WebP encoder, the exporters, backups and people across groups: they load only on demand. */
-const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups|people-service/;
+/** Files of other workers, the WebP encoder, the exporters and backups: they load only on demand. */
+const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups/;
 
 /** Adds the manifest with its icons, and the service worker with the list of this build's files. */
 function progressiveWebApp(): Plugin {

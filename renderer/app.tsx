@@ -34,6 +34,7 @@ import { useActions, useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
+import { LeavingNotice } from './features/groups/leaving-notice.tsx';
 
 /** `onReload` replaces the plain reload, so that a browser host can activate an update first. */
 export function App({ onReload = reload }: { readonly onReload?: () => void }) {
@@ -85,6 +86,7 @@ function Layout() {
         <InviteRequestNotice />
         <RestoreRefusedNotice />
         <DamageNotice />
+        <LeavingNotice />
         <DropZone />
         <ErrorBoundary
           key={attempt}

@@ -87,8 +87,8 @@ test('the app writes in a group without loading anything for relays, WebRTC or d
   await app.enterNewGroup('Choir');
   await app.say('hello');
   await expect.poll(() => app.messages('final')).toEqual(['hello']);
-  // This service loads a second after the first screen, and is counted too.
-  await expect.poll(async () => (await scriptsOfMain(app)).join()).toContain('recovery-service');
+  // The user's services load a second after the first screen, and are counted too.
+  await expect.poll(async () => (await scriptsOfMain(app)).join()).toContain('/services');
   const [main, window] = [bundled(await scriptsOfMain(app)), bundled(await scriptsOfWindow(app))];
   expect(main).toContain(join(dist, 'main', 'index.js'));
   expect(main.length, main.join('\n')).toBeLessThanOrEqual(FILES_MAX);

@@ -1158,13 +1158,13 @@ describe('an open group', () => {
     fakePeer.stopped = posted.passed;
     const session = manager.get(ref);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const twice = [manager.leavePermanently(session), manager.leavePermanently(session)];
+    const twice = [user.leaving.leave(session), user.leaving.leave(session)];
     await vi.advanceTimersByTimeAsync(15_000);
-    const meanwhile = [manager.get(ref), manager.debt];
+    const meanwhile = [manager.get(ref), user.owed];
     posted.open();
     await Promise.all(twice);
     expect(meanwhile).toEqual([null, 'actions']);
-    await vi.waitFor(() => expect(manager.debt).toBeNull());
+    await vi.waitFor(() => expect(user.owed).toBeNull());
   });
 
   test('a fork waits for a slow peer to close, and a request waits for the fork', async () => {

@@ -2,7 +2,6 @@
  * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
  * failure shows only on that group's card.
  */
-import { files } from '#platform/files';
 import { t } from '../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
@@ -17,8 +16,6 @@ import { GroupSession, type GroupSessionDeps } from './session/group-session.ts'
 import { compareInGroupList } from './session/group-list-preferences.ts';
 import type { UnreplicatedCounts } from './session/unreplicated.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
-
-type LeaveMode = Exclude<StopMode, 'graceful'>;
 
 /** Receives the events of all groups. */
 export interface GroupListener {
@@ -50,19 +47,12 @@ const OPEN_SLOT_MS = 2_000;
 /** Timeout for {@link GroupListener.beforeShutdown}. */
 const SHUTDOWN_WAIT_MS = 1_000;
 
-/** A request to leave waits this long for the departure to reach a relay or a member. The rest happens unseen. */
-const LEAVE_ANSWER_MS = 5_000;
-
 export class GroupManager {
   readonly #deps: GroupManagerDeps;
   readonly #listed = new Map<GroupRef, GroupSession>();
   /** Groups that are being added to the list or removed from it. */
   readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
-  /** Called once, at the next change. */
-  readonly #onChange = new Set<() => void>();
-  /** The groups that the user has left, until their data is deleted. */
-  readonly #leaving = new Map<GroupSession, Promise<void>>();
   #isShutDown = false;
 
   constructor(deps: GroupManagerDeps) {
@@ -94,6 +84,11 @@ export class GroupManager {
     return this.#listed.get(ref) ?? null;
   }
 
+  /** Like {@link get}, also for a group that is not in the list, such as one that the user is leaving. */
+  sessionOf(ref: GroupRef): GroupSession | null {
+    return this.get(ref) ?? [...this.#unlisted].find((session) => session.ref === ref) ?? null;
+  }
+
   /** The stored groups with this origin, open or not, of which the user is still a member. */
   membershipsIn(origin: string): readonly GroupSession[] {
     const sessions = [...this.#listed.values()];
@@ -112,10 +107,9 @@ export class GroupManager {
       .filter(({ files, messages, unwelcomed = 0 }) => files + messages + unwelcomed > 0);
   }
 
-  /** What has yet to leave this device, in all groups together, also those that the user has left. */
+  /** What has yet to leave this device, in all groups together, without those that the user has left. */
   get debt(): Debt | null {
-    const debts = [...this.#listed.values()].map(({ debt }) => debt);
-    return this.#leaving.size > 0 ? 'actions' : weightiestOf(debts);
+    return weightiestOf([...this.#listed.values()].map(({ debt }) => debt));
   }
 
   /** Whether any pending join has no request in a mailbox. Such a join makes progress only while the app runs. */
@@ -148,17 +142,12 @@ export class GroupManager {
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of settingsStore.joins())
       await this.#openIfIdle(join.ref, resumeJoinParams(join));
-    // A kill may have come after a left group's folder had gone, and before its settings did.
-    for (const { leaving, ref } of settingsStore.groups()) {
-      const session = this.get(ref);
-      if (leaving !== undefined && session?.phase.kind === 'ended' && !this.#isShutDown)
-        await this.leavePermanently(session, leaving);
-    }
+    this.notifyChanged();
     if (!this.#isShutDown) await removeMarkedFolders(settingsStore.folder, logger);
   }
 
   async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
-    const session = this.#listed.get(ref);
+    const session = this.sessionOf(ref);
     if (!this.#isShutDown && session?.opener.isIdle === true)
       await waitAtMost(session.opener.open(opening), OPEN_SLOT_MS);
   }
@@ -216,60 +205,29 @@ export class GroupManager {
 
   /** Removes a group from the list and stops its peer. */
   async removeAndStop(session: GroupSession): Promise<void> {
-    this.#unlist(session);
+    this.unlist(session);
     await session.opener.stopPeer();
     this.#unlisted.delete(session);
   }
 
-  #unlist(session: GroupSession): void {
+  /** Removes a group from the list. Its peer goes on. */
+  unlist(session: GroupSession): void {
+    if (this.#unlisted.has(session) && this.get(session.ref) === null) return;
     this.#deps.settingsStore.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
   }
 
-  /** Stores that the user leaves this group. After a kill, `UserServices` then finishes that. */
-  async markLeaving({ ref }: GroupSession, mode: LeaveMode = 'depart-as-person'): Promise<void> {
-    const { settingsStore } = this.#deps;
-    if (settingsStore.group(ref)?.leaving === undefined)
-      settingsStore.updateGroupNow(ref, { leaving: mode, notificationLevel: 'off' });
-    await files.documents.whenDurable();
-  }
-
-  /** Leaves the group permanently. It vanishes from the list at once, and its data once the departure has left this device. */
-  async leavePermanently(
-    session: GroupSession,
-    mode: LeaveMode = 'depart-as-person',
-  ): Promise<void> {
-    const leaving =
-      this.#leaving.get(session) ??
-      this.#leave(session, mode).finally(() => {
-        this.#leaving.delete(session);
-        this.notifyChanged();
-      });
-    this.#leaving.set(session, leaving);
-    await waitAtMost(leaving, LEAVE_ANSWER_MS);
-  }
-
-  /** Resolves once the group has no debt, its peer has ended, or the app quits. */
-  async #whenSettled(session: GroupSession): Promise<void> {
-    while (!this.#isShutDown && session.debt !== null)
-      await new Promise<void>((resolve) => this.#onChange.add(resolve));
-  }
-
-  async #leave(session: GroupSession, mode: LeaveMode): Promise<void> {
+  /** Stops the peer of a group that the user has left, and deletes its data and keys. It bears being repeated. */
+  async deleteGroup(ref: GroupRef, mode: Exclude<StopMode, 'graceful'>): Promise<void> {
     const { forgetInvite, settingsStore, logger } = this.#deps;
-    const { opener, ref } = session;
-    await this.markLeaving(session, mode);
-    this.#unlist(session);
-    await opener.betweenRestarts(async () =>
-      (await session.openGroup?.peerHandle.whenRunning())?.depart(mode),
-    );
-    await this.#whenSettled(session);
-    // The next start goes on.
-    if (this.#isShutDown) return;
-    await opener.stopPeer(mode);
-    this.#unlisted.delete(session);
+    const session = this.sessionOf(ref);
+    if (session !== null) {
+      this.unlist(session);
+      await session.opener.stopPeer(mode);
+      this.#unlisted.delete(session);
+    }
     const origin = settingsStore.group(ref)?.origin;
     const markedFolder = await markFolderForDeletion(settingsStore.folderOf(ref));
     settingsStore.forgetGroup(ref);
@@ -291,15 +249,12 @@ export class GroupManager {
 
   /** See {@link GroupListener.onStateChanged}. */
   notifyChanged(): void {
-    for (const resolve of this.#onChange) resolve();
-    this.#onChange.clear();
     if (!this.#isShutDown) for (const listener of this.#listeners) listener.onStateChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
   async shutDown(): Promise<void> {
     this.#isShutDown = true;
-    this.notifyChanged();
     this.#deps.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await waitAtMost(Promise.all(writing), SHUTDOWN_WAIT_MS);

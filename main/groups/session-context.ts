@@ -35,6 +35,8 @@ export class SessionContext implements OpenerState {
   readonly settingsStore: SettingsStore;
   readonly emit: SessionContextDeps['emit'];
   readonly onCardChanged: SessionContextDeps['onCardChanged'];
+  /** The user is leaving the group, so its peer doesn't cancel a departure at its start. */
+  isLeaving = false;
   readonly #opener: () => OpenerState;
   #lastStatus: PeerStatus | null = null;
   #mayBeBehind = true;

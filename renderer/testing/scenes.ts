@@ -788,6 +788,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const peers = [2, 3].map((id) => peer(id, { connected: false }));
     return talk(14, { status: status({ members, peers, leader: 1, established: false }) });
   },
+  leaving: () => ({ ...talk(14), app: appView({ leaving: [{ ref: 'left', name: 'Choir' }] }) }),
   'joining-full': () => joining('silent', { isFull: true }),
   'group-full': () => {
     const silentSince = { [keyOf(4)]: Date.UTC(2025, 2, 12) };

@@ -48,6 +48,8 @@ const PRIORITY = [
   'always-on',
   'sole-admin',
   'recovery',
+  // It may last for weeks, and must hide nothing else.
+  'leaving',
 ] as const;
 
 interface MountedBanner {

@@ -254,6 +254,8 @@ export interface AppView {
   readonly people?: PeopleView;
   /** Present while anything that the user has done, in any group, has yet to leave this device. */
   readonly owed?: Debt;
+  /** The groups that the user has left, and whose data stays because nobody can be reached. Absent if there is none. */
+  readonly leaving?: readonly { readonly ref: GroupRef; readonly name: string }[];
   /** The groups whose page this computer serves to phones. Absent if there is none. */
   readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */

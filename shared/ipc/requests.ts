@@ -573,8 +573,10 @@ export const USER_REQUESTS = {
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
   /** Begins to move a club to the new server whose first admin has this link. */
   moveClub: appRequest({ club: group, link }, orError<null>),
-  /** Leaves permanently, and deletes the group's local data and keys. */
+  /** Leaves permanently. The group's local data and keys are deleted once a relay or a member has all that the user has sent. */
   leaveGroup: groupRequest({}, noResult),
+  /** Deletes the data of a group in `AppView.leaving` without waiting any longer. */
+  giveUpLeftGroup: appRequest({ ref: group }, noResult),
 };
 
 /** Starting and joining; handled by main/user/window/start-screen.ts. */

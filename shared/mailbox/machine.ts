@@ -43,6 +43,7 @@ import {
   type MailGroup,
   ensureProgressFor,
   type MailState,
+  type OwnRecord,
   RETENTION_MS,
   subscriptionsOf,
 } from './state.ts';
@@ -640,5 +641,18 @@ export class MailMachine {
         .map(({ id }) => id),
       reposting: unposted.filter((record) => record.deliveredTo.length > 0).length,
     };
+  }
+
+  /** Whether one of the devices `staying` has acknowledged this record of the user, or a relay has it and all the user's other records. */
+  hasLeft(
+    { id, seq }: Pick<OwnRecord, 'id' | 'seq'>,
+    staying: readonly PeerKey[],
+    group: MailGroup,
+    wall: number,
+  ): boolean {
+    const { deliveredTo = [] } = this.#state.own.find((record) => record.id === id) ?? {};
+    if (staying.some((key) => deliveredTo.includes(shortKeyOf(key)))) return true;
+    const isStored = new PostingNeeds(this.#state, group, wall).wasStored({ id, seq });
+    return isStored && this.deliveryStatus(group, wall).unsent.length === 0;
   }
 }

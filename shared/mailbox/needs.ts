@@ -360,7 +360,7 @@ export class PostingNeeds {
   }
 
   /** Whether a relay has served this record of the user, and has not lost it since. */
-  wasStored({ id, seq }: OwnRecord): boolean {
+  wasStored({ id, seq }: Pick<OwnRecord, 'id' | 'seq'>): boolean {
     return this.#state.deposits.some(
       (deposit) => deposit.relay !== null && (deposit.ids.includes(id) || hasSeq(deposit, seq)),
     );

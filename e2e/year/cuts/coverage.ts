@@ -69,6 +69,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   removePeople: cutBy('remove-everywhere'),
   lockOut: cutBy('lock-out'),
   leaveGroup: cutBy('leave'),
+  giveUpLeftGroup: exempt('the user gives up what the others lack'),
 
   confirmDevice: cutBy('link'),
   shareGroups: cutBy('share-groups'),

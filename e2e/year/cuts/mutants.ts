@@ -1,5 +1,5 @@
 /** For each rule of main/user/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
-import { PeopleStore } from '../../../main/user/people/people-store.ts';
+import { JsonDocument } from '../../../main/util/json-document.ts';
 import { Announcements } from '../../../main/peer/push/announcements.ts';
 import { Debts } from '../../../main/peer/services/debts.ts';
 import { PushScheduler } from '../../../shared/push/push-scheduler.ts';
@@ -24,7 +24,7 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
   'unstored-intent': {
     tap: 'lock-out@phones',
     apply() {
-      PeopleStore.prototype.saveDurably = () => Promise.resolve(true);
+      JsonDocument.prototype.saveDurably = () => Promise.resolve(true);
     },
   },
   /** A push counts as sent once it is decided on, so the next start owes nothing. It is held until that is stored. */

@@ -50,5 +50,5 @@ export type Tap = (Request | { readonly request: null }) & {
 
 /** The screen says “Still sending: keep this open”. */
 export function isOwing({ app }: ChatState): boolean {
-  return app.owed !== undefined;
+  return app.owed !== undefined || app.leaving !== undefined;
 }

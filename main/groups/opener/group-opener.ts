@@ -272,7 +272,7 @@ export class GroupOpener implements OpenerState {
         logger,
         readMark,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
-        isLeaving: () => this.#context.groupSettings?.leaving !== undefined,
+        isLeaving: () => this.#context.isLeaving,
         followsReach: true,
         staysOut: () => this.#staysOut(attempt.params),
         startsReadOnly: this.#deps.startsReadOnly,

@@ -136,6 +136,12 @@ export class GroupSession {
     return { name: this.card().name, ...messages, files: this.undeliveredFiles };
   }
 
+  markLeaving(): void {
+    if (this.#context.isLeaving) return;
+    this.#context.isLeaving = true;
+    this.#context.updateSettingsNow({ notificationLevel: 'off' });
+  }
+
   /** See `Peer.debt`. */
   get debt(): Debt | null {
     const isRunning = this.phase.kind === 'open' || this.phase.kind === 'joining';

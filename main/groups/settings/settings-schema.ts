@@ -117,7 +117,7 @@ export const groupSchema = v.object({
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
-  /** The user has left the group, and its departure or the deletion of its data is unfinished. */
+  /** Only in an old file, in place of a job: the user is leaving. */
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** See `PeerOptions.staysOut`. */
   staysOut: v.optional(v.boolean()),

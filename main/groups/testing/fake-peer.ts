@@ -121,6 +121,7 @@ export class FakePeer {
       setTraceListener: () => {},
       debt: null,
       depart: async () => {},
+      hasHandedOver: () => true,
       stop: end,
       close: end,
     });
@@ -172,7 +173,6 @@ export const NOT_DIRECT: Peer['direct'] = {
 export const NO_NOTES: Peer['notes'] = {
   read: () => Promise.resolve([]),
   subscribe: () => () => undefined,
-  whenAnyStored: () => new Promise(() => {}),
   write: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no notes', fatal: false })),
 };
 

@@ -51,6 +51,7 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Debts } from '../services/debts.ts';
+import { DepartureProof } from '../services/departure-proof.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
@@ -218,10 +219,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onPicture: () => status.invalidate(),
   });
   const debts = new Debts(groupParts);
+  const departureProof = new DepartureProof(groupParts);
   const services: ServiceParts = {
     ...groupParts,
     accessEnforcer,
     debts,
+    departureProof,
     files,
     ownExclusion,
     recentExchange,
@@ -234,7 +237,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     refusalHandler: new RefusalHandler(groupParts),
     testimony: new Testimony(groupParts),
     voidErasures: new VoidErasures({ ...groupParts, files }),
-    storageReceipts: new StorageReceipts({ ...groupParts, debts }),
+    storageReceipts: new StorageReceipts({ ...groupParts, debts, departureProof }),
   };
 
   // commands/ and the features

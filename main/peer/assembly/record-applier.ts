@@ -60,6 +60,7 @@ export class RecordApplier {
       deps.forkAnnouncements,
       deps.voidErasures,
       deps.debts,
+      deps.departureProof,
       deps.storageReceipts,
     ];
   }

@@ -130,6 +130,8 @@ export class Shutdown {
       Promise.all([stored, handedOver]),
       handedOver === null ? LEAVE_MS : HANDOVER_MS,
     );
+    // On a slow disk the record may be stored only after that wait.
+    this.#deps.guard(() => Promise.resolve(stored).then(() => this.#deps.departureProof.load()));
   }
 
   async #windDown(mode: StopMode): Promise<void> {

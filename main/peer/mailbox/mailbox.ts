@@ -19,6 +19,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import { verifySignature } from '../keys/identity.ts';
+import type { OwnDeparture } from '../services/departure-proof.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import { type MailboxDeps, MailboxLifecycle } from './mailbox-lifecycle.ts';
 import { MailTopology } from './mail-topology.ts';
@@ -258,6 +259,12 @@ export class Mailbox implements StatusExtension {
     }
     return this.#mailboxLifecycle.close();
   }
+
+  /** See `MailMachine.hasLeft`. */
+  readonly hasLeft = (record: OwnDeparture, staying: readonly PeerKey[]): boolean => {
+    const machine = this.#mailboxLifecycle.mailStore?.machine;
+    return machine?.hasLeft(record, staying, this.topology.mailGroup, wallNow()) === true;
+  };
 
   #deliveryStatus(): DeliveryStatus {
     const machine = this.#mailboxLifecycle.mailStore?.machine;

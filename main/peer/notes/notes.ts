@@ -127,20 +127,6 @@ export class Notes implements MessageListener {
     return () => void this.#subscribers.delete(onMessage);
   }
 
-  /** Resolves once the group has a note, for whichever device. It opens none, and so does not load the sealing code. */
-  whenAnyStored(): Promise<void> {
-    return new Promise((resolve) => {
-      const onMessage = (): void => {
-        this.#subscribers.delete(onMessage);
-        resolve();
-      };
-      this.#subscribers.add(onMessage);
-      void this.#readStored(async (message) => message, {})
-        .next()
-        .then(({ done }) => done === true || onMessage());
-    });
-  }
-
   /** Passes a new note to the subscribers. Replayed notes are ignored, because {@link read} and {@link subscribe} read the store. */
   apply(message: Message, { entry, isReplay }: MessageArrival): void {
     if (isReplay || recordTypeOf(message.body) !== NOTE) return;

@@ -4,6 +4,7 @@ import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Debts } from './debts.ts';
+import type { DepartureProof } from './departure-proof.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
@@ -21,6 +22,7 @@ export interface ServiceParts extends GroupParts {
   readonly accessEnforcer: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;
   readonly debts: Debts;
+  readonly departureProof: DepartureProof;
   readonly diagnostics: Diagnostics;
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;

@@ -17,6 +17,7 @@ import { monotonicNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import type { Debts } from './debts.ts';
+import type { DepartureProof } from './departure-proof.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 
 /** The pause after a round of receipts. It grows with the connections, so a whole group's followers send at most 50 receipts a second. */
@@ -28,7 +29,10 @@ const RATE_LIMIT = { rate: 20, capacity: 1_000 };
 type StorageReceiptsDeps = Pick<
   GroupParts,
   'group' | 'guard' | 'history' | 'lifecycle' | 'metadata' | 'network' | 'runner'
-> & { readonly debts: Pick<Debts, 'onStored'> };
+> & {
+  readonly debts: Pick<Debts, 'onStored'>;
+  readonly departureProof: Pick<DepartureProof, 'onStored'>;
+};
 
 interface Recipient {
   readonly id: PeerId;
@@ -144,6 +148,7 @@ export class StorageReceipts {
     const { hash, ids, seq } = receipt;
     if (ids.length > 0) this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq: 0, ids });
     this.#deps.debts.onStored(0, ids);
+    this.#deps.departureProof.onStored(from, 0, ids);
     this.#compare(from, { seq, hash });
     return true;
   };
@@ -179,6 +184,7 @@ export class StorageReceipts {
     if (seq <= (this.#confirmedTo.get(from) ?? 0)) return;
     this.#confirmedTo.set(from, seq);
     this.#deps.debts.onStored(seq, []);
+    this.#deps.departureProof.onStored(from, seq, []);
     this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids: [] });
   }
 }

@@ -2,12 +2,21 @@
 import type { ResponseTo, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../../groups/group-manager.ts';
+import type { GroupSession } from '../../groups/session/group-session.ts';
+import type { JobList } from '../jobs/job-list.ts';
+import type { JobOf } from '../jobs/job.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
+
+export type LeavingTerms = Partial<Pick<JobOf<'leaving'>, 'isProofWaived' | 'mode' | 'stage'>>;
 
 /** What each of the user's services gets. */
 export interface ServiceDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
+  readonly jobs: JobList;
+  readonly leaving: {
+    readonly leave: (session: GroupSession, terms?: LeavingTerms) => Promise<void>;
+  };
   readonly logger: Logger;
 }
 
@@ -18,8 +27,6 @@ export type LazyHandlers<Table> = {
 
 export class LazyService<Service> {
   loaded: Service | null = null;
-  /** It was needed, and could not be loaded. */
-  isMissing = false;
   readonly #make: () => Promise<Service>;
   readonly #logger: Logger;
   #loading: Promise<Service> | null = null;
@@ -33,10 +40,8 @@ export class LazyService<Service> {
   async load(): Promise<Service> {
     try {
       this.loaded = await (this.#loading ??= this.#make());
-      this.isMissing = false;
       return this.loaded;
     } catch (error) {
-      this.isMissing = true;
       this.#loading = null;
       throw error;
     }
@@ -54,12 +59,12 @@ export class LazyService<Service> {
 /** Builds a handler for each request in `table` that loads the service and passes the request on. */
 export function forward<Table extends object>(
   table: Table,
-  service: LazyService<Handlers<Table>>,
+  load: () => Promise<Handlers<Table>>,
 ): LazyHandlers<Table> {
   const handlers = Object.keys(table).map((name) => [
     name,
     async (args: never) =>
-      ((await service.load()) as Record<string, (args: never) => unknown>)[name]?.(args),
+      ((await load()) as Record<string, (args: never) => unknown>)[name]?.(args),
   ]);
   return Object.fromEntries(handlers) as LazyHandlers<Table>;
 }

@@ -53,7 +53,7 @@ interface Founding {
 
 /** Takes the steps that an earlier call with this `ref` has left, if the app was closed in between. */
 export async function foundThrough(
-  { manager }: ServiceDeps,
+  { leaving, manager }: ServiceDeps,
   carrier: ActiveMembership,
   { begin, groupName, name, ref }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
@@ -83,7 +83,7 @@ export async function foundThrough(
   const hasServers =
     peer.mailbox.servers.relays.length > 0 || (await copyServers(peer, carrier.status));
   if (!hasServers || (await begin?.(founded)) === false) {
-    if (!manager.isShutDown) await manager.leavePermanently(founded.session);
+    if (!manager.isShutDown) await leaving.leave(founded.session);
     return notReady(t.errors.notOpen);
   }
   return ok(founded);

@@ -110,7 +110,7 @@ export class DeviceRetirer {
         );
       const isAllReplicated = session.unreplicated.messages + session.unreplicated.files === 0;
       if (hasSuccessor && isAllReplicated && status.mailbox?.isFetching !== true)
-        await this.#deps.manager.leavePermanently(session, 'depart');
+        await this.#deps.leaving.leave(session, { mode: 'depart' });
     }
   }
 

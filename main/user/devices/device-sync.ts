@@ -150,10 +150,10 @@ export class DeviceSync {
   }
 
   async #leaveGroupsLeftElsewhere(): Promise<void> {
-    const { deviceStore, manager, syncedGroups } = this.#deps;
+    const { deviceStore, leaving, syncedGroups } = this.#deps;
     for (const { session, status } of syncedGroups.all()) {
       if (!deviceStore.data.leaving.includes(status.key)) continue;
-      await manager.leavePermanently(session);
+      await leaving.leave(session);
       deviceStore.data.leaving = deviceStore.data.leaving.filter((key) => key !== status.key);
     }
   }

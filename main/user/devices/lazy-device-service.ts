@@ -1,6 +1,6 @@
 /**
  * The user's devices across all groups (docs/devices.md): the part that is always loaded. Most users have one
- * device, so the code behind it (device-service.ts) is loaded only when it is needed, such as to link a second one.
+ * device, so the code behind it (device-service.ts) is built only when it is needed, such as to link a second one.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView } from '../../../shared/ipc/devices.ts';
@@ -23,12 +23,14 @@ const SLEEP_DELAY_MAX_MS = 500;
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class LazyDeviceService extends LazyService<DeviceService> {
-  readonly requests: LazyHandlers<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, this);
+  readonly requests: LazyHandlers<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, () =>
+    this.load(),
+  );
   readonly #deps: DeviceServiceDeps;
   #hiddenNoteSentAt = 0;
 
-  constructor(deps: DeviceServiceDeps) {
-    super(deps.logger, async () => new (await import('./device-service.ts')).DeviceService(deps));
+  constructor(deps: DeviceServiceDeps, make: () => Promise<DeviceService>) {
+    super(deps.logger, make);
     this.#deps = deps;
     if (documentExists(deps.settingsStore, DEVICES_FILE)) void this.load();
   }
@@ -75,6 +77,12 @@ export class LazyDeviceService extends LazyService<DeviceService> {
   /** Whether the user had this group before the device was linked, and has not agreed to share it. */
   isWithheld(ref: GroupRef): boolean {
     return this.loaded?.isWithheld(ref) ?? false;
+  }
+
+  /** See `DeviceService.announceLeaving`. A user without the devices' file has no other device. */
+  async announceLeaving(ref: GroupRef): Promise<void> {
+    if (this.loaded !== null || documentExists(this.#deps.settingsStore, DEVICES_FILE))
+      await (await this.tryLoad())?.announceLeaving(ref);
   }
 
   /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */

@@ -98,7 +98,7 @@ async function leaveReplaced(
   await revokeIssued(earlier, () => true);
   if (ownDevices.some(({ admin }) => admin === true))
     await peer.membership.setAdmin({ who: person, isAdmin: true });
-  await deps.manager.leavePermanently(session);
+  await deps.leaving.leave(session);
 }
 
 function firstJoinOf(person: PersonKey, members: readonly MemberDevice[]): number {

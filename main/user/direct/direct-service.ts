@@ -12,6 +12,7 @@ import type { Args } from '../../../shared/ipc/requests.ts';
 import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -30,6 +31,8 @@ import {
 } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
+import { type Attempt, attemptOf, LATER } from '../jobs/job-list.ts';
+import type { JobOf } from '../jobs/job.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,
@@ -59,6 +62,8 @@ export interface DirectServiceDeps
 }
 
 type Outcome = Result<null, PeerError>;
+type ChatOutcome = Result<GroupRef, PeerError>;
+type ChatJob = JobOf<'chat-founding' | 'chat-acceptance'>;
 
 export class DirectService {
   /** Reconcile when a group has been opened or removed, or its members have changed. */
@@ -202,7 +207,7 @@ export class DirectService {
     });
   }
 
-  #show(chat: Result<GroupRef, PeerError>): Outcome {
+  #show(chat: ChatOutcome): Outcome {
     // The chat's first screen needs its people's names and colours.
     this.#updateView();
     if (!chat.ok) return chat;
@@ -210,58 +215,58 @@ export class DirectService {
     return ok(null);
   }
 
-  async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
+  async #begin(contact: Contact): Promise<ChatOutcome> {
     const { person, carrier } = contact;
     const servesPage = this.#deps.pages?.isServing(carrier.session.ref) === true;
     const host = { ...this.#deps.capabilities, servesPage };
     const obstacle = directObstacle(carrier.status, person, host);
     if (obstacle !== null) return notReady(t.direct.obstacles[obstacle](nameOf(contact)));
-    const { data } = this.#directStore;
     const ref = this.#deps.settingsStore.newRef();
-    data.foundings = [...(data.foundings ?? []), { ref, group: carrier.origin, person }];
-    await this.#directStore.saveDurably();
-    return this.#found(contact, ref);
+    return this.#beginJob({ kind: 'chat-founding', ref, group: carrier.origin, person });
   }
 
-  async #found(contact: Contact, ref: GroupRef): Promise<Result<GroupRef, PeerError>> {
-    const { data } = this.#directStore;
-    const founded = await createDirectChat(this.#deps, contact, ref);
-    if (!this.#deps.manager.isShutDown)
-      data.foundings = data.foundings?.filter((one) => one.ref !== ref);
-    return founded;
+  #accept({ carrier, invitation: { chat } }: ReceivedInvitation): Promise<ChatOutcome> {
+    return this.#beginJob({ kind: 'chat-acceptance', group: carrier.origin, chat });
   }
 
-  async #finishFoundings(): Promise<void> {
-    for (const { group, person, ref } of this.#directStore.data.foundings ?? []) {
-      const carrier = this.#finder().groups.find(({ origin }) => origin === group);
-      if (carrier !== undefined) await this.#found({ carrier, person }, ref);
-    }
+  async #beginJob(job: ChatJob): Promise<ChatOutcome> {
+    const [outcome] = await this.#deps.jobs.begin([job], this.#work);
+    return must(outcome, 'each job has an outcome');
   }
 
-  async #accept(received: ReceivedInvitation): Promise<Result<GroupRef, PeerError>> {
+  readonly #work = async (job: ChatJob): Promise<Attempt<GroupRef>> => {
+    const finder = this.#finder();
+    const carrier = finder.groups.find(({ origin }) => origin === job.group);
+    if (carrier === undefined && this.#deps.manager.membershipsIn(job.group).length > 0)
+      return LATER;
+    if (carrier !== undefined && job.kind === 'chat-founding')
+      return attemptOf(
+        await createDirectChat(this.#deps, { carrier, person: job.person }, job.ref),
+      );
+    const received = finder.received.find(
+      (one) => one.carrier === carrier && 'chat' in job && one.invitation.chat === job.chat,
+    );
+    return attemptOf(
+      received === undefined ? notReady(t.direct.isGone) : await this.#join(received),
+    );
+  };
+
+  async #join(received: ReceivedInvitation): Promise<ChatOutcome> {
     const { carrier, invitation } = received;
     invitation.isAccepted = true;
-    await this.#directStore.saveDurably();
     const begun = this.#finder().sessionWithOrigin(invitation.chat);
     const joined = begun === null ? await joinChat(this.#deps, received) : ok(begun.ref);
     if (joined.ok) this.#inbox.answer(carrier, invitation, 'closed');
-    else if (!this.#deps.manager.isShutDown) delete invitation.isAccepted;
+    else delete invitation.isAccepted;
+    this.#directStore.save();
     return joined;
-  }
-
-  /** An invitation that was accepted and is still open has been cut off between the tap and its join. */
-  async #finishAcceptances(): Promise<void> {
-    for (const received of this.#finder().received)
-      if (received.invitation.isAccepted === true && received.invitation.state === 'open')
-        await this.#accept(received);
   }
 
   async #reconcileNow(): Promise<void> {
     closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
     this.#inbox.spreadBlocks();
-    await this.#finishFoundings();
-    await this.#finishAcceptances();
+    await this.#deps.jobs.resume(['chat-founding', 'chat-acceptance'], this.#work);
     // These may have added a chat.
     closeLostChats(this.#finder(), this.#deps.manager.list());
     const finder = this.#finder();
@@ -404,7 +409,7 @@ export class DirectService {
     )
       return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
-    await this.#deps.manager.leavePermanently(from.session);
+    await this.#deps.leaving.leave(from.session);
   }
 
   /** Withdraws the invitations to chats that the user has left, and forgets those to closed chats. */

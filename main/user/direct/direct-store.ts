@@ -3,7 +3,6 @@ import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import { type BlockChoice, markOf } from '../common/address-book.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { DIRECT_FILE } from './direct-file.ts';
 import { alias, block, chatId } from './direct-note.ts';
 import * as v from 'valibot';
 
@@ -58,7 +57,7 @@ const schema = v.object({
   /** By the id of the group that has carried the notes. */
   inboxes: v.record(chatId, inbox),
   offers: v.record(chatId, sentInvitation),
-  /** The chats that the user has begun, until their first records are written. `group` is the carrier's origin. */
+  /** Only in an old file, in place of jobs. */
   foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
   /** By device id. They outlast the groups in which the user has met that person. */
   blocks: v.optional(v.record(key, v.omit(block, ['person']))),
@@ -74,7 +73,7 @@ type DirectState = v.InferOutput<typeof schema>;
 
 /** If the file is lost, the invitations are read from the groups' logs again. */
 export class DirectStore extends JsonDocument<DirectState> {
-  constructor({ logger, settingsStore }: ServiceDeps) {
+  constructor({ jobs, logger, settingsStore }: ServiceDeps) {
     const { damage, folder } = settingsStore;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (): DirectState => {
@@ -83,7 +82,14 @@ export class DirectStore extends JsonDocument<DirectState> {
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: DIRECT_FILE, schema, empty, failSafe, damage, logger });
+    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger });
+    jobs.adopt((this.data.foundings ?? []).map((one) => ({ kind: 'chat-founding', ...one })));
+    delete this.data.foundings;
+    for (const [origin, { invitations }] of Object.entries(this.data.inboxes))
+      for (const { chat, isAccepted, state } of invitations)
+        if (isAccepted === true && state === 'open')
+          jobs.adopt([{ kind: 'chat-acceptance', group: origin, chat }]);
+    this.save();
   }
 
   /** By the chat's origin. The released file format names them `offers`. */

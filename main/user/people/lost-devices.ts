@@ -29,9 +29,9 @@ import {
   placeOf,
 } from '../common/address-book.ts';
 import { isStillMember, type PeopleContext } from './people-context.ts';
-import type { PeopleInbox, Task } from './people-store.ts';
+import type { PeopleInbox } from './people-store.ts';
 import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
-import { beginTasks, otherAdminsOf } from './tasks.ts';
+import { beginJobs, otherAdminsOf, type PeopleJob } from './people-jobs.ts';
 
 /** How many devices one device can report in one group. Further reports are dropped. */
 const REPORTS_PER_AUTHOR_MAX = 16;
@@ -69,22 +69,24 @@ function standingViewOf(contact: Contact): StandingView {
   };
 }
 
-/** Begins `task` for each of these people. The error names the groups that are closed or have refused. */
+/** Begins a job for each of these people. The error names the groups that are closed or have refused. */
 async function inEachGroup(
   context: PeopleContext,
   people: Args<'removePeople'>['people'],
-  taskFor: (contact: Contact) => Task | null,
-  further: readonly Task[] = [],
+  jobFor: (contact: Contact) => PeopleJob | null,
+  further: readonly PeopleJob[] = [],
 ): Promise<Outcome> {
-  const tasks = people.map((place) => {
+  const jobs = people.map((place) => {
     const contact = context.book.find(place);
-    return contact && taskFor(contact);
+    return contact && jobFor(contact);
   });
+  const begun = await beginJobs(context, [...further, ...jobs.filter((job) => job !== null)]);
+  if (!begun.ok) return begun;
   const refused = [
     ...people.flatMap(({ group }, at) =>
-      tasks[at] === null ? (context.manager.get(group)?.card().name ?? []) : [],
+      jobs[at] === null ? (context.manager.get(group)?.card().name ?? []) : [],
     ),
-    ...(await beginTasks(context, [...further, ...tasks.filter((task) => task !== null)])),
+    ...begun.value,
   ];
   return refused.length === 0 ? ok(null) : notReady(t.contacts.refusedIn(refused));
 }
@@ -113,7 +115,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
   if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
-  const reports: Task[] = [];
+  const reports: PeopleJob[] = [];
   if (lost.some(mayRemove)) {
     const everywhere = new Set(lost.flatMap((contact) => book.possibly(contact)));
     const contacts = [...everywhere].filter((one) => one !== heir);
@@ -125,7 +127,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     for (const contact of contacts)
       if (!mayRemove(contact)) reports.push({ kind: 'report', ...storedPlaceOf(contact) });
   }
-  const taskFor = (contact: Contact): Task | null => {
+  const jobFor = (contact: Contact): PeopleJob | null => {
     const { carrier, person } = contact;
     if (!mayRemove(contact)) return null;
     const { isAdmin } = carrier.peer.persons.standingOf(person);
@@ -136,7 +138,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     const invitation = isOriginal ? addInvitation(context, carrier, heir, earlier).id : undefined;
     return { kind: 'lock-out', ...storedPlaceOf(contact), invitation };
   };
-  return inEachGroup(context, args.people, taskFor, reports);
+  return inEachGroup(context, args.people, jobFor, reports);
 }
 
 /** A thief may have joined a group again. The person who comes back is the one whom the admin has picked, or else the oldest. */
@@ -228,7 +230,7 @@ function reportsOf(context: PeopleContext): readonly Report[] {
 }
 
 function reportersOf(
-  { book, direct, store }: PeopleContext,
+  { book, store }: PeopleContext,
   carrier: ActiveMembership,
   lost: MemberDevice,
 ): readonly Contact[] {
@@ -240,7 +242,7 @@ function reportersOf(
       (contact) =>
         contact.person !== personKeyOf(lost) && deviceKeysOf(contact).includes(contact.author),
     )
-    .filter((contact) => direct.loaded !== null && !book.isBlocked(contact));
+    .filter((contact) => !book.isBlocked(contact));
 }
 
 /** Dismisses what has been reported so far about the warning's person, in each group. */

@@ -4,7 +4,7 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from '../direct/direct-service.ts';
 import type { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import type { LazyService, ServiceDeps } from '../common/lazy-service.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
 import { writeNote } from '../common/note-bus.ts';
 import type { AddressBook } from '../common/address-book.ts';
 import type { PeopleNote } from './people-note.ts';
@@ -14,7 +14,7 @@ export interface PeopleServiceDeps
   extends ServiceDeps, Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'windows'> {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
-  readonly direct: LazyService<DirectService>;
+  readonly direct: Pick<DirectService, 'block' | 'blocks'>;
   /** When the app was started. */
   readonly startedAt: number;
 }

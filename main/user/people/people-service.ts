@@ -43,7 +43,7 @@ import {
   accept,
   applyInvitation,
   closeSettled,
-  finishAcceptances,
+  resumeAcceptances,
   markAnswered,
   offersOf,
   offerViewOf,
@@ -53,7 +53,7 @@ import {
   writeClaims,
 } from './received-invitations.ts';
 import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
-import { beginTasks, finishTasks } from './tasks.ts';
+import { beginJobs, resumeJobs } from './people-jobs.ts';
 
 type Outcome = Result<null, PeerError>;
 
@@ -163,8 +163,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       }));
       const succeeds = context.settingsStore.group(former)?.origin;
       const founding = { ref, groupName, name, group: carrier.origin, people: invited, succeeds };
-      const refused = await beginTasks(context, [{ kind: 'founding', ...founding }]);
-      if (refused.length > 0) return notReady(t.errors.notOpen);
+      const refused = await beginJobs(context, [{ kind: 'founding', ...founding }]);
+      if (!refused.ok) return refused;
+      if (refused.value.length > 0) return notReady(t.errors.notOpen);
       context.windows.show(ref);
       await advanceInvitations(this.#context());
       return ok(null);
@@ -190,7 +191,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         for (const one of answer === 'ignore' ? offersOf(context) : [])
           if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
         markAnswered(context, offer);
-        if (answer === 'block') await context.direct.loaded?.block(offer.sender);
+        if (answer === 'block') await context.direct.block(offer.sender);
         return ok(null);
       }
       const joined = await accept(context, offer, this.ownName);
@@ -220,7 +221,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
-    const known = { blocks: this.#deps.direct.loaded?.blocks, joined: this.#store.data.joined };
+    const known = { blocks: this.#deps.direct.blocks, joined: this.#store.data.joined };
     const book = new AddressBook(memberships, known);
     return { ...this.#deps, store: this.#store, pushes: this.#pushes, book, memberships };
   }
@@ -264,11 +265,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   async #reconcileNow(): Promise<void> {
     await this.#notes.listen(this.#context().book.groups);
-    const inboxes = Object.values(this.#store.data.inboxes);
-    if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
-      await this.#deps.direct.tryLoad();
-    await finishTasks(this.#context());
-    await finishAcceptances(this.#context(), this.ownName);
+    await resumeJobs(this.#context());
+    await resumeAcceptances(this.#context(), this.ownName);
     const context = this.#context();
     closeSettled(context);
     await Promise.all([

@@ -2,6 +2,7 @@
 import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
+import { jobSchema } from '../jobs/job.ts';
 import { PEOPLE_FILE } from './people-files.ts';
 import { hexId, invitationSchema } from './people-note.ts';
 import * as v from 'valibot';
@@ -11,7 +12,7 @@ const received = v.object({
   author: key,
   /** Neither answered nor withdrawn. */
   isOpen: v.boolean(),
-  /** The user has tapped, and the join has yet to be stored. */
+  /** Only in an old file, in place of a job. */
   isAccepted: v.optional(v.boolean()),
 });
 
@@ -52,35 +53,9 @@ const sent = v.object({
   isWithdrawn: v.optional(v.boolean()),
 });
 
-/** A person in the group with this origin. */
-const place = v.object({ group: hexId, person: key });
-
-/** One step of what the user has asked for. A tap stores all its steps in one write, and each is deleted once it is taken. */
-const task = v.variant('kind', [
-  /** `invitation`: the id of the heir's. */
-  v.object({ kind: v.literal('lock-out'), ...place.entries, invitation: v.optional(hexId) }),
-  v.object({
-    kind: v.literal('removal'),
-    ...place.entries,
-    revokesInvites: v.optional(v.boolean()),
-  }),
-  /** Tells the admins of a group in which the user can't act. */
-  v.object({ kind: v.literal('report'), ...place.entries }),
-  /** `group` is the carrier. */
-  v.object({
-    kind: v.literal('founding'),
-    group: hexId,
-    ref: group,
-    groupName: v.string(),
-    name: v.optional(v.string()),
-    people: v.array(place),
-    /** The origin of the group that the new one replaces. */
-    succeeds: v.optional(hexId),
-  }),
-]);
-
 const schema = v.object({
-  tasks: v.optional(v.array(task), () => []),
+  /** Only in an old file. */
+  tasks: v.optional(v.array(jobSchema)),
   /** The private half of the device id. */
   secret: v.optional(key),
   /** By the origin of the group that has carried the notes. */
@@ -99,21 +74,27 @@ const schema = v.object({
 type PeopleState = v.InferOutput<typeof schema>;
 export type PeopleInbox = v.InferOutput<typeof inbox>;
 export type StoredInvitation = v.InferOutput<typeof received>;
-export type Task = v.InferOutput<typeof task>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends JsonDocument<PeopleState> {
-  constructor({ logger, settingsStore: { damage, folder } }: ServiceDeps) {
+  constructor({ jobs, logger, settingsStore: { damage, folder } }: ServiceDeps) {
     const empty = (): PeopleState => ({
       inboxes: {},
       sent: [],
       claims: [],
-      tasks: [],
       lockOuts: [],
       joined: [],
       dismissed: [],
     });
     super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });
+    jobs.adopt(this.data.tasks ?? []);
+    delete this.data.tasks;
+    for (const [origin, { invitations }] of Object.entries(this.data.inboxes))
+      for (const one of invitations.filter(({ isAccepted }) => isAccepted === true)) {
+        jobs.adopt([{ kind: 'acceptance', group: origin, invitation: one.id }]);
+        delete one.isAccepted;
+      }
+    this.save();
   }
 
   inboxOf(origin: string): PeopleInbox {

@@ -21,7 +21,9 @@ import {
   recordedNameOf,
 } from '../common/through-carrier.ts';
 import { personViewOf } from '../common/address-book.ts';
-import { type PeopleContext, sendNote } from './people-context.ts';
+import { type Attempt, attemptOf, LATER } from '../jobs/job-list.ts';
+import type { JobOf } from '../jobs/job.ts';
+import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
 import { LIFETIME_MS } from './sent-invitations.ts';
@@ -30,6 +32,8 @@ import { LIFETIME_MS } from './sent-invitations.ts';
 const SHOWN_PER_SENDER_MAX = 3;
 /** How many are stored. Coming back takes one for each group. */
 const STORED_PER_SENDER_MAX = 128;
+
+type Acceptance = JobOf<'acceptance'>;
 
 /** What the user answers with one tap: an invitation, or all of one admin's invitations to come back. */
 export interface Offer {
@@ -53,7 +57,7 @@ export function applyInvitation(
   inbox.invitations = [...kept, { id, group, link, until, earlier, author, isOpen: true }];
 }
 
-/** Call {@link closeSettled} first, and load the direct chats, which have the blocks. */
+/** Call {@link closeSettled} first. */
 export function offersOf(context: PeopleContext): readonly Offer[] {
   return context.book.groups.flatMap((carrier) => {
     const open = context.store.inboxOf(carrier.origin).invitations.filter(({ isOpen }) => isOpen);
@@ -74,8 +78,8 @@ function offersFrom(
   sender: Contact,
   all: readonly StoredInvitation[],
 ): readonly Offer[] {
-  const { book, direct } = context;
-  if (direct.loaded === null || book.isBlocked(sender)) return [];
+  const { book } = context;
+  if (book.isBlocked(sender)) return [];
   const devices = currentDevicesOf(sender.person, sender.carrier.status);
   const current = all.filter(({ author }) => devices.some(({ key }) => key === author));
   const plain = current.filter(({ earlier }) => earlier === undefined).slice(-SHOWN_PER_SENDER_MAX);
@@ -209,40 +213,50 @@ export async function accept(
   { invitations, sender }: Offer,
   profileName: string | undefined,
 ): Promise<Result<GroupRef, PeerError>> {
-  const outcomes: Result<GroupRef, PeerError>[] = [];
-  for (const invitation of invitations) invitation.isAccepted = true;
-  await context.store.saveDurably();
-  for (const invitation of invitations) {
-    const { earlier, link = '' } = invitation;
-    const session = sessionOf(context, invitation);
-    const parsed = parseInvite(link);
-    const joined =
-      session !== null
-        ? ok(session.ref)
-        : parsed.ok
-          ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
-          : notReady(t.direct.isGone);
-    outcomes.push(joined);
-    if (!context.manager.isShutDown) delete invitation.isAccepted;
-    if (!joined.ok) continue;
-    if (earlier !== undefined)
-      context.store.data.claims.push({ ...earlier, group: joined.value, until: invitation.until });
-    markAnswered(context, { sender, invitations: [invitation] });
-    context.store.save();
-  }
+  const jobs = invitations.map(
+    ({ id }) => ({ kind: 'acceptance', group: sender.carrier.origin, invitation: id }) as const,
+  );
+  const outcomes = await context.jobs.begin(jobs, (job: Acceptance) =>
+    join(context, job, profileName),
+  );
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 
-/** Goes on with the invitations that the user had accepted when the app was closed. */
-export async function finishAcceptances(
+export function resumeAcceptances(
   context: PeopleContext,
   profileName: string | undefined,
 ): Promise<void> {
-  for (const { invitations, sender } of offersOf(context)) {
-    const [first, ...others] = invitations.filter(({ isAccepted }) => isAccepted === true);
-    if (first !== undefined)
-      await accept(context, { sender, invitations: [first, ...others] }, profileName);
+  return context.jobs.resume(['acceptance'], (job) => join(context, job, profileName));
+}
+
+async function join(
+  context: PeopleContext,
+  job: Acceptance,
+  profileName: string | undefined,
+): Promise<Attempt<GroupRef>> {
+  const carrier = context.book.groupWith(job.group);
+  if (carrier === undefined && isStillMember(context, job.group)) return LATER;
+  const inbox = context.store.data.inboxes[job.group];
+  const invitation = inbox?.invitations.find(({ id }) => id === job.invitation);
+  if (carrier === undefined || invitation === undefined)
+    return attemptOf(notReady(t.direct.isGone));
+  const { author, earlier, isOpen, link = '', until } = invitation;
+  const sender = { carrier, person: personOf(author, carrier.status.members) };
+  const session = sessionOf(context, invitation);
+  const parsed = parseInvite(link);
+  const joined =
+    session !== null
+      ? ok(session.ref)
+      : parsed.ok && isOpen
+        ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
+        : notReady(t.direct.isGone);
+  if (joined.ok && isOpen) {
+    if (earlier !== undefined)
+      context.store.data.claims.push({ ...earlier, group: joined.value, until });
+    markAnswered(context, { sender, invitations: [invitation] });
+    context.store.save();
   }
+  return attemptOf(joined);
 }
 
 /** Takes the earlier name, and claims the earlier seats, in each group as soon as its log shows that the earlier person has that name. */

@@ -123,7 +123,7 @@ async function tryFinishIn(
   const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
   if (hasReachedPeersCommit && haveAllLeft) {
     // The user has left the group since the file was made.
-    await deps.manager.leavePermanently(session);
+    await deps.leaving.leave(session);
     return true;
   }
   if (!restoring.retires) return isCaughtUp;

@@ -84,6 +84,7 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
       )}
       {othersPresence !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {isUnheard && <p>{t.leaving.unheard}</p>}
+      {(group.phase === 'ended' || group.phase === 'opening') && <p>{t.leaving.notOpen}</p>}
     </ConfirmDialog>
   );
 }

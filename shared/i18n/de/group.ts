@@ -50,7 +50,18 @@ export const group = {
     title: (group: string) => `${group} verlassen?`,
     body: 'Die Unterhaltung wird von diesem Gerät gelöscht. Die anderen behalten ihre. Um zurückzukommen, brauchst du eine neue Einladung.',
     unheard:
-      'Gerade ist niemand online, der es mitbekommt. Für die anderen bleibst du dann Mitglied. Wenn sie es wissen sollen, bleib, bis jemand online ist.',
+      'Gerade ist sonst niemand online. Die Unterhaltung bleibt unsichtbar auf diesem Gerät, bis jemand deine letzten Nachrichten hat und weiß, dass du gegangen bist.',
+    notOpen:
+      'Diese Gruppe ist nicht geöffnet. Für die anderen bleibst du deshalb Mitglied, und was noch nicht gesendet ist, geht verloren.',
+    waiting: {
+      line: (groups) =>
+        `Du hast ${and(groups)} verlassen. Dieses Gerät behält, was du gesendet hast, bis ein Mitglied es hat.`,
+      giveUp: 'Jetzt löschen …',
+      title: (group) => `${group} jetzt löschen?`,
+      body: 'Es ist nicht sicher, dass jemand alles hat, was du gesendet hast. Deine letzten Nachrichten und Dateien kommen vielleicht nie an, und für die anderen bleibst du vielleicht Mitglied.',
+      wait: 'Weiter warten',
+      delete: 'Löschen',
+    },
     last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
     successor: 'Admin nach dir',
     underWay: 'Lass Lockstep noch einen Moment offen …',

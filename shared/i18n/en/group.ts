@@ -52,7 +52,18 @@ export const group = {
     title: (group: string) => `Leave ${group}?`,
     body: 'The conversation is deleted from this device. The others keep theirs. To come back you need a new invitation.',
     unheard:
-      'No other member is online to notice, so the others will go on seeing you as a member. Stay until one of them is online if they should know.',
+      'No other member is online. The conversation stays on this device, out of sight, until one of them has your last messages and knows that you have left.',
+    notOpen:
+      'This group is not open, so the others will go on seeing you as a member, and what you have not sent yet is lost.',
+    waiting: {
+      line: (groups: readonly string[]) =>
+        `You have left ${and(groups)}. This device keeps what you sent until a member has it.`,
+      giveUp: 'Delete now…',
+      title: (group: string) => `Delete ${group} now?`,
+      body: 'No other member is known to have everything that you sent. Your last messages and files may never arrive, and the others may go on seeing you as a member.',
+      wait: 'Keep waiting',
+      delete: 'Delete',
+    },
     last: 'Nobody else is in it, so the conversation will be gone for good.',
     successor: 'Admin after you',
     underWay: 'Keep Lockstep open for a moment…',

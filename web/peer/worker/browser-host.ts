@@ -119,6 +119,8 @@ export class BrowserHost {
     const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
     this.#histories = new LongHistories({
       manager: () => this.#manager,
+      // Without the history, no receipt can be checked.
+      leave: (session) => this.#user.leaving.leave(session, { isProofWaived: true }),
       settingsStore,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });

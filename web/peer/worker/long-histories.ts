@@ -1,5 +1,6 @@
 /** Holds the catch-up of a very long history back until the user has agreed to it. The newest messages are shown meanwhile. */
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
+import type { GroupSession } from '../../../main/groups/session/group-session.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { files } from '../platform/files.ts';
@@ -9,7 +10,8 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 const UNASKED_MAX = 100_000;
 
 export interface LongHistoriesOptions {
-  readonly manager: () => Pick<GroupManager, 'get' | 'leavePermanently'>;
+  readonly manager: () => Pick<GroupManager, 'get'>;
+  readonly leave: (session: GroupSession) => Promise<void>;
   readonly settingsStore: Pick<SettingsStore, 'folderOf' | 'groups' | 'joins'>;
   readonly ask: (group: GroupRef, entries: number) => void;
 }
@@ -43,7 +45,7 @@ export class LongHistories {
     const allow = this.#awaitingConsent.get(ref);
     this.#awaitingConsent.delete(ref);
     if (session === null || allow === undefined) return;
-    if (!isWanted) return manager().leavePermanently(session);
+    if (!isWanted) return this.#options.leave(session);
     files.documents.write(consentPathIn(settingsStore.folderOf(ref)), '');
     allow();
   }

@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
+import { openSettingsStore } from '../../groups/settings/settings-store.ts';
+import { sleep } from '../../util/clock.ts';
+import { DONE, JobList, LATER } from './job-list.ts';
+
+const JOB = { kind: 'report', group: 'ab'.repeat(16), person: keyOf(1) };
+const FAILED = { kind: 'failed', error: { code: 'BAD_COMMAND', message: 'no', fatal: false } };
+
+function open(root = temporaryFolder()) {
+  const settingsStore = openSettingsStore(root, SILENT);
+  const onDue = vi.fn();
+  const jobs = new JobList({ settingsStore, logger: SILENT, onChange: () => undefined, onDue });
+  onTestFinished(() => jobs.close());
+  const stored = () => JSON.parse(readFileSync(join(settingsStore.folder, 'jobs.json'), 'utf8')).jobs;
+  return { jobs, onDue, root, stored };
+}
+
+test.each([
+  [DONE, []],
+  [FAILED, []],
+  [LATER, [JOB]],
+])('a job is on the disk before it is tried, and after %o there is %o', async (attempt, left) => {
+  const { jobs, root, stored } = open();
+  const work = vi.fn(async () => {
+    expect(stored()).toEqual([JOB]);
+    return attempt;
+  });
+  const [outcome] = await jobs.begin([{ ...JOB }], work);
+  expect([work.mock.calls.length, outcome.ok]).toEqual([1, attempt === DONE]);
+  expect(open(root).jobs.of('report')).toEqual(left);
+});
+
+test('a job that fails while the app quits is left for the next start', async () => {
+  const { jobs, stored } = open();
+  await jobs.begin([{ ...JOB }], async () => {
+    jobs.close();
+    return FAILED;
+  });
+  expect(stored()).toEqual([JOB]);
+});
+
+test('a waiting job falls due ever less often, until it is done', async () => {
+  const { jobs, onDue } = open();
+  await jobs.begin([{ ...JOB }], async () => LATER);
+  await sleep(600_000);
+  expect(onDue).toHaveBeenCalledTimes(16);
+  await jobs.resume(['report'], async () => DONE);
+  await sleep(600_000);
+  expect(onDue).toHaveBeenCalledTimes(16);
+});
+
+test('a job is not begun again while an attempt hangs, nor adopted twice', async () => {
+  const { jobs } = open();
+  jobs.adopt([{ ...JOB }]);
+  jobs.adopt([{ ...JOB }]);
+  const work = vi.fn(() => sleep(5_000).then(() => DONE));
+  await Promise.all([jobs.resume(['report'], work), jobs.resume(['report'], work)]);
+  expect(work).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,153 @@
+/**
+ * `jobs.json`: what the user has asked for, from before the tap is answered until it is done. The app may be closed at any moment, so each
+ * job must bear being repeated.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { backoffMs } from '../../../shared/util/backoff.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { notReady } from '../../groups/error-text.ts';
+import type { SettingsStore } from '../../groups/settings/settings-store.ts';
+import { Alarm } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import type { Logger } from '../../util/logger.ts';
+import { type Job, type JobOf, jobSchema } from './job.ts';
+import * as v from 'valibot';
+
+/** While any job waits, its service is woken after this long, and then ever less often. */
+const RETRY_MS = { first: 250, max: 60_000 };
+
+/** A job that is `done` or `failed` is removed. Its effects must be stored by then. */
+export type Attempt<Value = unknown> =
+  | { readonly kind: 'done'; readonly value: Value }
+  | { readonly kind: 'failed'; readonly error: PeerError }
+  | { readonly kind: 'later' };
+
+export const LATER = { kind: 'later' } as const;
+export const DONE = { kind: 'done', value: null } as const;
+
+export type Worker<Kind extends Job['kind'], Value> = (job: JobOf<Kind>) => Promise<Attempt<Value>>;
+
+export function attemptOf<Value>(result: Result<Value, PeerError>): Attempt<Value> {
+  return result.ok
+    ? { kind: 'done', value: result.value }
+    : { kind: 'failed', error: result.error };
+}
+
+export interface JobListDeps {
+  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder'>;
+  readonly logger: Logger;
+  /** A job was added, has advanced, or has ended. */
+  readonly onChange: () => void;
+  /** It is time to {@link JobList.resume} every kind. */
+  readonly onDue: () => void;
+}
+
+export class JobList {
+  readonly #document: JsonDocument<{ jobs: Job[] }>;
+  readonly #onChange: () => void;
+  readonly #alarm: Alarm;
+  /** An attempt may outlast the call that began it, as on a disk that hangs. */
+  readonly #running = new Set<Job>();
+  #retries = 0;
+  #isClosed = false;
+
+  constructor({ logger, onChange, onDue, settingsStore: { damage, folder } }: JobListDeps) {
+    const schema = v.object({ jobs: v.array(jobSchema) });
+    const failSafe = (): { jobs: Job[] } => ({ jobs: [] });
+    const file = { folder, name: 'jobs.json', schema, damage, logger };
+    this.#document = new JsonDocument({ ...file, empty: failSafe(), failSafe });
+    this.#onChange = onChange;
+    this.#alarm = new Alarm(() => {
+      this.#retries++;
+      this.#retryLater();
+      onDue();
+    });
+  }
+
+  get count(): number {
+    return this.#document.data.jobs.length;
+  }
+
+  of<Kind extends Job['kind']>(...kinds: readonly Kind[]): readonly JobOf<Kind>[] {
+    const isWanted = (job: Job): job is JobOf<Kind> => kinds.some((kind) => kind === job.kind);
+    return this.#document.data.jobs.filter(isWanted);
+  }
+
+  /** Stores all jobs of a tap in one write, and tries each once. The result has their values, or the error of each that is not done. */
+  async begin<Kind extends Job['kind'], Value>(
+    jobs: readonly JobOf<Kind>[],
+    work: Worker<Kind, Value>,
+  ): Promise<readonly Result<Value, PeerError>[]> {
+    const { data } = this.#document;
+    data.jobs = [...data.jobs, ...jobs];
+    this.#retries = 0;
+    const saved = this.#document
+      .saveDurably()
+      .then((isSaved) => (isSaved ? ok(null) : notReady(t.contacts.notSaved)));
+    const attempts = jobs.map((job) =>
+      this.#run(job, async () => {
+        const outcome = await saved;
+        return outcome.ok ? work(job) : { kind: 'failed', error: outcome.error };
+      }),
+    );
+    this.#onChange();
+    return (await Promise.all(attempts)).map((attempt) => {
+      if (attempt.kind === 'later') return notReady(t.errors.notOpen);
+      return attempt.kind === 'done' ? ok(attempt.value) : err(attempt.error);
+    });
+  }
+
+  /** Tries each waiting job of these kinds once. */
+  async resume<Kind extends Job['kind']>(
+    kinds: readonly Kind[],
+    work: Worker<Kind, unknown>,
+  ): Promise<void> {
+    const waiting = this.of(...kinds).filter((job) => !this.#running.has(job));
+    await Promise.all(waiting.map((job) => this.#run(job, () => work(job))));
+  }
+
+  /** Takes over the work that an old file remembers. Clear it there afterwards. */
+  adopt(jobs: readonly Job[]): void {
+    const { data } = this.#document;
+    const isNew = (job: Job): boolean => !data.jobs.some((known) => isDeepEqual(known, job));
+    data.jobs = [...data.jobs, ...jobs.filter(isNew)];
+    this.#document.save();
+  }
+
+  /** Stores a job's progress. */
+  async update<One extends Job>(job: One, change: Partial<One>): Promise<void> {
+    Object.assign(job, change);
+    this.#onChange();
+    await this.#document.saveDurably();
+  }
+
+  /** From now on a job that fails stays, since the cause may be that the peers stop. */
+  close(): void {
+    this.#isClosed = true;
+    this.#alarm.clear();
+  }
+
+  async #run<Value>(job: Job, work: () => Promise<Attempt<Value>>): Promise<Attempt<Value>> {
+    this.#running.add(job);
+    try {
+      const attempt = await work();
+      const { data } = this.#document;
+      if (attempt.kind === 'done' || (attempt.kind === 'failed' && !this.#isClosed)) {
+        data.jobs = data.jobs.filter((other) => other !== job);
+        this.#document.save();
+        this.#onChange();
+      }
+      return attempt;
+    } finally {
+      this.#running.delete(job);
+      this.#retryLater();
+    }
+  }
+
+  #retryLater(): void {
+    if (this.#isClosed || this.#document.data.jobs.length === 0) this.#alarm.clear();
+    else this.#alarm.within(backoffMs(this.#retries, RETRY_MS.first, RETRY_MS.max));
+  }
+}

@@ -1,0 +1,43 @@
+/** The kinds of work that a tap can leave. `group` is a group's origin, except in an acceptance and a founding, where it is the carrier's. */
+import { group, key } from '../../../shared/ipc/schemas.ts';
+import * as v from 'valibot';
+
+const origin = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
+const place = v.object({ group: origin, person: key });
+
+export const jobSchema = v.variant('kind', [
+  /** `invitation`: the id of the heir's. */
+  v.object({ kind: v.literal('lock-out'), ...place.entries, invitation: v.optional(v.string()) }),
+  v.object({
+    kind: v.literal('removal'),
+    ...place.entries,
+    revokesInvites: v.optional(v.boolean()),
+  }),
+  /** Tells the admins of a group in which the user can't act. */
+  v.object({ kind: v.literal('report'), ...place.entries }),
+  v.object({
+    kind: v.literal('founding'),
+    group: origin,
+    ref: group,
+    groupName: v.string(),
+    name: v.optional(v.string()),
+    people: v.array(place),
+    /** The origin of the group that the new one replaces. */
+    succeeds: v.optional(origin),
+  }),
+  v.object({ kind: v.literal('acceptance'), group: origin, invitation: v.string() }),
+  v.object({ kind: v.literal('chat-founding'), ...place.entries, ref: group }),
+  v.object({ kind: v.literal('chat-acceptance'), group: origin, chat: origin }),
+  v.object({
+    kind: v.literal('leaving'),
+    ref: group,
+    mode: v.picklist(['depart', 'depart-as-person']),
+    /** `announcing`: notes tell the user's devices and a chat's partner. `departing`: the departure has yet to leave. `deleting`: nothing is owed. */
+    stage: v.picklist(['announcing', 'departing', 'deleting']),
+    /** The user has chosen to go without the proof that another device or a relay has everything. */
+    isProofWaived: v.optional(v.boolean()),
+  }),
+]);
+
+export type Job = v.InferOutput<typeof jobSchema>;
+export type JobOf<Kind extends Job['kind']> = Extract<Job, { readonly kind: Kind }>;

@@ -1,0 +1,125 @@
+/** Leaves groups for good. A group vanishes from the list at once. Its data stays until a relay or another member has all that the user has sent. */
+import type { AppView, GroupRef } from '../../shared/ipc/contract.ts';
+import type { Debt } from '../../shared/status/debt.ts';
+import type { GroupManager } from '../groups/group-manager.ts';
+import type { GroupSession } from '../groups/session/group-session.ts';
+import type { SettingsStore } from '../groups/settings/settings-store.ts';
+import { waitAtMost } from '../util/wait-at-most.ts';
+import type { LeavingTerms } from './common/lazy-service.ts';
+import { type Attempt, DONE, type JobList, LATER } from './jobs/job-list.ts';
+import type { JobOf } from './jobs/job.ts';
+
+/** A tap waits this long for the notes, and again for the departure to reach a relay or a member. The rest happens unseen. */
+const ANSWER_MS = 5_000;
+
+type LeavingJob = JobOf<'leaving'>;
+
+export interface LeavingDeps {
+  readonly manager: GroupManager;
+  readonly settingsStore: SettingsStore;
+  readonly jobs: JobList;
+  /** Writes the notes that tell the user's other devices, and a chat's partner. */
+  readonly announce: (session: GroupSession) => Promise<unknown>;
+}
+
+export class Leaving {
+  readonly #deps: LeavingDeps;
+  /** Called when the group's data is deleted. */
+  readonly #onGone = new Map<GroupRef, () => void>();
+
+  constructor(deps: LeavingDeps) {
+    const { jobs, manager, settingsStore } = deps;
+    this.#deps = deps;
+    for (const { leaving: mode, ref } of settingsStore.groups()) {
+      if (mode === undefined) continue;
+      const stage = mode === 'depart' ? 'departing' : 'announcing';
+      if (this.#jobFor(ref) === undefined) jobs.adopt([{ kind: 'leaving', ref, mode, stage }]);
+      settingsStore.updateGroupNow(ref, { leaving: undefined });
+    }
+    for (const { ref, stage } of jobs.of('leaving')) {
+      const session = manager.get(ref);
+      session?.markLeaving();
+      if (session !== null && stage !== 'announcing') manager.unlist(session);
+    }
+  }
+
+  /** Present while a departure is on its way. */
+  get debt(): Debt | null {
+    return this.#deps.jobs.of('leaving').length > this.waiting.length ? 'actions' : null;
+  }
+
+  /** See `AppView.leaving`. */
+  get waiting(): NonNullable<AppView['leaving']> {
+    return this.#deps.jobs.of('leaving').flatMap(({ ref, stage }) => {
+      const session = this.#deps.manager.sessionOf(ref);
+      const isIdle = session?.phase.kind !== 'opening' && session?.debt === null;
+      return stage === 'departing' && isIdle ? { ref, name: session.card().name } : [];
+    });
+  }
+
+  /** Without `stage`, nobody gets a note. Resolves once the data is deleted, or after a few seconds. */
+  async leave(session: GroupSession, terms: LeavingTerms = {}): Promise<void> {
+    const { ref } = session;
+    if (this.#jobFor(ref) !== undefined) return;
+    const gone = new Promise<void>((resolve) => this.#onGone.set(ref, resolve));
+    const job = {
+      kind: 'leaving',
+      ref,
+      mode: 'depart-as-person',
+      stage: 'departing',
+      ...terms,
+    } as const;
+    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one));
+    await waitAtMost(begun, 2 * ANSWER_MS);
+    if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
+    this.#onGone.delete(ref);
+  }
+
+  /** The user gives up what nobody has yet. */
+  async giveUp(ref: GroupRef): Promise<void> {
+    const job = this.#jobFor(ref);
+    if (job?.stage !== 'departing') return;
+    await this.#deps.jobs.update(job, { stage: 'deleting' });
+    await this.resume();
+  }
+
+  resume(): Promise<void> {
+    return this.#deps.jobs.resume(['leaving'], (job) => this.#advance(job));
+  }
+
+  #jobFor(ref: GroupRef): LeavingJob | undefined {
+    return this.#deps.jobs.of('leaving').find((job) => job.ref === ref);
+  }
+
+  async #advance(job: LeavingJob): Promise<Attempt> {
+    const { announce, jobs, manager } = this.#deps;
+    const session = manager.sessionOf(job.ref);
+    if (session !== null && job.stage !== 'deleting') {
+      session.markLeaving();
+      if (job.stage === 'announcing') {
+        if (session.phase.kind === 'opening') return LATER;
+        await waitAtMost(announce(session), ANSWER_MS);
+        if (manager.isShutDown) return LATER;
+        await jobs.update(job, { stage: 'departing' });
+      }
+      manager.unlist(session);
+      if (!(await this.#depart(session, job)) || manager.isShutDown) return LATER;
+      await jobs.update(job, { stage: 'deleting' });
+    }
+    await manager.deleteGroup(job.ref, job.mode);
+    this.#onGone.get(job.ref)?.();
+    return DONE;
+  }
+
+  /** Writes the departure, unless the log has it. Resolves with whether nothing is owed any more. */
+  async #depart(session: GroupSession, { isProofWaived, mode }: LeavingJob): Promise<boolean> {
+    const peer = await session.opener.betweenRestarts(() =>
+      session.openGroup?.peerHandle.whenRunning(),
+    );
+    await peer?.depart(mode);
+    if (session.debt !== null || session.phase.kind === 'opening') return false;
+    if (isProofWaived === true || session.hasMembershipEnded || session.settings === null)
+      return true;
+    return peer?.hasHandedOver(mode) === true && session.undeliveredFiles === 0;
+  }
+}
