@@ -33,11 +33,10 @@ test('a club that works from anywhere: Ben stays out, Cleo is leaving, and Miaâ€
   const inviteLink = await linkTo(ada, 'Club');
   for (const app of [ada, ben, cleo]) await app.untilSettled('Club');
 
-  // A kill just after the tap leaves only the mark.
+  // A kill just after the tap leaves only the job.
   const folder = temporaryFolder();
-  const leaving = cleo.group('Club');
-  await cleo.quit();
-  await cleo.manager.markLeaving(leaving);
+  void cleo.user.leaveGroup({ group: cleo.group('Club').ref });
+  await cleo.kill();
   await ben.quit();
   await ada.quit();
 

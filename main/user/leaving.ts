@@ -87,6 +87,11 @@ export class Leaving {
     return this.#deps.jobs.resume(['leaving'], (job) => this.#advance(job));
   }
 
+  /** Answers the taps that still wait. Their jobs go on at the next start. */
+  close(): void {
+    for (const answer of this.#onGone.values()) answer();
+  }
+
   #jobFor(ref: GroupRef): LeavingJob | undefined {
     return this.#deps.jobs.of('leaving').find((job) => job.ref === ref);
   }

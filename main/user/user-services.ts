@@ -212,6 +212,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   beforeShutdown(): Promise<void> | undefined {
     this.#jobs.close();
+    this.leaving.close();
     return this.devices.loaded?.close();
   }
 }

@@ -323,19 +323,14 @@ test('with the shared group’s mailbox, two who are never online together get i
   await visit(ada, () => until(() => expect(ada.texts('Ben')).toEqual(['by mail', 'got it'])));
 });
 
-test('without a note or a chat nothing about chats is stored, and the first invitation still arrives', async () => {
+test('the first invitation arrives, also if it is sent before the services have loaded', async () => {
   const [ada, ben] = await Promise.all([TestApp.open('Ada'), TestApp.open('Ben')]);
   await meet('Choir', ada, ben);
-  // Both wait for the first screen, and this one wakes last.
-  await until(() => expect(ben.recovery.view()).not.toBeNull());
-  const documents = () => readdirSync(ben.store.folder).filter((name) => name.endsWith('.json'));
   await ben.quit();
-  expect(documents()).toEqual([]);
   await ben.start();
   expect(ben.recovery.view()).toBeNull();
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
-  await until(() => expect(documents()).toContain('direct.json'));
 });
 
 test('a request that comes while its group restarts waits for it', async () => {

@@ -15,7 +15,8 @@ function open(root = temporaryFolder()) {
   const onDue = vi.fn();
   const jobs = new JobList({ settingsStore, logger: SILENT, onChange: () => undefined, onDue });
   onTestFinished(() => jobs.close());
-  const stored = () => JSON.parse(readFileSync(join(settingsStore.folder, 'jobs.json'), 'utf8')).jobs;
+  const stored = () =>
+    JSON.parse(readFileSync(join(settingsStore.folder, 'jobs.json'), 'utf8')).jobs;
   return { jobs, onDue, root, stored };
 }
 
