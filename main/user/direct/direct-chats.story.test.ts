@@ -15,7 +15,7 @@ import {
   untilChatting,
   writeTo,
 } from './testing/chats.ts';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 
