@@ -118,6 +118,9 @@ const PRIVATE_IN_PEER = {
   message: 'This part of the peer is private: see PUBLIC_IN_PEER in oxlint.layers.ts.',
 };
 
+/** The browser peer and the forwarder's Worker are built on these folders. */
+const WEB = { regex: '^(\\.\\./)+web/', message: 'web/ lies above shared/, main/ and renderer/.' };
+
 /** The imports that the files at `path` must not have: in each folder that contains it, the entries on its own line and on later ones. */
 function forbiddenFor(path: string): string[] {
   return Object.entries(LAYERS).flatMap(([folder, layers]) => {
@@ -138,6 +141,7 @@ function overridesFor(path: string): OxlintOverride[] {
   const regex = `^${isFolder ? '(\\.\\./)+' : '[./]+'}(${forbidden.join('|')})`;
   const patterns = [
     { regex, message: 'This import points up or sideways: see oxlint.layers.ts.' },
+    WEB,
     ...(/^main\/(groups|user|view)\//.test(path) ? [PRIVATE_IN_PEER] : []),
   ];
   return [

@@ -21,7 +21,7 @@ runScript(async () => {
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
   const { serveLocalStores } = await import('../main/server/stores/local-stores.ts');
-  const { serveForwarder } = await import('../web/forwarder/node-server.ts');
+  const { serveForwarder } = await import('../main/platform/web-push/forwarder-server.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
   const urls = RELAY_PORTS.map((port) => `ws://127.0.0.1:${port}`);

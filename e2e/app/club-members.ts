@@ -9,7 +9,7 @@ import { startTestFileServer } from '../../main/server/testing/test-file-server.
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { startForwarder } from '../../web/forwarder/testing/start-forwarder.ts';
+import { startForwarder } from '../../main/platform/web-push/testing/start-forwarder.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';

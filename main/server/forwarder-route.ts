@@ -1,10 +1,10 @@
 /** The push forwarder on the page server's port. It takes no pass, since it stores nothing and reaches only push services. */
 import { FORWARDER_PATH } from '../../shared/mailbox/club-server.ts';
 import { KeyedTokenBuckets } from '../../shared/util/token-bucket.ts';
-import type { PostPush } from '../../web/forwarder/forwarder.ts';
-import { answerPushRequest } from '../../web/forwarder/node-server.ts';
 import { ConnectionLimiter } from '../peer/network/connection-limiter.ts';
 import type { PageRoute } from '../platform/pages/page-route.ts';
+import { answerPushRequest } from '../platform/web-push/forwarder-server.ts';
+import type { PostPush } from '../platform/web-push/forwarder.ts';
 import { postPush } from '../platform/web-push/transport.ts';
 
 /** Requests of one client, which may be a class behind one address. */

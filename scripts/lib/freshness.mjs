@@ -10,8 +10,8 @@ import { root } from './paths.mjs';
 
 /** The source folders of each target. */
 const inputsOf = {
-  main: ['main', 'shared', 'web/forwarder'],
-  server: ['main', 'shared', 'web/forwarder'],
+  main: ['main', 'shared'],
+  server: ['main', 'shared'],
   preload: ['preload', 'shared'],
   renderer: ['renderer', 'teaching', 'shared'],
   web: [

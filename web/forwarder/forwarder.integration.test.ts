@@ -1,8 +1,8 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { forwardingTransport } from '../peer/page/forwarding-transport.ts';
-import { forward } from './forwarder.ts';
+import { forward } from '../../main/platform/web-push/forwarder.ts';
 import { pushTo, startServer, testForwarder } from './testing/acceptance.ts';
-import { startForwarder } from './testing/start-forwarder.ts';
+import { startForwarder } from '../../main/platform/web-push/testing/start-forwarder.ts';
 
 const postOf = (body: string | ReadableStream) =>
   new Request('http://forwarder.invalid/', { method: 'POST', body, duplex: 'half' });

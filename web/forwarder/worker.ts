@@ -1,5 +1,5 @@
 /** The forwarder as a Cloudflare Worker. */
-import { forward, type ForwarderEnv } from './forwarder.ts';
+import { forward, type ForwarderEnv } from '../../main/platform/web-push/forwarder.ts';
 
 interface ExecutionContext {
   waitUntil(work: Promise<unknown>): void;

@@ -8,7 +8,7 @@ import { MockPushService } from '../../../main/platform/web-push/testing/mock-pu
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { PUSH_HEADERS, PUSHES_MAX, type SealedPush } from '../../../shared/push/transport.ts';
 import { forwardingTransport } from '../../peer/page/forwarding-transport.ts';
-import { REQUEST_BYTES_MAX } from '../forwarder.ts';
+import { REQUEST_BYTES_MAX } from '../../../main/platform/web-push/forwarder.ts';
 
 export function pushTo(endpoint: string): SealedPush {
   return { endpoint, authorization: 'vapid t=a, k=b', topic: 'lake', body: 'AAAA' };

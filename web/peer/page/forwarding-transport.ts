@@ -1,4 +1,4 @@
-/** The browser peer's push transport: it sends push notifications through the forwarder (web/forwarder). */
+/** The browser peer's push transport: it sends push notifications through the forwarder (main/platform/web-push/forwarder.ts). */
 import type {
   PushReply,
   PushStatus,

@@ -1,6 +1,6 @@
 /** Ada's laptop and phones that join by mail, as real peers, with relays, a forwarder and a push service. */
 import type { Subscription } from '../../../../shared/push/subscription.ts';
-import { startForwarder } from '../../../../web/forwarder/testing/start-forwarder.ts';
+import { startForwarder } from '../../../platform/web-push/testing/start-forwarder.ts';
 import { forwardingTransport } from '../../../../web/peer/page/forwarding-transport.ts';
 import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
 import type { PeerOptions } from '../../assembly/peer.ts';

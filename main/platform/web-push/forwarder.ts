@@ -3,15 +3,15 @@
  * or logs. A request is a POST of a JSON array of `SealedPush`, and its answer a JSON array of `PushStatus`.
  */
 import * as v from 'valibot';
-import { classifyPushEndpoint } from '../../shared/push/services.ts';
+import { classifyPushEndpoint } from '../../../shared/push/services.ts';
 import {
   PUSH_BYTES_MAX,
   PUSHES_MAX,
   pushHeadersOf,
   type PushStatus,
   type SealedPush,
-} from '../../shared/push/transport.ts';
-import { err, ok, type Result } from '../../shared/util/result.ts';
+} from '../../../shared/push/transport.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 
 export interface ForwarderEnv {
   /** Origins that replace the known push services: see {@link classifyPushEndpoint}. */

@@ -1,7 +1,7 @@
 /** A forwarder in the test's process, until the test ends. It reaches only `LOCKSTEP_PUSH`, which `MockPushService` sets. */
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { serveForwarder } from '../node-server.ts';
+import { serveForwarder } from '../forwarder-server.ts';
 
 /** `requests` counts as they arrive. */
 export async function startForwarder(): Promise<{
