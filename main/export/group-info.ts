@@ -2,8 +2,8 @@
 import { pictureTypeOf } from '../../shared/group-info/picture-format.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
+import { base64Of } from '../../shared/util/base64.ts';
 import type { Row } from '../../shared/view/row.ts';
-import { base64Of } from '../util/bytes.ts';
 import { type ExportSource, NO_SEQ } from '../view/export-source.ts';
 import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
 import { exportedFileLabel, exportedName, exportedRowText } from './row-text.ts';

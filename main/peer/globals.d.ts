@@ -9,8 +9,6 @@ declare function setInterval(task: () => void, ms: number): TimerHandle;
 declare function clearInterval(timer: TimerHandle | undefined): void;
 declare function queueMicrotask(task: () => void): void;
 declare function structuredClone<T>(value: T): T;
-declare function atob(base64: string): string;
-declare function btoa(latin1: string): string;
 declare const performance: { readonly timeOrigin: number; now(): number };
 interface AbortSignal {
   readonly aborted: boolean;

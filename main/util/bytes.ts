@@ -1,4 +1,4 @@
-/** Byte helpers that need no Buffer. UTF-8 is in shared/protocol/wire/utf8.ts, `bytesEqual` in shared/protocol/types.ts. */
+/** Byte helpers that need no Buffer. UTF-8 is in shared/protocol/wire/utf8.ts, base64 in shared/util/base64.ts, `bytesEqual` in shared/protocol/types.ts. */
 import { runtime } from '#platform/runtime';
 
 /** Lower-case hex. */
@@ -17,26 +17,6 @@ export function bytesOfHex(hex: string): Uint8Array {
 
 function digitOf(code: number): number {
   return code <= 57 ? code - 48 : (code | 32) - 87;
-}
-
-export function base64Of(bytes: Uint8Array): string {
-  let latin1 = '';
-  // In pieces, because the number of a call's arguments is limited.
-  for (let at = 0; at < bytes.length; at += 4_096)
-    latin1 += String.fromCharCode(...bytes.subarray(at, at + 4_096));
-  return btoa(latin1);
-}
-
-/** Without padding. For short inputs, such as keys. */
-export function base64UrlOf(bytes: Uint8Array): string {
-  const base64 = btoa(String.fromCharCode(...bytes));
-  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-/** Throws unless `text` is base64url. */
-export function bytesOfBase64Url(text: string): Uint8Array {
-  const latin1 = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(latin1, (character) => character.charCodeAt(0));
 }
 
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {

@@ -30,6 +30,7 @@ import {
   writeInviteTerms,
 } from '../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   formatAddress,
@@ -39,7 +40,7 @@ import {
   parseAddressList,
   type SeedAddress,
 } from '../../util/addresses.ts';
-import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
+import { concatBytes } from '../../util/bytes.ts';
 import {
   createIdentity,
   hmac,

@@ -1,7 +1,8 @@
 /** Message encryption (RFC 8291) and VAPID (RFC 8292). Both throw on a key that is not on the curve. */
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
-import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
+import { concatBytes } from '../../util/bytes.ts';
 import { gcm } from '@noble/ciphers/aes.js';
 import { p256 } from '@noble/curves/nist.js';
 import { hkdf } from '@noble/hashes/hkdf.js';

@@ -9,8 +9,8 @@ import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/p
 import { declarativePush, greetingPush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
-import { base64UrlOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { JoinPushes } from '../mailbox/mail-push-sender.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';

@@ -12,8 +12,8 @@ import {
   type PushTransport,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
+import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { HOUR_MS } from '../../../shared/util/durations.ts';
-import { base64UrlOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { hmac } from '../keys/identity.ts';

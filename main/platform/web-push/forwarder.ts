@@ -11,6 +11,7 @@ import {
   type PushStatus,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
+import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 
 export interface ForwarderEnv {
@@ -158,7 +159,7 @@ async function postByFetch(push: SealedPush, signal: AbortSignal): Promise<PushS
     const response = await fetch(new URL(push.endpoint), {
       method: 'POST',
       headers: pushHeadersOf(push),
-      body: decodeBase64Url(push.body),
+      body: bytesOfBase64Url(push.body),
       redirect: 'manual',
       signal,
     });
@@ -168,12 +169,4 @@ async function postByFetch(push: SealedPush, signal: AbortSignal): Promise<PushS
   } catch {
     return 'unreachable';
   }
-}
-
-/** A loop, because `Uint8Array.from` is slow, and a free Worker has 10 ms of CPU time. */
-function decodeBase64Url(encoded: string): Uint8Array<ArrayBuffer> {
-  const latin1 = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = new Uint8Array(latin1.length);
-  for (let at = 0; at < bytes.length; at++) bytes[at] = latin1.charCodeAt(at);
-  return bytes;
 }

@@ -5,12 +5,13 @@
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { deviceProofSignedBytes } from '../../../shared/record/device-proof.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import {
   createIdentity,
   identityFromPrivateKey,
   verifySignature,
 } from '../../peer/keys/identity.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { DeviceProof } from './device-note.ts';
 
 /** `secret` is the Ed25519 private key, hex. */

@@ -7,8 +7,9 @@ import {
   personKeyFrom,
 } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
+import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
-import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { joinTargetOf } from '../../groups/opener/join-target.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';

@@ -1,7 +1,7 @@
 /** A direct chat has no setting for where it works. It follows the groups that both of its people are in. */
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { base64UrlOf, bytesOfBase64Url } from '../../util/bytes.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { writeNote } from '../common/note-bus.ts';

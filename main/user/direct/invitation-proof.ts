@@ -4,10 +4,11 @@
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { provesAlias } from '../../peer/keys/alias.ts';
 import { groupOf, isDirectChatRoots } from '../../peer/keys/group-id.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { DirectNote } from './direct-note.ts';
 

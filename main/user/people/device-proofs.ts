@@ -1,6 +1,6 @@
 /** Publishes this device's proof in each group, so that whoever shares two groups with the user sees one person, in one colour. */
 import { devicesOf, personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
-import { bytesOfBase64Url } from '../../util/bytes.ts';
+import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { createDeviceKey, signDeviceProof } from '../devices/device-key.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { PeopleContext } from './people-context.ts';

@@ -14,6 +14,7 @@ import { TIME_MAX } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { base64Of, bytesOfBase64, latin1Of } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
 import { SCRYPT_EFFORT } from '../../peer/keys/join-code.ts';
@@ -95,7 +96,7 @@ export async function sealRecoveryFile(
   const salt = secureRandomBytes(SALT_BYTES);
   const sealed = sealWithKey(await deriveKey(words, salt), encodeUtf8(JSON.stringify(content)));
   const body = concatBytes(Uint8Array.of(VERSION), salt, sealed);
-  const base64 = btoa(latin1Of(concatBytes(body, sha256(body).subarray(0, CHECKSUM_BYTES))));
+  const base64 = base64Of(concatBytes(body, sha256(body).subarray(0, CHECKSUM_BYTES)));
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [heading, '', `-----BEGIN ${LABEL}-----`, ...lines, `-----END ${LABEL}-----`, ''].join(
     '\n',
@@ -111,7 +112,7 @@ export function readRecoveryFile(file: Uint8Array): Result<Uint8Array, RecoveryP
   const [block = ''] = rest.split(END, 1);
   const base64 = block.replaceAll(/[^A-Za-z\d+/]/g, '');
   if (base64.length % 4 === 1) return err({ kind: 'damaged' });
-  const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  const bytes = bytesOfBase64(base64);
   const body = bytes.subarray(0, -CHECKSUM_BYTES);
   const hasValidChecksum = bytesEqual(
     sha256(body).subarray(0, CHECKSUM_BYTES),
@@ -135,13 +136,4 @@ export async function openRecoveryFile(
   if (plain === null) return err({ kind: 'wrong-words' });
   const content = decodeNote(contentSchema, plain);
   return content === null ? err({ kind: 'damaged' }) : ok(content);
-}
-
-/** Converts in chunks, since the number of a call's arguments is limited. */
-function latin1Of(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 8192) {
-    text += String.fromCharCode(...bytes.subarray(at, at + 8192));
-  }
-  return text;
 }

@@ -1,6 +1,7 @@
 /** Helpers shared by all file views: file name, thumbnail and frame size. */
 import { type CSSProperties, useMemo } from 'react';
 import type { Attachment } from '../../../shared/files/attachment.ts';
+import { base64Of } from '../../../shared/util/base64.ts';
 
 /** Maximum size of an inline picture or video, CSS pixels. */
 const WIDTH_MAX = 400;
@@ -26,7 +27,7 @@ export function mediaFrameStyle({
 
 /** Data URL for the thumbnail embedded in a record. */
 export function thumbnailDataUrl(thumbnail: Uint8Array): string {
-  return `data:image/webp;base64,${btoa(String.fromCharCode(...thumbnail))}`;
+  return `data:image/webp;base64,${base64Of(thumbnail)}`;
 }
 
 /** Data URL for a message's reduced picture; null if it has none. */

@@ -3,6 +3,7 @@ import { type ComponentProps, useMemo } from 'react';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
+import { base64Of } from '../../../shared/util/base64.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -38,6 +39,5 @@ export function ProfileAvatar(props: {
 
 /** The app's content security policy allows no blob URL for a picture. */
 function dataUrlOf(picture: Uint8Array): string {
-  const binary = Array.from(picture, (byte) => String.fromCharCode(byte)).join('');
-  return `data:${pictureTypeOf(picture) ?? ''};base64,${btoa(binary)}`;
+  return `data:${pictureTypeOf(picture) ?? ''};base64,${base64Of(picture)}`;
 }

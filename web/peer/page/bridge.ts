@@ -2,7 +2,7 @@
  * The browser's implementation of the bridge that the preload script provides in the app. Requests that need the DOM are handled in
  * the page; all others go to the worker.
  */
-import { base64UrlOf, bytesOfHex } from '../../../main/util/bytes.ts';
+import { bytesOfHex } from '../../../main/util/bytes.ts';
 import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { trackJoined } from '../../../renderer/store/site-storage.ts';
 import { whenRewound } from '../../../renderer/ui/touch/back-stack.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
+import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { BackupCall, PageBackup, WantedFile } from '../messages.ts';
 import type { WorkerPort } from './deferred-requests.ts';

@@ -1,11 +1,11 @@
 /** The page's notifications: the permission, the push subscription with its VAPID key, and showing one while the page is open. */
 import { create } from 'zustand';
-import { base64UrlOf, bytesOfBase64Url } from '../../../main/util/bytes.ts';
 import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { syncHistory } from '../../../renderer/ui/touch/back-stack.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { classifyPushEndpoint } from '../../../shared/push/services.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import {
   groupFragment,
   type NotificationMessage,
@@ -68,7 +68,7 @@ async function subscribe(before: KeyState): Promise<PushTarget | null> {
   const oldKey = new Uint8Array(old?.options.applicationServerKey ?? new ArrayBuffer(0));
   const reusable = base64UrlOf(oldKey) === vapid.publicKey ? old : null;
   if (reusable === null) await old?.unsubscribe();
-  const applicationServerKey = Uint8Array.from(bytesOfBase64Url(vapid.publicKey));
+  const applicationServerKey = bytesOfBase64Url(vapid.publicKey);
   const subscription =
     reusable ?? (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }));
   if (new URL(subscription.endpoint).hostname.endsWith('.invalid')) {

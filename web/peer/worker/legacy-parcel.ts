@@ -3,7 +3,7 @@
  * its memberships into the Home Screen icon's URL as a *parcel* of gzipped JSON.
  */
 import * as v from 'valibot';
-import { bytesOfBase64Url } from '../../../main/util/bytes.ts';
+import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { writeDetached } from '../../../main/peer/data-folder/detached-file.ts';
 import type { OfferedParcel } from '../messages.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
@@ -70,7 +70,7 @@ export async function unpackParcel(text: string): Promise<v.InferOutput<typeof P
     },
   });
   try {
-    const packed = new Blob([Uint8Array.from(bytesOfBase64Url(text))]).stream();
+    const packed = new Blob([bytesOfBase64Url(text)]).stream();
     const unpacked = packed.pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit);
     const json: unknown = JSON.parse(await new Response(unpacked).text(), (_, value: unknown) =>
       v.is(BYTES, value) ? bytesOfBase64Url(value.bytes) : value,

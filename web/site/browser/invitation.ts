@@ -11,6 +11,7 @@ import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
 import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 
 export function showInvitation(isOnPhone: boolean): void {
@@ -55,15 +56,10 @@ export function hasExpired(
   { encodedInvite }: Pick<InviteLinkFields, 'encodedInvite'>,
   now: number,
 ): boolean {
-  const reader = new ByteReader(bytesOf(encodedInvite));
+  const reader = new ByteReader(bytesOfBase64Url(encodedInvite));
   reader.key();
   const until = reader.u53();
   return until !== 0 && until < now;
-}
-
-function bytesOf(base64Url: string): Uint8Array {
-  const bytes = atob(base64Url.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0));
 }
 
 /** Replaces this page in the history, since going back to it would only lead here again. */
@@ -116,7 +112,9 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 
 /** Shows the group's avatar as the app's group list will. */
 function showGroupAvatar({ groupId, groupName }: InviteLinkFields): void {
-  const id = Array.from(bytesOf(groupId), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const id = Array.from(bytesOfBase64Url(groupId), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('');
   const face = find('#face');
   face.textContent = initialsOf(sanitizeLine(groupName), 2);
   face.style.setProperty('--face', `var(--face-${preferredColourOf(id)})`);

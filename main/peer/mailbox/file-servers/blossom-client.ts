@@ -10,6 +10,7 @@ import {
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
+import { base64Of } from '../../../../shared/util/base64.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
@@ -304,7 +305,7 @@ export class BlossomClient {
       };
       const json = JSON.stringify(signEvent(fields, signer));
       // Servers differ in whether they accept base64 or base64url. With the JSON padded to a multiple of three bytes, the two agree.
-      const token = btoa(json.padEnd(Math.ceil(json.length / 3) * 3));
+      const token = base64Of(encodeUtf8(json.padEnd(Math.ceil(json.length / 3) * 3)));
       const headers = { ...request.headers, Authorization: `Nostr ${token}` };
       return this.#request(server, verb === 'upload' ? verb : hash, { ...request, headers });
     };

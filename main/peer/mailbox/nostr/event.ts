@@ -3,7 +3,8 @@ import { crypto } from '#platform/crypto';
 import { LETTER_EXPIRY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { secondsOf } from '../../../../shared/mailbox/time-ranges.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { base64Of, bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { base64Of, bytesOfBase64 } from '../../../../shared/util/base64.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
 import {
   EVENT_BYTES_MAX,
@@ -160,10 +161,8 @@ export function isAuthentic(event: NostrEvent): boolean {
 /** Null if the content is not base64, or too long. */
 export function relayEventOf(event: NostrEvent): RelayEvent | null {
   if (!BASE64.test(event.content)) return null;
-  const latin1 = atob(event.content);
-  if (latin1.length > EVENT_BYTES_MAX) return null;
-  const content = new Uint8Array(latin1.length);
-  for (let i = 0; i < content.length; i++) content[i] = latin1.charCodeAt(i);
+  const content = bytesOfBase64(event.content);
+  if (content.length > EVENT_BYTES_MAX) return null;
   return {
     id: event.id,
     author: event.pubkey,
