@@ -78,8 +78,10 @@ test('a departure lasts until the member announces a name again', () => {
   state.applyFinal(saying(1, 1, DEPARTURE, ''));
   state.applyFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);
+  expect(state.departureOf(ada)).toBe(saying(1, 1, DEPARTURE, '').id);
   state.applyFinal(saying(3, 1, MEMBER_NAME, 'Ada'));
   expect([...state.departed]).toEqual([]);
+  expect(state.departureOf(ada)).toBeNull();
 });
 
 test("a member's features are the ones that member last announced, even while pending", () => {

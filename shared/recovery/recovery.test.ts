@@ -13,8 +13,10 @@ const followed = {
   askedAt: null,
 };
 const conflicting = (differs) => ({ ...HEALTHY, conflict: { seq: 90, by: ['ben'], differs } });
-const avoided = (state, commit = 50, isMember = () => true) =>
-  ['ben', 'cleo'].filter((key) => avoids(state, key, { commit, isMember, now: NOW }));
+const avoided = (state, commit = 50, removed = []) => {
+  const roster = { excluded: new Set(removed), departureOf: () => null };
+  return ['ben', 'cleo'].filter((key) => avoids(state, key, { commit, now: NOW, roster }));
+};
 
 test('an admin who chooses their order does not fetch her own again', () => {
   const state = reduce(conflicting(false), cut);
@@ -22,7 +24,7 @@ test('an admin who chooses their order does not fetch her own again', () => {
 });
 
 test('she keeps away from nobody once the members with that order are gone', () => {
-  expect(avoided(reduce(conflicting(false), cut), 50, (key) => key !== 'ben')).toEqual([]);
+  expect(avoided(reduce(conflicting(false), cut), 50, ['ben'])).toEqual([]);
 });
 
 test("a repair towards the quorum's order fetches from anybody, until a cut gets no further", () => {

@@ -48,8 +48,8 @@ export interface Conflict {
   readonly differs: boolean;
   /** Those of `by` that have since shown that they go on. */
   readonly rivals?: readonly PeerKey[];
-  /** One of `by` had left the group before, so it is an old copy that runs on. */
-  readonly hasReturner?: true;
+  /** The departure records that devices of `by` have outlived, as old copies. By id, since a cut takes a record's seq. */
+  readonly departures?: Readonly<Record<PeerKey, MessageId>>;
 }
 
 /** The user has asked for the group's order. */
@@ -59,7 +59,7 @@ export interface Repair {
   readonly cuts: number;
   readonly after: Seq;
   /** Set if other devices would bring back what was cut: they have done so before, or no quorum has stopped them. */
-  readonly wanted?: Pick<Conflict, 'by' | 'hasReturner' | 'seq'>;
+  readonly wanted?: Pick<Conflict, 'by' | 'departures' | 'seq'>;
   /** The ids of the last forks that this peer has left since. */
   readonly left?: readonly string[];
 }
@@ -124,6 +124,8 @@ export type RecoveryEvent =
 interface Contradiction {
   readonly kind: 'contradicted';
   readonly by: PeerKey;
+  /** The record by which the device has left, according to this log. */
+  readonly departure: MessageId | null;
   readonly seq: Seq;
   /** `signer`: a present or former voter (M3). `decisive`: the quorum is known to be on its side. */
   readonly weight: 'member' | 'signer' | 'decisive';
@@ -259,7 +261,7 @@ function without(keys: readonly PeerKey[], key: PeerKey): readonly PeerKey[] {
 }
 
 function onContradicted(state: Recovery, event: Contradiction): Recovery {
-  const { now, status, weight } = event;
+  const { departure, now, status, weight } = event;
   const { conflict } = state;
   // Its numbers mean other entries.
   const doubt =
@@ -281,12 +283,8 @@ function onContradicted(state: Recovery, event: Contradiction): Recovery {
   const isKnown =
     conflict?.seq === seq && conflict.differs === differs && conflict.by.includes(event.by);
   if (isKnown && doubt === state.doubt) return state;
-  const hasReturner = status.members.some(({ departed, key }) => key === event.by && departed);
-  return {
-    ...state,
-    doubt,
-    conflict: { ...conflict, seq, by, differs, ...(hasReturner && { hasReturner }) },
-  };
+  const outlived = departure && { departures: { ...conflict?.departures, [event.by]: departure } };
+  return { ...state, doubt, conflict: { ...conflict, seq, by, differs, ...outlived } };
 }
 
 function onAgreed(state: Recovery, { by, isSigned, seq }: Agreement): Recovery {
@@ -372,15 +370,24 @@ export function isRepairing(state: Recovery, commit: Seq, now: number): boolean 
   return commit <= (runningRepairOf(state, now)?.after ?? -1);
 }
 
-/** Whether a repair keeps away from a device: until it has the order that it was asked for, and while a member can give that. */
+/** Who has gone, by this log. It doesn't ask who is admitted: a cut log may lack a member's admission. */
+export interface FormerMembers {
+  readonly excluded: Pick<ReadonlySet<PeerKey>, 'has'>;
+  readonly departureOf: (key: PeerKey) => MessageId | null;
+}
+
+/** Whether a repair keeps away from a device: until it has the order that it was asked for, or each source is removed or has left since. */
 export function avoids(
   state: Recovery,
   key: PeerKey,
-  { commit, isMember, now }: { commit: Seq; now: number; isMember: (key: PeerKey) => boolean },
+  { commit, now, roster }: { commit: Seq; now: number; roster: FormerMembers },
 ): boolean {
   const wanted = runningRepairOf(state, now)?.wanted;
   if (wanted === undefined || commit >= wanted.seq) return false;
-  return !wanted.by.includes(key) && (wanted.hasReturner ?? wanted.by.some(isMember));
+  const remains = (source: PeerKey): boolean =>
+    !roster.excluded.has(source) &&
+    [null, wanted.departures?.[source]].includes(roster.departureOf(source));
+  return !wanted.by.includes(key) && wanted.by.some(remains);
 }
 
 /**

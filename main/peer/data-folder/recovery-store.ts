@@ -1,10 +1,10 @@
 /** Keeps the value of shared/recovery/recovery.ts in the log's database, where it is written in order with the log. */
 import { files } from '#platform/files';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import type { Roster } from '../../../shared/record/roster/roster.ts';
 import {
   avoids,
   DOUBT_KINDS,
+  type FormerMembers,
   HEALTHY,
   type Recovery,
   type RecoveryEvent,
@@ -56,11 +56,8 @@ export class RecoveryStore {
   }
 
   /** See {@link avoids}. */
-  avoids(key: PeerKey, commit: Seq, roster: Pick<Roster, 'excluded' | 'departed'>): boolean {
-    // A cut log may lack a member's admission.
-    const isMember = (other: PeerKey): boolean =>
-      !roster.excluded.has(other) && !roster.departed.has(other);
-    return avoids(this.#current, key, { commit, isMember, now: wallNow() });
+  avoids(key: PeerKey, commit: Seq, roster: FormerMembers): boolean {
+    return avoids(this.#current, key, { commit, now: wallNow(), roster });
   }
 
   /** The new value is on the disk before anything that is written later. */

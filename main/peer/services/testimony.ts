@@ -134,14 +134,14 @@ export class Testimony {
   }
 
   #trackContradiction(by: PeerKey, seq: Seq, isDecisive: boolean): void {
-    const { directories, recovery, status } = this.#deps;
+    const { directories, group, recovery, status } = this.#deps;
     const weight = isDecisive
       ? 'decisive'
       : isSigner(directories.trust(), by)
         ? 'signer'
         : 'member';
     const seen = { by, seq, weight, status: status.current(), now: wallNow() } as const;
-    recovery.dispatch({ kind: 'contradicted', ...seen });
+    recovery.dispatch({ kind: 'contradicted', ...seen, departure: group.roster.departureOf(by) });
   }
 
   /** A device's final log ends at `seq` with this log's hash. `isOwnWord`: no forwarded checkpoint shows that. */

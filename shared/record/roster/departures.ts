@@ -1,5 +1,5 @@
 /** Which devices have left the group. A device leaves by a departure record, and returns by a later name record. */
-import type { PeerKey } from '../../model.ts';
+import type { MessageId, PeerKey } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
 import { payloadOf, type SignatureCheck } from '../payload.ts';
 import { DEPARTURE, MEMBER_NAME } from '../record-types.ts';
@@ -7,6 +7,8 @@ import { recordTypeOf } from '../record.ts';
 
 export class Departures {
   readonly keys = new Set<PeerKey>();
+  /** The newest departure record of each of `keys`. */
+  readonly records = new Map<PeerKey, MessageId>();
   readonly #hasValidSignature: SignatureCheck;
 
   constructor(hasValidSignature: SignatureCheck) {
@@ -19,8 +21,13 @@ export class Departures {
     const isReturn = recordTypeOf(body) === MEMBER_NAME && this.keys.has(author);
     if (!isReturn && recordTypeOf(body) !== DEPARTURE) return null;
     if (payloadOf(body).kind === 'opaque' || !this.#hasValidSignature(message)) return null;
-    if (isReturn) this.keys.delete(author);
-    else this.keys.add(author);
-    return isReturn ? 'returned' : 'left';
+    if (isReturn) {
+      this.keys.delete(author);
+      this.records.delete(author);
+      return 'returned';
+    }
+    this.keys.add(author);
+    this.records.set(author, message.id);
+    return 'left';
   }
 }

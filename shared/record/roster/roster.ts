@@ -381,6 +381,11 @@ export class Roster {
     return this.#departures.current.keys;
   }
 
+  /** The record by which a device has left; null unless it is {@link departed}. */
+  departureOf(key: PeerKey): MessageId | null {
+    return this.#departures.current.records.get(key) ?? null;
+  }
+
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
   readonly personOf = (key: DeviceOrPersonKey): PersonKey => this.#current.personOf(key);
 

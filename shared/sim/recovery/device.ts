@@ -186,10 +186,13 @@ export class Device {
 
   avoids(key: PeerKey): boolean {
     const { log, recovery } = this.disk;
-    const isMember = (other: PeerKey): boolean =>
-      !this.roster.removed.has(other) && !this.roster.departed.has(other);
-    return avoids(recovery, key, { commit: log.length, isMember, now: this.#world.now });
+    const roster = { excluded: this.roster.removed, departureOf: this.departureOf };
+    return avoids(recovery, key, { commit: log.length, now: this.#world.now, roster });
   }
+
+  readonly departureOf = (key: PeerKey): ModelRecord['id'] | null =>
+    this.records.findLast(({ author, content }) => author === key && content.kind === 'departure')
+      ?.id ?? null;
 
   save(change: Partial<Disk>): void {
     this.disk = Object.assign({ ...this.disk }, change);

@@ -101,7 +101,8 @@ function readOtherHistory(reader: Device, letter: Letter, world: World): void {
   const seq = Math.min(log.length, disk.log.length);
   const status = reader.status();
   world.log(`  ${reader.key} and the letter of ${sender.key} differ at ${seq}`);
-  reader.dispatch({ kind: 'contradicted', by: sender.key, seq, weight, status, now });
+  const departure = reader.departureOf(sender.key);
+  reader.dispatch({ kind: 'contradicted', by: sender.key, departure, seq, weight, status, now });
   reader.dispatch({ kind: 'heard', by: sender.key, hasYielded: false });
 }
 
@@ -178,7 +179,8 @@ export function connect(a: Device, b: Device, world: World): void {
       onChange();
       const weight = one.isSigner(other.key) ? 'signer' : 'member';
       log(`  ${one.key} and ${other.key} differ at ${seq}`);
-      one.dispatch({ kind: 'contradicted', by: other.key, seq, weight, status: one.status(), now });
+      const seen = { by: other.key, seq, weight, status: one.status(), now } as const;
+      one.dispatch({ kind: 'contradicted', ...seen, departure: one.departureOf(other.key) });
     }
   }
 }
