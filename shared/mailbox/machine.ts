@@ -614,7 +614,7 @@ export class MailMachine {
 
   /** See {@link PostingNeeds.strangers}. */
   strangers(group: MailGroup, wall: number): readonly PeerKey[] {
-    return new PostingNeeds(this.#state, group, wall).strangers;
+    return PostingNeeds.strangers(this.#state, group, wall);
   }
 
   /** Call it when a relay has stored an introduction of this peer that the device can read. */

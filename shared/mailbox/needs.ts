@@ -326,14 +326,14 @@ export class PostingNeeds {
    * The devices to which this peer must introduce itself, the one heard last first. That is so if the user has written something that
    * would reach nobody: all others are absent, and none is known to have this peer's mail keys.
    */
-  get strangers(): readonly PeerKey[] {
-    const { absent, devices } = this.#group;
-    const hasWritten = this.#state.own.some(
+  static strangers(state: MailState, group: MailGroup, wall: number): readonly PeerKey[] {
+    const hasWritten = state.own.some(
       ({ deliveredTo, isContent }) => isContent && deliveredTo.length === 0,
     );
-    const isKnown = absent.length < devices.length - 1 || this.#absent.some((one) => one.knowsSelf);
-    if (!hasWritten || isKnown) return [];
-    const active = this.#absent
+    if (!hasWritten || group.absent.length < group.devices.length - 1) return [];
+    const absent = new PostingNeeds(state, group, wall).#absent;
+    if (absent.some(({ knowsSelf }) => knowsSelf)) return [];
+    const active = absent
       .filter(({ wasActiveLately }) => wasActiveLately)
       .toSorted((a, b) => b.progress.heardAt - a.progress.heardAt);
     return [...new Set(active.map(({ device }) => device.member.key))];

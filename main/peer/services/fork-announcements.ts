@@ -34,6 +34,11 @@ export class ForkAnnouncements {
   /** The group id with which each member was last heard, unless it has been connected since. */
   readonly #forkIds = new Map<PeerKey, Uint8Array>();
   #heardAt = 0;
+  readonly #judge = {
+    ...FORK_ORDER,
+    isMember: (key: PeerKey): boolean => this.#deps.group.roster.isCurrentMember(key),
+    isRemoved: (key: PeerKey): boolean => this.#deps.group.roster.excluded.has(key),
+  };
 
   constructor(deps: ForkAnnouncementsDeps) {
     this.#deps = deps;
@@ -91,13 +96,9 @@ export class ForkAnnouncements {
     if (!isByFormerMember && !knownGroup.forkEvidence.isByMember(by, evidence)) return null;
     const earlier = this.#claims.get(by);
     if (earlier !== undefined && bytesEqual(fork.id, earlier.fork.id)) return earlier;
-    const judge = {
-      ...FORK_ORDER,
-      isMember: (key: PeerKey): boolean => roster.isCurrentMember(key),
-      isRemoved: (key: PeerKey): boolean => roster.excluded.has(key),
-    };
     const followers = new Set(follower === null ? [] : [follower]);
-    if (earlier !== undefined && !replaces({ by, followers, fork }, earlier, judge)) return null;
+    if (earlier !== undefined && !replaces({ by, followers, fork }, earlier, this.#judge))
+      return null;
     const sharedTo = lastSharedSeq(lineageOf(knownGroup), lineageOf(fork));
     const since = monotonicNow();
     const claim: Claim = {
@@ -134,14 +135,12 @@ export class ForkAnnouncements {
       self,
       own: knownGroup?.roots.fork ? { fork: knownGroup, by: knownGroup.roots.fork.by } : null,
       successor: successor !== null && roster.isAuthorised(successor) ? successor : null,
-      ...FORK_ORDER,
+      ...this.#judge,
       lastSharedSeq: (a, b) => lastSharedSeq(lineageOf(a), lineageOf(b)),
-      isMember: (key) => roster.isCurrentMember(key),
       isAdmin: (key) => roster.mayChooseServers(key),
       // With typed ids only the id ranks a fork.
       wasAdminAt: (key, seq) => !hasTypedIds && roster.wasAdminAt(key, seq),
       isDismissed: (key) => roster.isDismissed(key),
-      isRemoved: (key) => roster.excluded.has(key),
     });
   }
 
