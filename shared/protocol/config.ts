@@ -41,7 +41,7 @@ export interface ProtocolConfig {
   readonly yieldMaxMs: number;
   /** Time without a loss of leadership after which the delay resets to `yieldMs`. */
   readonly yieldResetMs: number;
-  /** The longest delay of a peer whose connection keeps breaking, and how long after it a calm line forgets them, milliseconds (E26). */
+  /** The longest delay of a peer whose connection keeps breaking, and how long after it a calm uplink forgets them, milliseconds (E26). */
   readonly dampingMaxMs: number;
   /**
    * A peer counts as a new voter for this long after it first becomes a voter, milliseconds: time for the members to

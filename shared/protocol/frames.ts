@@ -77,11 +77,11 @@ export interface Testimony {
   readonly silenceMs: number | null;
   /** How often the sender writes to its deputies while it leads, whatever interval it announces, milliseconds. */
   readonly deputyIntervalMs: number;
-  readonly line: LineReport;
+  readonly links: LinkReport;
 }
 
 /** The state of the sender's links (election/links.ts). Times are in milliseconds. */
-export interface LineReport {
+export interface LinkReport {
   /** The sender writes its next heartbeat to the recipient within this time, whatever interval it announces. */
   readonly writesWithinMs: number;
   /** How long the recipient's next byte is overdue by that measure. */

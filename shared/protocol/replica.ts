@@ -29,7 +29,7 @@ import {
   onSynchronisingEntries,
   prepare,
 } from './election/election.ts';
-import { hearsOfEstablished, trackPause, watchOwnLine, yields } from './election/flap-damping.ts';
+import { hearsOfEstablished, trackPause, watchUplink, yields } from './election/flap-damping.ts';
 import { isGroupIdle } from './election/heartbeat-rate.ts';
 import { announceBurst, leaderOf, onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import { isGroupActivity, trackGroupActivity } from './election/idle.ts';
@@ -462,7 +462,7 @@ function affectsRole(input: Input): boolean {
 /** Re-evaluates whether this peer still leads or follows, and whether it should campaign. */
 function reevaluateRole(s: ReplicaState): void {
   if (s.hasDiverged) return;
-  watchOwnLine(s);
+  watchUplink(s);
   const { role } = s;
   switch (role.kind) {
     case 'following': {
@@ -604,7 +604,7 @@ function wakeAt(s: ReplicaState): number {
   const canTickSlowly = isGroupIdle(s) && attempt === null && role.kind !== 'leaderless';
   const soon = now + config.heartbeatMs / 4;
   // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
-  // A peer that watches its own line must not sleep through a stall (E26).
+  // A peer that watches its own uplink must not sleep through a stall (E26).
   const idleTickAt =
     s.tickedAt + (recentBreaks(s) > 0 ? config.heartbeatMs : quietIntervalMs(config));
   const activeTickAt = isLargeGroup(s) ? s.tickedAt + config.heartbeatMs : soon;

@@ -210,7 +210,7 @@ const GENERATORS: {
       about: f.random.pick(f.knowledge.ids),
       silenceMs: f.random.pick([null, 0, 1e9]),
       deputyIntervalMs: f.random.pick([0, 250, 1e9]),
-      line: {
+      links: {
         writesWithinMs: f.random.pick([0, 250, 65_535]),
         lateMs: f.random.pick([0, 65_535]),
         missedMs: f.random.pick([0, 65_535]),

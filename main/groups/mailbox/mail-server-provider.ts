@@ -67,7 +67,7 @@ export class MailServerProvider implements MailboxOptions {
   /** `relays` are the group's, which may hold the server's pass. */
   async probeFileServer(url: string, relays: readonly string[] = []): Promise<ServerProbe> {
     const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
-    return probeFileServer(url, this.fileServers.allowed, relays, { line: this.#pool?.line });
+    return probeFileServer(url, this.fileServers.allowed, relays, { uplink: this.#pool?.uplink });
   }
 
   findFileServers(): Promise<readonly string[]> {

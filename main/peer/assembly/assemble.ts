@@ -62,7 +62,7 @@ import { ReadReceipts } from '../services/read-receipts.ts';
 import { RecentMessagesExchange } from '../services/recent-exchange.ts';
 import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
-import { Testimony } from '../services/testimony.ts';
+import { LogEvidence } from '../services/log-evidence.ts';
 import { VoidErasures } from '../services/void-erasures.ts';
 import { StorageReceipts } from '../services/storage-receipts.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
@@ -235,7 +235,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     forkAnnouncements: new ForkAnnouncements(groupParts),
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
-    testimony: new Testimony(groupParts),
+    logEvidence: new LogEvidence(groupParts),
     voidErasures: new VoidErasures({ ...groupParts, files }),
     storageReceipts: new StorageReceipts({ ...groupParts, debts, departureProof }),
   };

@@ -123,14 +123,14 @@ function onProtocolFrame(
 
 /** Acts on a heartbeat that shows the sender's final log to be a part of this one. The core acts on those that contradict it. */
 function compareHistories(
-  { history, readReceipts, runner, testimony }: IncomingDeps,
+  { history, readReceipts, runner, logEvidence }: IncomingDeps,
   from: PeerId,
   key: PeerKey,
   { commitHash, commitIndex }: Heartbeat,
 ): void {
   const own = history.recentHashAt(commitIndex);
   if (commitIndex > runner.commitIndex || !bytesEqual(own ?? commitHash, commitHash)) return;
-  if (own !== undefined) testimony.onAgreement(key, commitIndex, true);
+  if (own !== undefined) logEvidence.onAgreement(key, commitIndex, true);
   readReceipts.onSameHistory(from);
 }
 
@@ -169,14 +169,14 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { forkAnnouncements, ownExclusion, refusalHandler, stance, testimony }: IncomingDeps,
+  { forkAnnouncements, ownExclusion, refusalHandler, stance, logEvidence }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
   const { by, code, evidence, isVerifiedMember, key } = refused;
   const isRolledBack = code === 'ROLLED_BACK' && by === 'them' && isVerifiedMember;
   if (isRolledBack && stance.keepsIdAfter(refused)) return;
   if (code === 'DIVERGED' && by === 'them' && isVerifiedMember && key !== null)
-    testimony.onRefusedAsDiverged(key);
+    logEvidence.onRefusedAsDiverged(key);
   if (evidence !== undefined && code === 'GONE_ON')
     forkAnnouncements.receive(evidence, isVerifiedMember ? key : null);
   else if (evidence === undefined || code !== 'REMOVED' || !ownExclusion.applyEvidence(evidence)) {

@@ -202,7 +202,7 @@ export class RecordApplier {
           lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged':
-        this.#deps.testimony.onDiverged(event);
+        this.#deps.logEvidence.onDiverged(event);
         return;
       case 'left':
         shutdown.onLeft();

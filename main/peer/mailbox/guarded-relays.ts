@@ -11,7 +11,7 @@ export function guardedRelays(pool: Relays, guard: Guard): Relays {
     return value;
   };
   return {
-    line: pool.line,
+    uplink: pool.uplink,
     subscribe: (filter, listener) =>
       pool.subscribe(filter, {
         unread: (relay, key) =>

@@ -16,7 +16,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromBearerInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
-import { SharedLine } from '../network/shared-line.ts';
+import { Uplink } from '../network/uplink.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
@@ -70,7 +70,7 @@ async function adaAndEve() {
       return { id: randomUUID(), storedAt: RELAYS };
     },
     lacks: () => Promise.resolve(null),
-    line: new SharedLine(),
+    uplink: new Uplink(),
     tokensOf: () => 10,
     retrySoon: () => undefined,
     statusOf: (url) => ({ url, state: 'ok' }),

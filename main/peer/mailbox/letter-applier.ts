@@ -40,7 +40,7 @@ export interface LetterApplierDeps extends Pick<
   | 'detachedMessages'
   | 'directories'
   | 'recovery'
-  | 'testimony'
+  | 'logEvidence'
   | 'forkAnnouncements'
   | 'group'
   | 'network'
@@ -249,16 +249,16 @@ export class LetterApplier {
 
   /** Only what a signer says of its own log shows which history goes on. A forwarded checkpoint may be of one that it has lost. */
   #trackOwnWord({ receipt, sender, sentAt }: Letter, comparisons: readonly Comparison[]): void {
-    const { testimony } = this.#deps;
+    const { logEvidence } = this.#deps;
     const own = comparisons.filter(
       ({ checkpoint: { by, seq } }) => by === sender.key && seq <= receipt.commit,
     );
     const agrees = ({ checkpoint, kind }: Comparison): boolean =>
       kind === 'agrees' && checkpoint.seq === receipt.commit;
-    if (own.some(agrees)) return testimony.onAgreement(sender.key, receipt.commit, true);
-    if (comparisons.some(agrees)) testimony.onAgreement(sender.key, receipt.commit, false);
+    if (own.some(agrees)) return logEvidence.onAgreement(sender.key, receipt.commit, true);
+    if (comparisons.some(agrees)) logEvidence.onAgreement(sender.key, receipt.commit, false);
     for (const comparison of own)
-      if (comparison.kind === 'conflict') testimony.onConflict(sender.key, comparison.at, sentAt);
+      if (comparison.kind === 'conflict') logEvidence.onConflict(sender.key, comparison.at, sentAt);
   }
 
   /** Skips a gap that is too long for a refill, and the segments that continue from it: this peer stops asking for them by mail. */

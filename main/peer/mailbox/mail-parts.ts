@@ -136,7 +136,7 @@ export function assembleMail(
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
-      if (isNewest) deps.testimony.onLetter(letter);
+      if (isNewest) deps.logEvidence.onLetter(letter);
       if (isNewest) deps.forkAnnouncements.trackForkOf(letter.sender.key, letter.groupId);
       if (isNewest) deps.storageReceipts.onLetter(letter);
     },

@@ -142,9 +142,9 @@ export class Mailbox implements StatusExtension {
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const { allowed = [], dial } = this.#deps.mailboxOptions?.fileServers ?? {};
-    const line = (await this.#deps.mailboxOptions?.relays())?.line;
+    const uplink = (await this.#deps.mailboxOptions?.relays())?.uplink;
     return Promise.all(
-      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, { dial, line })),
+      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, { dial, uplink })),
     );
   }
 

@@ -4,7 +4,7 @@
  */
 import type { TimeRange } from '../../../shared/mailbox/time-ranges.ts';
 import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
-import type { SharedLine } from './shared-line.ts';
+import type { Uplink } from './uplink.ts';
 
 /** The largest content of one event, bytes. */
 export const EVENT_BYTES_MAX = 32 * 1024;
@@ -91,8 +91,8 @@ export interface PostResult {
 }
 
 export interface Relays {
-  /** An app has one pool, so transfers to file servers share the line through it. */
-  readonly line: SharedLine;
+  /** An app has one pool, so transfers to file servers share the uplink through it. */
+  readonly uplink: Uplink;
   readonly subscribe: (filter: RelayFilter, listener: RelayListener) => RelaySubscription;
   /**
    * Sends one event to two of the relays, in rotation, or to one if only one is usable. A relay that refuses or drops it is
@@ -107,7 +107,7 @@ export interface Relays {
    */
   readonly tokensOf: (relay: string) => number;
   readonly statusOf: (relay: string) => RelayStatus;
-  /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s on a fast line. */
+  /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s on a fast uplink. */
   readonly probe: (relay: string) => Promise<ServerProbe>;
   /** The network may have changed: replaces dead sockets, and dials unreachable relays now. */
   readonly recheck: () => void;

@@ -16,16 +16,16 @@ export class ServerTiming {
   measuredMs: number | null = null;
   /** When the last data of any download arrived. */
   heardAt = -Infinity;
-  readonly #lineMs: () => number;
+  readonly #uplinkMs: () => number;
   #grown = { ms: 0, until: 0 };
 
-  /** `lineMs` is the round trip of this device's own line, which no server can beat. */
-  constructor(lineMs: () => number) {
-    this.#lineMs = lineMs;
+  /** `uplinkMs` is the round trip of this device's own uplink, which no server can beat. */
+  constructor(uplinkMs: () => number) {
+    this.#uplinkMs = uplinkMs;
   }
 
   get roundTripMs(): number {
-    return Math.max(this.measuredMs ?? 0, this.#lineMs());
+    return Math.max(this.measuredMs ?? 0, this.#uplinkMs());
   }
 
   /** How long the server may be silent, judged by its answers alone. */
@@ -33,7 +33,7 @@ export class ServerTiming {
     return Math.max(SILENCE_MS_MIN, ROUND_TRIPS_OF_SILENCE * this.roundTripMs);
   }
 
-  /** As {@link silenceMs}, but longer after a timeout, since the line may be slower than any answer has shown. */
+  /** As {@link silenceMs}, but longer after a timeout, since the uplink may be slower than any answer has shown. */
   get grownSilenceMs(): number {
     return Math.max(this.silenceMs, monotonicNow() < this.#grown.until ? this.#grown.ms : 0);
   }

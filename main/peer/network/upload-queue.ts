@@ -1,16 +1,16 @@
 /**
  * Gives the uplink to one upload at a time, or to as many as it has been seen to carry in two seconds. Letters don't pass through it.
  *
- * An upload shows no progress: `fetch` reports none, and socket buffers hide it in Node. So only a second server can tell a slow line from
- * a slow server. Once the oldest upload is overdue, one to another server may overtake it. If that is slow too, the line is the cause:
+ * An upload shows no progress: `fetch` reports none, and socket buffers hide it in Node. So only a second server can tell a slow uplink from
+ * a slow server. Once the oldest upload is overdue, one to another server may overtake it. If that is slow too, the uplink is the cause:
  * the younger one is preempted, and waits again.
  */
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 
 const WINDOW_MS = 2_000;
-/** The upper bound limits the competition after a fast line has turned slow. */
+/** The upper bound limits the competition after a fast uplink has turned slow. */
 const WINDOW_BYTES = { min: 64_000, max: 2_200_000 };
-/** How long an upload runs beside an older one, and how long that runs alone on an unmeasured line. */
+/** How long an upload runs beside an older one, and how long that runs alone on an unmeasured uplink. */
 const TRIAL_MS = 15_000;
 
 export interface Upload<Result> {
@@ -27,7 +27,7 @@ export interface Upload<Result> {
 export interface UploadTurn {
   /** Aborts on a preemption. */
   readonly signal: AbortSignal;
-  /** Reports whether the server seems to be down. Its upload then leaves the line to another. */
+  /** Reports whether the server seems to be down. Its upload then leaves the uplink to another. */
   readonly setSilent: (isSilent: boolean) => void;
 }
 
@@ -87,7 +87,7 @@ export class UploadQueue {
       signal.removeEventListener('abort', start);
       this.#waiting.delete(entry);
       this.#running.delete(entry);
-      // Deferred, so that the same blob's next part can queue before a second copy takes the line.
+      // Deferred, so that the same blob's next part can queue before a second copy takes the uplink.
       if (this.#waiting.size + this.#running.size > 0) this.#alarm.within(0);
       else this.#alarm.clear();
     }

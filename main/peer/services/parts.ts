@@ -13,7 +13,7 @@ import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
 import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
-import type { Testimony } from './testimony.ts';
+import type { LogEvidence } from './log-evidence.ts';
 import type { VoidErasures } from './void-erasures.ts';
 import type { StorageReceipts } from './storage-receipts.ts';
 
@@ -32,7 +32,7 @@ export interface ServiceParts extends GroupParts {
   readonly recentExchange: RecentMessagesExchange;
   readonly recentSource: RecentMessagesSource;
   readonly refusalHandler: RefusalHandler;
-  readonly testimony: Testimony;
+  readonly logEvidence: LogEvidence;
   readonly voidErasures: VoidErasures;
   readonly storageReceipts: StorageReceipts;
 }

@@ -129,7 +129,7 @@ export class StanceKeeper implements StatusExtension {
     if (this.#isListedAsGone && isCaughtUp) recovery.dispatch({ kind: 'left' });
     if (isLed(status)) recovery.dispatch({ kind: 'led' });
     return stanceOf({
-      ...this.#deps.testimony.observe(status),
+      ...this.#deps.logEvidence.observe(status),
       recovery: recovery.current,
       now: now(),
       status,
@@ -158,7 +158,7 @@ export class StanceKeeper implements StatusExtension {
 
   /** Decides anew, so that no turn of the replica runs on an outdated stance. A healthy group skips that. */
   beforeTurn(): void {
-    const { forkAnnouncements, recovery, status, testimony } = this.#deps;
+    const { forkAnnouncements, recovery, status, logEvidence } = this.#deps;
     const { doubt, oldCopy } = recovery.current;
     const isHealthy =
       doubt === null && oldCopy !== 'in-new-fork' && !recovery.differs && this.hold === null;
@@ -168,7 +168,7 @@ export class StanceKeeper implements StatusExtension {
     const [before, stance] = [this.#applied, this.#decide()];
     this.#applied = stance;
     if (stance.doubt !== 'open') this.#endDoubt(stance);
-    else if (stance.challenges) testimony.challenge();
+    else if (stance.challenges) logEvidence.challenge();
     if ((before.hold === null) !== (stance.hold === null))
       this.#tell({ kind: stance.hold === null ? 'read' : 'hold' });
     const namesOthers = (['awaited', 'splitFrom'] as const).some(

@@ -58,7 +58,7 @@ function provenMs(s: ReplicaState, { leader, workingLagMs }: Survey, witness: Pe
 /** The longest round trip on a link to the leader that works. A full uplink stalls some connections for seconds, and slows all. */
 function workingLagOf(s: ReplicaState, leader: PeerState, witnesses: PeerState[]): number {
   const lags = witnesses.map((witness) =>
-    reportOf(s, leader, witness) === 0 ? (witness.heartbeat?.testimony?.line.lagMs ?? 0) : 0,
+    reportOf(s, leader, witness) === 0 ? (witness.heartbeat?.testimony?.links.lagMs ?? 0) : 0,
   );
   return Math.max(missedMs(s, leader) === 0 ? lagMs(s, leader) : 0, ...lags);
 }
@@ -67,7 +67,7 @@ function workingLagOf(s: ReplicaState, leader: PeerState, witnesses: PeerState[]
 function reportOf(s: ReplicaState, leader: PeerState, witness: PeerState): number | null {
   const testimony = witness.heartbeat?.testimony;
   if (testimony?.about !== leader.id) return null;
-  const deadMs = testimony.line.missedMs;
+  const deadMs = testimony.links.missedMs;
   return s.now - witness.heartbeatAt <= 2 * repeatMs(s, deadMs) ? deadMs : null;
 }
 
@@ -119,7 +119,7 @@ function tellDeputies(s: ReplicaState, { leader, witnesses }: Survey): void {
 /** The witness has a working link to the leader, and has heard it since this peer's link died. */
 export function hasOutlivedLink(s: ReplicaState, leader: PeerState, witness: PeerState): boolean {
   if (!follows(witness, leader) || reportOf(s, leader, witness) !== 0) return false;
-  // Otherwise the fault is this peer's own line, which a detour would only fill with copies (T3).
+  // Otherwise the fault is this peer's own uplink, which a detour would only fill with copies (T3).
   if (unheardMs(s, witness) > 0) return false;
   const heardAt = witness.delay.heardUpTo - (silenceReportedBy(witness, leader) ?? Infinity);
   return heardAt > s.now - missedMs(s, leader);

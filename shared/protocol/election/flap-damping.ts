@@ -27,7 +27,7 @@ import { deadAfterMs, missedMs } from './links.ts';
 const RECENT_LIMITS = 5;
 
 /** A peer that has lost the lead watches its connection, also as a follower (E26). */
-export function watchOwnLine(s: ReplicaState): void {
+export function watchUplink(s: ReplicaState): void {
   trackCutOff(s, recentBreaks(s) > 0 && isCutOff(s));
   const wait = ownWait(s);
   if (isOtherWait(s.candidacy.announcedWait, wait)) trackWait(s, wait);
@@ -47,7 +47,7 @@ function isCutOff(s: ReplicaState): boolean {
   const limitMs = deadAfterMs(s);
   const deadMsOf = (id: PeerId): number => {
     const peer = s.peers.get(id);
-    // A peer that has exited says nothing about this one's line.
+    // A peer that has exited says nothing about this one's uplink.
     if (peer === undefined || peer.leaving || peer.refusedAt >= peer.detector.lastByteAt) return 0;
     return peer.isConnected ? missedMs(s, peer) : Infinity;
   };

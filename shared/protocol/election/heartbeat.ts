@@ -164,8 +164,8 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   const overdue = overdueLeaderOf(s);
-  const line = heartbeat.testimony?.line ?? null;
-  if (isOtherWait(peer.heartbeat?.testimony?.line.wait ?? null, line?.wait ?? null))
+  const links = heartbeat.testimony?.links ?? null;
+  if (isOtherWait(peer.heartbeat?.testimony?.links.wait ?? null, links?.wait ?? null))
     markStatusDirty(s);
   if (backlogMs(s, peer) > 0) peer.backlogAt = s.now;
   peer.heartbeat = heartbeat;
@@ -175,7 +175,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
     peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
   observeEpochNumber(s, heartbeat.epoch.number);
   // A peer that has stopped hearing this one may take long to suspect it (T14).
-  const isStillDeaf = !wasHearing && (line?.lateMs ?? 0) > s.config.heartbeatMs;
+  const isStillDeaf = !wasHearing && (links?.lateMs ?? 0) > s.config.heartbeatMs;
   peer.hearsUs = heartbeat.hears.includes(s.self.id) && !isStillDeaf;
   if (wasHearing !== peer.hearsUs) markStatusDirty(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
@@ -184,7 +184,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   forgetWinnerThatFollows(s, peer.id, heartbeat);
   if (heartbeat.testimony !== null) onTestimony(s, peer, heartbeat.testimony);
   learnLeader(s, peer, heartbeat);
-  if (line !== null && line.missedMs >= deadAfterMs(s)) checkDeadLinks(s);
+  if (links !== null && links.missedMs >= deadAfterMs(s)) checkDeadLinks(s);
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);
   if (isPlausible) followCommitIndex(s, peer, heartbeat);

@@ -28,7 +28,7 @@ export function hasSaidItCampaignsLast(
   s: ReplicaState,
   { heartbeat, heartbeatAt }: PeerState,
 ): boolean {
-  const wait = heartbeat?.testimony?.line.wait;
+  const wait = heartbeat?.testimony?.links.wait;
   return (
     wait?.cause === 'unstable' && wait.breaks >= UNSTABLE_BREAKS && s.now < heartbeatAt + wait.ms
   );
@@ -63,7 +63,7 @@ export function highestWait(s: ReplicaState): LeadWait | null {
   const id = newestVoterSet(s)?.voters.findLast((voter) => isConnected(s, voter.id))?.id ?? 0;
   if (id <= role.epoch.leader) return null;
   const peer = s.peers.get(id);
-  const wait = id === s.self.id ? ownWait(s) : (peer?.heartbeat?.testimony?.line.wait ?? null);
+  const wait = id === s.self.id ? ownWait(s) : (peer?.heartbeat?.testimony?.links.wait ?? null);
   if (wait?.cause !== 'unstable') return wait && { id, cause: wait.cause };
   const ageMs = id === s.self.id ? 0 : s.now - (peer?.heartbeatAt ?? s.now);
   // Whole seconds, so that two statuses hardly differ by the drift between the clocks.

@@ -18,7 +18,7 @@ export function deadAfterMs({ config }: ReplicaState): number {
 
 /** How long the peer's next heartbeat has waited behind the bytes that keep arriving, milliseconds. */
 export function backlogMs({ config }: ReplicaState, { detector, heartbeat }: PeerState): number {
-  const withinMs = heartbeat?.testimony?.line.writesWithinMs ?? Infinity;
+  const withinMs = heartbeat?.testimony?.links.writesWithinMs ?? Infinity;
   return Math.max(0, detector.flowingMs - withinMs - config.heartbeatMs);
 }
 
@@ -33,9 +33,9 @@ function stallMs(s: ReplicaState, peer: PeerState): number {
 /** When the peer's next byte is due. Only a trusted peer's heartbeat promises one. */
 export function dueAt(s: ReplicaState, peer: PeerState): number {
   const { detector, heartbeat } = peer;
-  const line = heartbeat?.testimony?.line;
-  if (!line) return Infinity;
-  const withinMs = Math.min(line.writesWithinMs, maxHeartbeatIntervalMs(s.config));
+  const links = heartbeat?.testimony?.links;
+  if (!links) return Infinity;
+  const withinMs = Math.min(links.writesWithinMs, maxHeartbeatIntervalMs(s.config));
   return Math.max(detector.lastByteAt, detector.resumedAt) + withinMs + stallMs(s, peer);
 }
 
@@ -47,7 +47,7 @@ export function lateMs(s: ReplicaState, peer: PeerState): number {
 /** How long this peer's bytes are overdue at the other one, as far as that has said (T14). A pause of this process does not count. */
 export function unheardMs(s: ReplicaState, peer: PeerState): number {
   const { detector, heartbeat } = peer;
-  const toldMs = heartbeat?.testimony?.line.lateMs ?? 0;
+  const toldMs = heartbeat?.testimony?.links.lateMs ?? 0;
   const sinceMs = toldMs < deadAfterMs(s) ? 0 : s.now - detector.lastByteAt;
   return Math.max(0, Math.min(toldMs + sinceMs, s.now - detector.resumedAt) - stallMs(s, peer));
 }

@@ -37,7 +37,7 @@ function stall(stage, ids, ms) {
 }
 
 test("one voter's false report of a dead link deposes nobody", () => {
-  const lie = (told) => ({ ...told, line: { ...told.line, missedMs: 60_000 } });
+  const lie = (told) => ({ ...told, links: { ...told.links, missedMs: 60_000 } });
   const stage = group({ retell: (from, _to, told) => (from === 4 ? lie(told) : told) });
   stage.run(30_000);
   expect(changesOfRole(stage)).toEqual([]);

@@ -11,7 +11,7 @@
  */
 import { must } from '../../util/assert.ts';
 import { defaultConfig, maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
-import type { LineReport, Testimony } from '../frames.ts';
+import type { LinkReport, Testimony } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import {
@@ -66,15 +66,15 @@ export function takeTestimony(s: ReplicaState, peer: PeerState): Testimony {
   peer.nextTestimony = null;
   const leader = s.peers.get(about);
   const silenceMs = leader === undefined ? null : s.now - leader.detector.lastByteAt;
-  const line: LineReport = {
+  const links: LinkReport = {
     writesWithinMs: Math.max(0, peer.nextHeartbeatAt - s.now),
     lateMs: lateMs(s, peer),
     missedMs: leader === undefined ? 0 : missedMs(s, leader),
     lagMs: leader === undefined ? 0 : lagMs(s, leader),
     wait: ownWait(s),
   };
-  peer.isWarned = line.lateMs >= deadAfterMs(s);
-  return { purpose, about, silenceMs, deputyIntervalMs: deputyIntervalMs(s), line };
+  peer.isWarned = links.lateMs >= deadAfterMs(s);
+  return { purpose, about, silenceMs, deputyIntervalMs: deputyIntervalMs(s), links };
 }
 
 /** How often a leader has promised to write to its deputies, and the unit in which its lateness counts; null until a heartbeat of it has counted. */

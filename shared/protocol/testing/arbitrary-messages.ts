@@ -99,7 +99,7 @@ const arbitraryBatch = arbitraryPosition.chain((prev) =>
   }),
 );
 
-const arbitraryLine = fc.record({
+const arbitraryLinkReport = fc.record({
   writesWithinMs: fc.nat(0xffff),
   lateMs: fc.nat(0xffff),
   missedMs: fc.nat(0xffff),
@@ -132,7 +132,7 @@ const arbitraryHeartbeat = fc.record({
     about: arbitraryPeer,
     silenceMs: fc.option(fc.nat()),
     deputyIntervalMs: fc.nat(),
-    line: arbitraryLine,
+    links: arbitraryLinkReport,
   }),
 });
 

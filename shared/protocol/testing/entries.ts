@@ -98,5 +98,5 @@ export const PLAIN_TESTIMONY: Testimony = {
   about: 0,
   silenceMs: null,
   deputyIntervalMs: 250,
-  line: { writesWithinMs: 60_000, lateMs: 0, missedMs: 0, lagMs: 0, wait: null },
+  links: { writesWithinMs: 60_000, lateMs: 0, missedMs: 0, lagMs: 0, wait: null },
 };

@@ -12,7 +12,7 @@ import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type {
-  LineReport,
+  LinkReport,
   VoterIds,
   LogSummary,
   ProtocolFrame,
@@ -336,11 +336,11 @@ function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
   const { silenceMs } = testimony;
   w.u32(silenceMs === null ? NO_SILENCE : wholeMs(silenceMs, NO_SILENCE - 1));
   w.u32(wholeMs(testimony.deputyIntervalMs));
-  writeLine(w, testimony.line);
+  writeLinkReport(w, testimony.links);
 }
 
-function writeLine(w: ByteWriter, line: LineReport): void {
-  const { writesWithinMs, lateMs, missedMs, lagMs, wait } = line;
+function writeLinkReport(w: ByteWriter, links: LinkReport): void {
+  const { writesWithinMs, lateMs, missedMs, lagMs, wait } = links;
   for (const ms of [writesWithinMs, lateMs, missedMs, lagMs]) w.u16(wholeMs(ms, U16_MAX));
   w.u8(WAIT_CAUSES.indexOf(wait?.cause ?? null));
   if (wait?.cause !== 'unstable') return;
@@ -431,11 +431,11 @@ function readTestimony(r: ByteReader): Testimony {
     about,
     silenceMs: silenceMs === NO_SILENCE ? null : silenceMs,
     deputyIntervalMs: r.u32(),
-    line: readLine(r),
+    links: readLinkReport(r),
   };
 }
 
-function readLine(r: ByteReader): LineReport {
+function readLinkReport(r: ByteReader): LinkReport {
   const times = { writesWithinMs: r.u16(), lateMs: r.u16(), missedMs: r.u16(), lagMs: r.u16() };
   const cause = WAIT_CAUSES[r.u8()];
   if (cause === undefined) r.fail('unknown cause of a wait');

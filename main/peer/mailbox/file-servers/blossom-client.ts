@@ -15,7 +15,7 @@ import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
-import { SharedLine } from '../../network/shared-line.ts';
+import { Uplink } from '../../network/uplink.ts';
 import type { UploadTurn } from '../../network/upload-queue.ts';
 import { BLOSSOM_TOKEN_KIND, secondsOf, signEvent } from '../nostr/event.ts';
 import {
@@ -43,7 +43,7 @@ export type DownloadFailure = 'missing' | 'in-doubt' | 'unreachable';
 interface Routing {
   /** See `FileServerOptions`. */
   readonly dial?: ReadonlyMap<string, string> | undefined;
-  readonly line?: SharedLine | undefined;
+  readonly uplink?: Uplink | undefined;
 }
 
 /** One server's try at a download. */
@@ -61,7 +61,7 @@ export class BlossomClient {
   readonly #secret: Uint8Array;
   readonly #relays: () => readonly string[];
   readonly #dial: ReadonlyMap<string, string> | undefined;
-  readonly #line: SharedLine;
+  readonly #uplink: Uplink;
   readonly #closing = new AbortController();
   readonly #timedOutAt = new Map<string, number>();
   /** How long each server's last download took; Infinity if it failed. */
@@ -82,9 +82,9 @@ export class BlossomClient {
     allowed: readonly string[] | RegExp,
     secret: Uint8Array,
     relays: () => readonly string[] = () => [],
-    { dial, line = new SharedLine() }: Routing = {},
+    { dial, uplink = new Uplink() }: Routing = {},
   ) {
-    this.#line = line;
+    this.#uplink = uplink;
     this.#dial = dial;
     this.#allowed = allowed;
     this.#secret = secret;
@@ -106,9 +106,9 @@ export class BlossomClient {
       answers.push(answer);
       running.delete(server);
     };
-    // Data of any download counts: this one may be queued behind it, or share the line with it.
+    // Data of any download counts: this one may be queued behind it, or share the uplink with it.
     let since = monotonicNow();
-    const isSilent = (server: string): boolean => this.#line.fileServer(server).heardAt <= since;
+    const isSilent = (server: string): boolean => this.#uplink.fileServer(server).heardAt <= since;
     while (answers.length < servers.length) {
       const next = [...running.keys()].every(isSilent) ? untried.shift() : undefined;
       const hedge: Attempt = { abort: new AbortController(), bytes: 0 };
@@ -117,7 +117,7 @@ export class BlossomClient {
       since = monotonicNow();
       await waitAtMost(Promise.race([...running.values()].map(({ done }) => done)), this.hedgeMs);
       const part = answers.find((answer) => typeof answer !== 'string');
-      // Two servers that deliver would halve a slow line, so only the one that is ahead goes on.
+      // Two servers that deliver would halve a slow uplink, so only the one that is ahead goes on.
       const behind = [...running]
         .filter(([server, { attempt }]) => attempt.bytes > 0 && !isSilent(server))
         .sort(([, a], [, b]) => b.attempt.bytes - a.attempt.bytes)
@@ -135,7 +135,7 @@ export class BlossomClient {
 
   /** How long a server may be silent before the next one is tried too. */
   get hedgeMs(): number {
-    return HEDGE_MS + 2 * this.#line.roundTripMs;
+    return HEDGE_MS + 2 * this.#uplink.roundTripMs;
   }
 
   /** Whether the server says that it has the part; null if it does not answer. */
@@ -192,7 +192,7 @@ export class BlossomClient {
     waitsForSlow = false,
   ): Promise<ServerProbe['result']> {
     const hash = await hashOfPart(part);
-    const timing = this.#line.fileServer(server);
+    const timing = this.#uplink.fileServer(server);
     const deadline = setTimeout(() => {
       if (!waitsForSlow || !(this.#hasHeard || timing.measuredMs !== null)) this.close();
     }, timeoutMs);
@@ -239,7 +239,7 @@ export class BlossomClient {
   ): Promise<HttpOutcome> {
     if (this.#isCoolingDown(server)) return 'lost';
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
-    const answer = await this.#line.uploads.run({
+    const answer = await this.#uplink.uploads.run({
       server,
       bytes: body.length,
       isSecondCopy,
@@ -267,7 +267,7 @@ export class BlossomClient {
 
   /** The unverified body; null if the server does not answer. */
   async #get(server: string, hash: string, attempt?: Attempt): Promise<Uint8Array | null> {
-    const answer = await this.#line.download(server, this.#closing.signal, () =>
+    const answer = await this.#uplink.download(server, this.#closing.signal, () =>
       this.#request(server, hash, { method: 'GET', headers: {} }, attempt),
     );
     return typeof answer === 'string' || isTransient(answer.status) ? null : answer.body;
@@ -336,13 +336,13 @@ export class BlossomClient {
   ): Promise<HttpOutcome> {
     if (this.#isCoolingDown(server)) return 'lost';
     const allowed = this.#allowed;
-    const timing = this.#line.fileServer(server);
+    const timing = this.#uplink.fileServer(server);
     const answer = await timedRequest({
       ...fields,
       url: `${this.#dial?.get(server) ?? server}/${path}`,
       isPublicOnly: !(allowed instanceof RegExp ? allowed.test(server) : allowed.includes(server)),
       responseBytesMax: SEALED_PART_BYTES_MAX,
-      line: this.#line,
+      uplink: this.#uplink,
       timing,
       signals: [
         this.#closing.signal,
@@ -379,18 +379,18 @@ function isTransient(status: number): boolean {
 
 /**
  * Tests whether a server accepts encrypted uploads from an unknown user, and serves them back: the smallest part, and then the largest,
- * which a proxy may refuse. `relays` may hold the server's pass. The probe does not queue behind the uploads of the `line`, and only takes its round trip.
+ * which a proxy may refuse. `relays` may hold the server's pass. The probe does not queue behind the uploads of the `uplink`, and only takes its round trip.
  */
 export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
   relays: readonly string[] = [],
-  { dial, line }: Routing = {},
+  { dial, uplink }: Routing = {},
 ): Promise<ServerProbe> {
-  const own = new SharedLine();
-  own.relay('').trackAnswer(line?.roundTripMs ?? 0);
+  const own = new Uplink();
+  own.relay('').trackAnswer(uplink?.roundTripMs ?? 0);
   const secret = secureRandomBytes(BLOB_KEY_BYTES);
-  const client = new BlossomClient(allowed, secret, () => relays, { dial, line: own });
+  const client = new BlossomClient(allowed, secret, () => relays, { dial, uplink: own });
   const probe = (bytes: number): Promise<ServerProbe['result']> => {
     const key = secureRandomBytes(BLOB_KEY_BYTES);
     const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(bytes));
@@ -399,6 +399,6 @@ export async function probeFileServer(
   const smallest = await probe(0);
   if (smallest !== 'keeps') return { url, result: smallest };
   const largest = await probe(PART_CONTENT_BYTES_MAX);
-  // A timeout now may be due to this device's own slow line.
+  // A timeout now may be due to this device's own slow uplink.
   return { url, result: client.isClosed ? 'keeps' : largest };
 }

@@ -41,7 +41,7 @@ const JOB = 'history';
 export interface HistoryDownloaderDeps
   extends
     BlobContext,
-    Pick<ServiceParts, 'directories' | 'testimony' | 'group' | 'history' | 'runner'> {
+    Pick<ServiceParts, 'directories' | 'logEvidence' | 'group' | 'history' | 'runner'> {
   readonly mailedLog: MailedLog;
   readonly spool: PartSpool;
 }
@@ -198,7 +198,7 @@ export class HistoryDownloader {
     received: ReceivedHistoryPointer,
     { chain, checkpoints }: VerifiedHistory,
   ): Promise<void> {
-    const { directories, testimony, history, mailStore } = this.#deps;
+    const { directories, logEvidence, history, mailStore } = this.#deps;
     const { from, pointer, receivedAt } = received;
     const { welcomedBy } = mailStore.data.blobs;
     const ownHash = await history.finalHashAt(chain.start.seq);
@@ -211,7 +211,7 @@ export class HistoryDownloader {
     const finality = finalityOf(trust, ownHash, chain, checkpoints);
     if (finality.kind === 'final') received.trustedTo = finality.checkpoint.seq;
     if (finality.kind === 'conflict' && finality.checkpoint.by === from)
-      testimony.onConflict(from, chain.start.seq, receivedAt);
+      logEvidence.onConflict(from, chain.start.seq, receivedAt);
     mailStore.scheduleSave();
     await mailStore.save();
   }

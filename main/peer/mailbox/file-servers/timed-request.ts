@@ -1,23 +1,23 @@
 /**
  * One request to a file server, with deadlines that follow its progress. They are multiples of the server's timeout, which is 10 s on a
- * fast line (`ServerTiming`).
+ * fast uplink (`ServerTiming`).
  */
 import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { type ServerTiming, SILENCE_MS_MIN } from '../../network/server-timing.ts';
-import type { SharedLine } from '../../network/shared-line.ts';
+import type { Uplink } from '../../network/uplink.ts';
 import type { UploadTurn } from '../../network/upload-queue.ts';
 
 /** The delay without data before a hedged request to the next server. It is short because a phone may be open only for seconds. */
 export const HEDGE_MS = 2_000;
-/** The minimum throughput, 16 kbit/s, of an upload and of all downloads together. It leaves half of a 32 kbit/s line to other traffic. */
+/** The minimum throughput, 16 kbit/s, of an upload and of all downloads together. It leaves half of a 32 kbit/s uplink to other traffic. */
 const BYTES_PER_MS_MIN = 2;
-/** A transfer may lag this many timeouts behind the minimum throughput, and pause as long on a crowded line. */
+/** A transfer may lag this many timeouts behind the minimum throughput, and pause as long on a crowded uplink. */
 const SLACK = 3;
 
 export interface TimedRequest extends Omit<HttpRequest, 'signal'> {
-  readonly line: SharedLine;
+  readonly uplink: Uplink;
   readonly timing: ServerTiming;
   /** Each of them ends the request. */
   readonly signals: readonly AbortSignal[];
@@ -26,7 +26,7 @@ export interface TimedRequest extends Omit<HttpRequest, 'signal'> {
 }
 
 export async function timedRequest(request: TimedRequest): Promise<HttpOutcome | 'timeout'> {
-  const { body, line, signals, timing, turn } = request;
+  const { body, uplink, signals, timing, turn } = request;
   if (signals.some(({ aborted }) => aborted)) return 'lost';
   const ending = new AbortController();
   const end = (): void => ending.abort();
@@ -40,7 +40,7 @@ export async function timedRequest(request: TimedRequest): Promise<HttpOutcome |
   const slackMs = SLACK * timing.grownSilenceMs;
   const check = (): void => {
     const silenceMs = timing.grownSilenceMs;
-    const crowding = hasData ? line.downloadCount + Number(line.uploads.isBusy) : 1;
+    const crowding = hasData ? uplink.downloadCount + Number(uplink.uploads.isBusy) : 1;
     const pauseMs = silenceMs * (turn === undefined ? Math.min(SLACK, crowding || 1) : SLACK);
     const deadline = Math.min(heardAt + pauseMs, start + slackMs + earnedMs);
     hasTimedOut = monotonicNow() >= deadline;
@@ -52,7 +52,7 @@ export async function timedRequest(request: TimedRequest): Promise<HttpOutcome |
     heardAt = monotonicNow();
     if (!hasData && turn === undefined) timing.trackAnswer(heardAt - start);
     hasData = true;
-    earnedMs += (bytes * Math.max(1, line.downloadCount)) / BYTES_PER_MS_MIN;
+    earnedMs += (bytes * Math.max(1, uplink.downloadCount)) / BYTES_PER_MS_MIN;
     request.onData(bytes);
   };
   for (const signal of signals) signal.addEventListener('abort', end);

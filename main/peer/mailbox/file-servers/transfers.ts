@@ -41,12 +41,12 @@ export interface FileServerTransfersDeps
     Pick<FileUploaderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
     Pick<
       HistoryDownloaderDeps,
-      'directories' | 'testimony' | 'group' | 'history' | 'mailedLog' | 'runner'
+      'directories' | 'logEvidence' | 'group' | 'history' | 'mailedLog' | 'runner'
     >,
     Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly guard: Guard;
-  readonly relays: Pick<Relays, 'line'>;
+  readonly relays: Pick<Relays, 'uplink'>;
   readonly folder: string;
   readonly mailboxOptions: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */
@@ -92,7 +92,7 @@ export class FileServerTransfers implements FileServerPort {
       mailStore,
       client: new BlossomClient(allowed, identity.privateKey, () => topology.relays, {
         dial,
-        line: deps.relays.line,
+        uplink: deps.relays.uplink,
       }),
       directory: directories.blobPointers,
       self: group.self,

@@ -18,7 +18,7 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
-import { SharedLine } from '../../network/shared-line.ts';
+import { Uplink } from '../../network/uplink.ts';
 import { distinctBy, serverOf } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
@@ -55,7 +55,7 @@ export function createRelayPool(options: RelayPoolOptions): Relays {
 }
 
 class RelayPool implements Relays {
-  readonly line = new SharedLine();
+  readonly uplink = new Uplink();
   readonly #isAllowed: (url: string) => boolean;
   readonly #logger: Logger;
   readonly #webSockets: WebSockets;
@@ -170,7 +170,7 @@ class RelayPool implements Relays {
             isPublicOnly,
             webSockets: this.#webSockets,
             budget: new RelayReadBudget(),
-            timing: this.line.relay(url),
+            timing: this.uplink.relay(url),
             frames,
           },
       limiter,

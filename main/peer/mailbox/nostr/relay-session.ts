@@ -21,7 +21,7 @@ const REPLY_TIMEOUTS = 3;
 /** nostream can drop a connection's first frames, so those are repeated once. This and the other short waits grow with the round trip. */
 const FIRST_REPLY_TIMEOUT_MS = 3_000;
 const CHALLENGE_MS = 5_000;
-/** An event's bytes lengthen the timeouts, as if it had 8 kbit/s: a slow line also carries its second copy, and a file. */
+/** An event's bytes lengthen the timeouts, as if it had 8 kbit/s: a slow uplink also carries its second copy, and a file. */
 const BYTES_PER_MS_MIN = 1;
 /** The delay before a query is repeated. A relay may acknowledge an event before it serves it. */
 const QUERY_RETRY_DELAY_MS = 1_000;

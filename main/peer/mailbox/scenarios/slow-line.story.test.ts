@@ -2,7 +2,7 @@
 import { type LineShape, resetLine, slowDownLine } from '../../../../e2e/host/slow-line.ts';
 import { startTestFileServer } from '../../../server/testing/test-file-server.ts';
 import { sleep } from '../../../util/clock.ts';
-import { SharedLine } from '../../network/shared-line.ts';
+import { Uplink } from '../../network/uplink.ts';
 import { SILENT, valueOf } from '../../testing/peers.ts';
 import { BlossomClient, hashOfPart, probeFileServer } from '../file-servers/blossom-client.ts';
 import { createRelayPool } from '../nostr/pool.ts';
@@ -37,8 +37,8 @@ function poolFor(urls: readonly string[]) {
   return pool;
 }
 
-function clientFor(urls: readonly string[], line = new SharedLine()) {
-  const client = new BlossomClient(urls, randomBytes(32), () => [], { line });
+function clientFor(urls: readonly string[], uplink = new Uplink()) {
+  const client = new BlossomClient(urls, randomBytes(32), () => [], { uplink });
   onTestFinished(() => client.close());
   return client;
 }
@@ -63,12 +63,12 @@ test.each([
     onTestFinished(() => spare.close());
     world.servers = [...world.servers, spare];
     const [ada, ben] = await world.pairByMail();
-    const uplink = slowLine({ kbitPerSecond, roundTripMs });
+    const shaped = slowLine({ kbitPerSecond, roundTripMs });
     const copyMs = (8 * sizes.reduce((a, b) => a + b)) / kbitPerSecond;
     const sender = await ada.start();
     const messages = [];
     for (const size of sizes) messages.push(await sendFile(sender, randomBytes(size)));
-    await timeUntil(() => uplink.httpBytes > 0, 15 * roundTripMs + 30 * SECOND);
+    await timeUntil(() => shaped.httpBytes > 0, 15 * roundTripMs + 30 * SECOND);
     const posted = world.watch();
     valueOf(await sender.messages.sendText({ text: 'Platform 7' }));
     await timeUntil(() => posted().length > 0, 3 * roundTripMs + 15 * SECOND);
@@ -76,7 +76,7 @@ test.each([
     // Two copies, and the read-back of the last part.
     await timeUntil(() => messages.every(isStored), 3.5 * copyMs + 40 * roundTripMs);
     expect(spare.requests).toEqual([]);
-    expect(uplink.httpBytes / storedBytes(world)).toBeLessThan(1.3);
+    expect(shaped.httpBytes / storedBytes(world)).toBeLessThan(1.3);
     await timeUntil(() => sender.status().mailbox?.unposted === 0, 5 * MINUTE);
     await sender.stop();
 
@@ -90,14 +90,14 @@ test.each([
 
 test('the uploads of several groups take turns, also after the line has turned slow', async () => {
   const { servers } = await World.withFileServers();
-  const [urls, line] = [urlsOf(servers), new SharedLine()];
+  const [urls, uplink] = [urlsOf(servers), new Uplink()];
   const shape = { kbitPerSecond: 100_000, roundTripMs: 20 };
-  const uplink = slowLine(shape);
-  await upload(clientFor(urls, line), urls[0]);
+  const shaped = slowLine(shape);
+  await upload(clientFor(urls, uplink), urls[0]);
   shape.kbitPerSecond = 32;
-  const uploads = [0, 1, 0, 1].map((at) => upload(clientFor(urls, line), urls[at]));
+  const uploads = [0, 1, 0, 1].map((at) => upload(clientFor(urls, uplink), urls[at]));
   expect(await Promise.all(uploads)).toEqual([null, null, null, null]);
-  expect(uplink.httpBytes / (5 * PART_BYTES)).toBeLessThan(1.05);
+  expect(shaped.httpBytes / (5 * PART_BYTES)).toBeLessThan(1.05);
 });
 
 test('a server that judges a token after a slow upload costs one part', async () => {
@@ -184,7 +184,7 @@ test('probes pass on a slow line, once its round trip is known', async () => {
   const results = [];
   for (let n = 0; n < 3; n++) results.push((await pool.probe(relays[0].url)).result);
   const { url } = servers[0];
-  results.push((await probeFileServer(url, [url], [], { line: pool.line })).result);
+  results.push((await probeFileServer(url, [url], [], { uplink: pool.uplink })).result);
   expect(results).toEqual(['unreachable', 'unreachable', 'keeps', 'keeps']);
 });
 

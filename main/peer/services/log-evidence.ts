@@ -18,7 +18,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 
-type TestimonyDeps = Pick<
+type LogEvidenceDeps = Pick<
   GroupParts,
   | 'checkedOptions'
   | 'directories'
@@ -31,10 +31,10 @@ type TestimonyDeps = Pick<
   | 'status'
 >;
 
-export class Testimony {
-  readonly #deps: TestimonyDeps;
+export class LogEvidence {
+  readonly #deps: LogEvidenceDeps;
 
-  constructor(deps: TestimonyDeps) {
+  constructor(deps: LogEvidenceDeps) {
     this.#deps = deps;
   }
 

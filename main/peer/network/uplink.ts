@@ -1,4 +1,4 @@
-/** This device's line to the relays and file servers, which all its groups share: its round trips, and the transfers that use it. */
+/** This device's uplink to the relays and file servers, which all its groups share: its round trips, and the transfers that use it. */
 import { ServerTiming } from './server-timing.ts';
 import { UploadQueue } from './upload-queue.ts';
 
@@ -10,7 +10,7 @@ interface Download {
   readonly start: () => void;
 }
 
-export class SharedLine {
+export class Uplink {
   readonly uploads = new UploadQueue(() => this.roundTripMs);
   readonly #relays = new Map<string, ServerTiming>();
   readonly #fileServers = new Map<string, ServerTiming>();
