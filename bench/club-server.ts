@@ -2,7 +2,7 @@
  * `npx node bench/club-server.ts`: 15 and 150 of the app's relay clients at one `--serve` process. Each subscribes to all devices and
  * two tags. Prints how long a letter takes from its signing to the last device, and the server's peak memory.
  */
-import { allSince } from '../shared/mailbox/time-ranges.ts';
+import { allSince } from '../shared/util/time-ranges.ts';
 import './set-up.ts';
 import { randomBytes } from 'node:crypto';
 import { startClubServer } from '../e2e/processes/fixtures/club-server.ts';

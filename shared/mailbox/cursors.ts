@@ -12,7 +12,7 @@ import {
   type MailState,
   RETENTION_MS,
 } from './state.ts';
-import { gapsOf, rangesBefore, secondsOf, type TimeRange, withRange } from './time-ranges.ts';
+import { gapsOf, rangesBefore, secondsOf, type TimeRange, withRange } from '../util/time-ranges.ts';
 
 /** A late event is looked for between this many of its author's newest events. Each costs a filter. */
 const RECENT_MAX = 8;

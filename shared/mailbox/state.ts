@@ -4,7 +4,7 @@ import type { SignedSubscription } from '../push/section.ts';
 import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { mapValues } from '../util/rename-keys.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
-import { rangesBefore, secondsOf } from './time-ranges.ts';
+import { rangesBefore, secondsOf } from '../util/time-ranges.ts';
 import * as v from 'valibot';
 
 /** Relays are assumed to keep an event for this long after its timestamp. */

@@ -1,5 +1,5 @@
 /** One group's access to the relay pool, which all groups share: no exception of the group's callbacks reaches the pool. */
-import { allSince, type TimeRange } from '../../../shared/mailbox/time-ranges.ts';
+import { allSince, type TimeRange } from '../../../shared/util/time-ranges.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Relays } from '../network/nostr-relays.ts';

@@ -2,7 +2,7 @@
  * The mailbox's interface to Nostr relays. One implementation (main/peer/mailbox/nostr) serves all groups of an app, with one
  * socket and one rate limit per relay. It opens a socket only while a subscription or a post needs it.
  */
-import type { TimeRange } from '../../../shared/mailbox/time-ranges.ts';
+import type { TimeRange } from '../../../shared/util/time-ranges.ts';
 import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 import type { Uplink } from './uplink.ts';
 

@@ -2,7 +2,7 @@
 import type { StoredEvent } from '../../mailbox/cursors.ts';
 import type { LetterSummary } from '../../mailbox/machine.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
-import { secondsOf, type TimeRange } from '../../mailbox/time-ranges.ts';
+import { secondsOf, type TimeRange } from '../../util/time-ranges.ts';
 import type { PeerKey } from '../../model.ts';
 
 /** A strict relay rejects events whose timestamp is further in the future than this. */

@@ -1,5 +1,5 @@
 /** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
-import { allSince } from '../../../../shared/mailbox/time-ranges.ts';
+import { allSince } from '../../../../shared/util/time-ranges.ts';
 import {
   type DatedInvitePreview,
   isEmptyInvitePreview,

@@ -2,7 +2,7 @@
  * Lets the guests of one invite talk while no member is online: a joining peer reads the others' join requests, which have their greetings
  * and push subscriptions. A guest who has a welcome is left out, since its messages may have been deleted or hidden in the group.
  */
-import { allSince } from '../../../../shared/mailbox/time-ranges.ts';
+import { allSince } from '../../../../shared/util/time-ranges.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';

@@ -1,7 +1,7 @@
 /** Nostr events (NIP-01), and how the mailbox's content is written as one. */
 import { crypto } from '#platform/crypto';
 import { LETTER_EXPIRY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
-import { secondsOf } from '../../../../shared/mailbox/time-ranges.ts';
+import { secondsOf } from '../../../../shared/util/time-ranges.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { base64Of, bytesOfBase64 } from '../../../../shared/util/base64.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';

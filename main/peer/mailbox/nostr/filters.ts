@@ -1,5 +1,5 @@
 /** Packs author keys and tags into Nostr filters, and filters into REQ messages, within the limits of common relays. */
-import type { TimeRange } from '../../../../shared/mailbox/time-ranges.ts';
+import type { TimeRange } from '../../../../shared/util/time-ranges.ts';
 import { EPHEMERAL_KIND, type NostrFilter, STORED_KIND } from './event.ts';
 import type { KeyField } from './subscriber.ts';
 

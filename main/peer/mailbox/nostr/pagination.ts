@@ -2,7 +2,7 @@
  * Fetches all stored events of some filters, in pages. Relays answer with the newest ones, up to a limit that they don't state, and that
  * may apply per filter or per REQ. So a filter with few events, or none, is complete only if the whole page is short.
  */
-import type { TimeRange } from '../../../../shared/mailbox/time-ranges.ts';
+import type { TimeRange } from '../../../../shared/util/time-ranges.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { NostrEvent, NostrFilter } from './event.ts';
 import type { BacklogFilter } from './filters.ts';

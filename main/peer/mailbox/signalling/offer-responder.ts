@@ -2,7 +2,7 @@
  * A computer's side of WebRTC signalling: validates the SDP offers on the relays, waits for its turn, and answers unless another computer
  * already has.
  */
-import { allSince, type TimeRange } from '../../../../shared/mailbox/time-ranges.ts';
+import { allSince, type TimeRange } from '../../../../shared/util/time-ranges.ts';
 import { KeyedTokenBuckets } from '../../../../shared/util/token-bucket.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';

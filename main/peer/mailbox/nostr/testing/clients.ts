@@ -1,5 +1,5 @@
 /** Helpers for tests of the relay pool. */
-import { allSince } from '../../../../../shared/mailbox/time-ranges.ts';
+import { allSince } from '../../../../../shared/util/time-ranges.ts';
 import { hexOf } from '../../../../util/bytes.ts';
 import type { Logger } from '../../../../util/logger.ts';
 import type {
