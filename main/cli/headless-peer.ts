@@ -14,6 +14,7 @@ import type { AnnouncedFork, PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../util/logger.ts';
 import { forkRequestOf } from '../peer/data-folder/fork.ts';
+import { restartAfter } from '../peer/data-folder/restart.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
@@ -250,6 +251,10 @@ export class HeadlessPeer {
 
   #onEvent(event: PeerEvent): void {
     this.#deps.onEvent?.(event);
+    if (event.kind === 'fork-announced') this.#announcedFork = event;
+    const restart = restartAfter(event);
+    if (restart?.kind === 'fork') this.fork(restart.how);
+    if (restart?.kind === 'reopen') this.#mustReopen = true;
     switch (event.kind) {
       case 'closed':
         this.#onClosed();
@@ -263,17 +268,9 @@ export class HeadlessPeer {
       case 'read-by-mail':
       case 'restored':
       case 'stored-by':
-        return;
       case 'repair-due':
-        this.fork('repair');
-        return;
       case 'takeover-due':
-        this.fork('create');
         return;
-      case 'fork-announced':
-        this.#announcedFork = event;
-        if (event.followsAutomatically) this.fork('follow');
-        break;
       case 'ready':
         this.#ownRequest = 'none';
         this.#lastShownSeq = event.commit;
@@ -289,8 +286,8 @@ export class HeadlessPeer {
           return;
         }
         if (event.error.fatal) this.#exitCode = exitCodeOf(event.error);
-        if (event.error.code === 'ROLLED_BACK') this.#mustReopen = true;
         break;
+      case 'fork-announced':
       case 'pending':
       case 'mail-deliveries':
       case 'status':

@@ -19,6 +19,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
+import { restartAfter } from '../../peer/data-folder/restart.ts';
 import type { AnnouncedFork, PeerEvent } from '../../peer/peer-event.ts';
 import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
 import { createGuard, reportBug } from '../../util/guard.ts';
@@ -315,21 +316,23 @@ export class GroupOpener implements OpenerState {
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
     if (!this.#isCurrent(attempt)) return;
+    if (event.kind === 'fork-announced') this.#announcedFork = event;
+    const restart = restartAfter(event);
+    if (restart?.kind === 'fork') return this.#forkUnasked(restart.how);
     switch (event.kind) {
       case 'ready':
         return this.#onReady(attempt, event);
       case 'error':
-        return this.#endsAttempt(attempt, event.error)
+        return restart !== null || this.#endsAttempt(attempt, event.error)
           ? this.#onFatal(attempt, event.error)
           : this.#onWarning(attempt, event.error);
       case 'closed':
         return this.#onClosed(attempt);
       case 'fork-announced':
-        return this.#onForkAnnounced(event);
+        return this.#offerFork(event);
       case 'repair-due':
-        return this.#forkUnasked('repair');
       case 'takeover-due':
-        return this.#forkUnasked('create');
+        return;
       default:
         if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
         this.#listener.onEvent(event);
@@ -337,7 +340,7 @@ export class GroupOpener implements OpenerState {
   }
 
   #endsAttempt({ knowsGroup, params: { target } }: OpeningAttempt, error: PeerError): boolean {
-    if (error.fatal || error.code === 'ROLLED_BACK') return true;
+    if (error.fatal) return true;
     const isNew = !knowsGroup && this.#context.groupSettings === null;
     const isOnlyAddress = target.kind === 'address' && target.seeds.length === 1;
     return isNew && isOnlyAddress && error.joinFailure === 'own-address';
@@ -361,12 +364,8 @@ export class GroupOpener implements OpenerState {
     this.#setPhase({ kind: 'ended', error: null });
   }
 
-  /** Follows the fork, or asks the user. */
-  #onForkAnnounced(fork: AnnouncedFork): void {
-    const { by, followsAutomatically } = fork;
-    this.#announcedFork = fork;
-    if (followsAutomatically) this.#forkUnasked('follow');
-    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
+  #offerFork({ by }: AnnouncedFork): void {
+    if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
   #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
@@ -394,10 +393,11 @@ export class GroupOpener implements OpenerState {
   }
 
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.isIdUserTyped;
-    if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
-    // The peer has already marked its data folder, or stored a new id there.
-    if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
+    const { isIdUserTyped, profile } = attempt.params;
+    const restart = restartAfter({ kind: 'error', error });
+    if (restart?.kind === 'new-id' && !isIdUserTyped)
+      return this.#retryWithId(attempt, randomJoinerId());
+    if (restart?.kind === 'reopen') return this.#retryWithId(attempt, profile.id);
     if (!meansInvalidInvite(error.code) || !this.#mayAsk(attempt))
       return this.#fail(attempt, error);
     // The address has answered, so a hint that it is silent no longer holds.
