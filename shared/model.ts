@@ -417,6 +417,8 @@ export type WarningCode =
   | 'ROLLED_BACK'
   /** The data are a backup or lack a file: the peer is not a quorum by itself until it has met a voter. */
   | 'STALE'
+  /** The history was damaged, and comes back from the members. Meanwhile the data are stale. */
+  | 'HEALING'
   | 'BLOCKED'
   /** The listening address is not available on this computer; the peer waits for it. */
   | 'NO_ADDRESS'
@@ -458,6 +460,8 @@ export interface PeerError {
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
   readonly isGone?: true;
+  /** The data are damaged, and show no other member that could give them back. */
+  readonly isOnlyCopy?: true;
   /** The data are of a member that has left the group. */
   readonly hasLeft?: true;
   /** A machine-readable cause of a rejected command or option. Every `BAD_COMMAND` has one. */

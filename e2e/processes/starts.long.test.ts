@@ -138,7 +138,7 @@ describe('a data folder', () => {
     expect(entries.flatMap(({ text }) => text ?? [])).toEqual(['one', 'two', 'three']);
   });
 
-  test('whose database is damaged at its header or its end is refused', async () => {
+  test('whose database is damaged at its header or its end is refused, if no member could heal it', async () => {
     const first = startAlone();
     first.send(...Array.from({ length: 500 }, () => ({ cmd: 'send', text: 'x'.repeat(1_000) })));
     await first.until('all final', () => first.texts().length === 500);
@@ -158,7 +158,7 @@ describe('a data folder', () => {
       const again = startAlone('--data', folder);
       const message = await endsWith(again, 'CORRUPT');
       expect(message).toContain(folder);
-      expect(message).toContain('join the group again');
+      expect(message).toContain('no other member');
       expect(again.events.some(({ event }) => event === 'ready')).toBe(false);
     }
   });

@@ -794,8 +794,10 @@ describe('joining', () => {
     expect(manager.findByGroupId(group)).toBeNull();
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(manager.findByGroupId(group)?.ref).toBe('known');
+    fakePeer.refusal = 'CORRUPT';
     fakePeer.fail('CORRUPT');
-    expect(manager.findByGroupId(group)).toBeNull();
+    await vi.waitFor(() => expect(manager.findByGroupId(group)).toBeNull());
+    fakePeer.refusal = null;
     await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', inviteLink: link });
     expect(fakePeer.options).toMatchObject({ id: 9, inviteLink: link });
     expect(controller.view().groups).toHaveLength(2);

@@ -14,7 +14,7 @@ import type { AnnouncedFork, PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../util/logger.ts';
 import { forkRequestOf } from '../peer/data-folder/fork.ts';
-import { restartAfter } from '../peer/data-folder/restart.ts';
+import { damageToHeal, restartAfter } from '../peer/data-folder/restart.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
@@ -83,6 +83,8 @@ export class HeadlessPeer {
   #exitCode = 0;
   /** The fork to apply once the peer has closed. */
   #pendingFork: ForkRequest | null = null;
+  /** The damage to heal once the peer has closed. */
+  #damage: PeerError | null = null;
   /** The peer closes and reopens: after `restart`, or with a new id because the data folder was an old copy. */
   #mustReopen = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
@@ -130,14 +132,15 @@ export class HeadlessPeer {
     return this.#flushOutput(await this.#finished);
   }
 
-  /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
-  async #open(fork?: ForkRequest): Promise<PeerError | null> {
+  /** Opens the peer, forking its group or healing its folder first if requested. Returns the error if that fails. */
+  async #open(change: Pick<PeerOptions, 'damage' | 'fork'> = {}): Promise<PeerError | null> {
     const { logger, onOpened, overrides, services } = this.#deps;
     const { emitsTraceEvents, pages: _address, ...options } = this.#deps.options;
-    // After a fork, keep the stored name: the user may have changed it since the start.
+    // Keep the stored name if the peer has run: the user may have changed it since the start.
     const peerOptions = {
       ...options,
-      ...(fork && { fork, name: null }),
+      ...change,
+      ...(this.#peer !== null && (change.fork ?? change.damage) && { name: null }),
       ...(this.#requestedLink !== null && {
         inviteLink: this.#requestedLink,
         isInviteRequested: true,
@@ -149,6 +152,8 @@ export class HeadlessPeer {
       (event) => this.#onEvent(event),
     );
     if (!opened.ok) {
+      const damage = damageToHeal(opened.error, change);
+      if (damage !== null) return this.#open({ damage });
       this.#interface?.showError(opened.error);
       return opened.error;
     }
@@ -180,11 +185,12 @@ export class HeadlessPeer {
   }
 
   async #reopen(): Promise<void> {
-    const fork = this.#pendingFork ?? undefined;
+    const [damage, fork] = [this.#damage, this.#pendingFork];
+    this.#damage = null;
     this.#pendingFork = null;
     this.#announcedFork = null;
     this.#mustReopen = false;
-    const error = await this.#open(fork);
+    const error = await this.#open(damage === null ? { ...(fork && { fork }) } : { damage });
     if (error !== null) this.#finish(exitCodeOf(error));
   }
 
@@ -254,7 +260,11 @@ export class HeadlessPeer {
     if (event.kind === 'fork-announced') this.#announcedFork = event;
     const restart = restartAfter(event);
     if (restart?.kind === 'fork') this.fork(restart.how);
-    if (restart?.kind === 'reopen') this.#mustReopen = true;
+    if (restart?.kind === 'reopen') this.restart();
+    if (restart?.kind === 'heal' && !this.#isQuitting) {
+      this.#damage = restart.damage;
+      return this.restart();
+    }
     switch (event.kind) {
       case 'closed':
         this.#onClosed();
@@ -268,6 +278,7 @@ export class HeadlessPeer {
       case 'read-by-mail':
       case 'restored':
       case 'stored-by':
+      case 'reopen-due':
       case 'repair-due':
       case 'takeover-due':
         return;

@@ -26,6 +26,7 @@ export type ShownEvent = Exclude<
       | 'debt'
       | 'read-by-mail'
       | 'restored'
+      | 'reopen-due'
       | 'repair-due'
       | 'stored-by'
       | 'takeover-due';

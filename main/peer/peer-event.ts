@@ -57,6 +57,8 @@ export type PeerEvent =
   | { readonly kind: 'takeover-due' }
   /** The host must repeat the repair that the user has asked for: the log differs further back. */
   | { readonly kind: 'repair-due' }
+  /** The host must reopen the peer: messages that it has reported as pending are gone. */
+  | { readonly kind: 'reopen-due' }
   /** A file's download has progressed, or the file is gone. Throttled to four events per second. */
   | ({ readonly kind: 'file' } & FileState)
   /** Only the members that hold a file have changed. */

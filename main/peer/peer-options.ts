@@ -90,6 +90,8 @@ export interface PeerOptions {
   readonly isDirect?: boolean;
   /** Forks the group before this peer starts: see fork.ts. */
   readonly fork?: ForkRequest;
+  /** The CORRUPT error of the last opening or run. The folder is healed before this peer starts: see heal.ts. */
+  readonly damage?: PeerError;
   /**
    * When this peer emits `takeover-due`; `if-named` by default. `never` suits a host that does not keep the log. With `if-named-or-excluding`,
    * retiring or removing a voter that the quorum needs also counts as the user's decision to take over.

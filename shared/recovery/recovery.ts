@@ -64,6 +64,14 @@ export interface Repair {
   readonly left?: readonly string[];
 }
 
+/** A damaged database was replaced with what could be verified of it. */
+export interface Damage {
+  /** When that has happened lately, the newest last. */
+  readonly times: readonly number[];
+  /** The members have yet to give back the rest. */
+  readonly isOpen: boolean;
+}
+
 export interface Recovery {
   readonly doubt: Doubt | null;
   /** The attesters that have not been connected since a restore. They may remember promises of the lost original. */
@@ -77,6 +85,7 @@ export interface Recovery {
    * nothing, and has not caught up with a leader there (R9).
    */
   readonly oldCopy?: 'vouched' | 'in-new-fork';
+  readonly damage?: Damage;
 }
 
 export const HEALTHY: Recovery = {
@@ -115,6 +124,9 @@ export type RecoveryEvent =
   | Agreement
   /** The log has a departure of this device, which this folder has not written. */
   | { readonly kind: 'left' }
+  /** See {@link Damage}. */
+  | { readonly kind: 'damaged'; readonly now: number }
+  | { readonly kind: 'healed' }
   /** The log was rewritten, while no peer ran: for an own fork, for another member's, or for a repair. */
   | { readonly kind: 'forked' }
   | Following
@@ -158,6 +170,8 @@ interface Following {
 const FIRST_CUT_ENTRIES = 32;
 const CUT_GROWTH = 8;
 const LEFT_FORKS_MAX = 16;
+/** A disk that keeps damaging the log would otherwise restart the peer for ever. */
+const HEALINGS_PER_DAY = 3;
 /**
  * The user's request covers this many cuts within this time. By mail, each waits for another member's visit. It doesn't end sooner, since
  * no agreement shows that a repair is over: another device may have brought back the history that was cut.
@@ -214,12 +228,18 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return onAgreed(state, event);
     case 'left':
       return state.hasLeft ? state : { ...state, hasLeft: true };
+    case 'damaged': {
+      const times = [...(state.damage?.times ?? []), event.now].slice(-HEALINGS_PER_DAY);
+      return { ...state, damage: { times, isOpen: true } };
+    }
+    case 'healed':
+      return withoutOpenDamage(state);
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
       const isOldCopy = wasRestored(state) || doubt?.kind === 'restored';
       return {
-        ...state,
+        ...withoutOpenDamage(state),
         doubt: null,
         conflict: null,
         repair,
@@ -246,6 +266,16 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
 /** An older version stored only `unmet`. */
 function wasRestored({ oldCopy, unmet }: Recovery): boolean {
   return oldCopy !== undefined || unmet.length > 0;
+}
+
+function withoutOpenDamage(state: Recovery): Recovery {
+  const { damage } = state;
+  return damage?.isOpen === true ? { ...state, damage: { ...damage, isOpen: false } } : state;
+}
+
+export function mayHeal({ damage }: Recovery, now: number): boolean {
+  const recent = (damage?.times ?? []).filter((at) => Math.abs(now - at) < DAY_MS);
+  return recent.length < HEALINGS_PER_DAY;
 }
 
 function withoutUnwritten(doubt: Doubt): Doubt {

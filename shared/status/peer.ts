@@ -73,6 +73,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly isSplit?: true;
   /** This peer has just given up its own order for the group's. */
   readonly isRepaired?: true;
+  /** The history was damaged. `done`: the members have given back what they have, since this start. */
+  readonly healing?: 'fetching' | 'done';
   /** Absent if the group has typed ids. */
   readonly succession?: SuccessionStatus;
   /** The group's name; empty until a member sets one. */

@@ -48,7 +48,7 @@ async function kill(peer: PeerProcess): Promise<void> {
   kills += 1;
   // A crash must never be taken for a damaged or incomplete folder.
   for (const event of peer.events) {
-    if (event.event === 'error' && /^(STALE|CORRUPT|ROLLED_BACK)$/.test(event.code))
+    if (event.event === 'error' && /^(STALE|CORRUPT|HEALING|ROLLED_BACK)$/.test(event.code))
       faults.push(event.message);
   }
 }

@@ -19,7 +19,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
-import { restartAfter } from '../../peer/data-folder/restart.ts';
+import { damageToHeal, restartAfter } from '../../peer/data-folder/restart.ts';
 import type { AnnouncedFork, PeerEvent } from '../../peer/peer-event.ts';
 import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
 import { createGuard, reportBug } from '../../util/guard.ts';
@@ -45,7 +45,7 @@ export interface PeerWithGroup {
   readonly peerHandle: PeerHandle;
   readonly origin: string;
   readonly selfPerson: PersonKey;
-  /** The log may have lost entries, because the peer was opened on a fork. */
+  /** The log may have lost entries, because the peer was opened on a fork or a healed folder. */
   readonly wasTruncated: boolean;
   /** Ends the attempt. */
   readonly onFailed: (error: PeerError) => void;
@@ -72,7 +72,7 @@ export interface GroupOpenerDeps {
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
   PeerEvent,
-  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | 'repair-due' | 'takeover-due' }
+  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | `${string}-due` }
 >;
 
 export interface GroupOpenerListener {
@@ -193,7 +193,11 @@ export class GroupOpener implements OpenerState {
 
   /** Opens a stored group, after stopping its peer if that runs. */
   reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
-    const reopening = this.#reopen(overrides).finally(() => {
+    return this.#trackReopening(this.#reopen(overrides));
+  }
+
+  #trackReopening(work: Promise<Result<null, FormError>>): Promise<Result<null, FormError>> {
+    const reopening = work.finally(() => {
       if (this.#reopening === reopening) this.#reopening = null;
     });
     if (this.#phase.kind === 'open') this.#reopening = reopening;
@@ -289,7 +293,10 @@ export class GroupOpener implements OpenerState {
           groupName: status.groupName || (target.parsedLink?.groupName ?? ''),
         }),
     );
-    if (!opened.ok) return this.#fail(attempt, opened.error);
+    if (!opened.ok) {
+      const damage = damageToHeal(opened.error, options ?? {});
+      return damage === null ? this.#fail(attempt, opened.error) : this.#retry(attempt, { damage });
+    }
     const peerHandle = opened.value;
     const ready = attempt.markStarted(peerHandle);
     this.#listener.onStarted(peerHandle);
@@ -330,6 +337,8 @@ export class GroupOpener implements OpenerState {
         return this.#onClosed(attempt);
       case 'fork-announced':
         return this.#offerFork(event);
+      case 'reopen-due':
+        return void this.reopenGroup();
       case 'repair-due':
       case 'takeover-due':
         return;
@@ -375,7 +384,7 @@ export class GroupOpener implements OpenerState {
     // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
     if (isOpen && error.code === 'UNREACHABLE') return;
     // The status shows these for as long as they last.
-    if (error.code === 'STALE' || error.code === 'DIVERGED') return;
+    if (error.code === 'STALE' || error.code === 'HEALING' || error.code === 'DIVERGED') return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
       this.#context.emit({
@@ -393,11 +402,11 @@ export class GroupOpener implements OpenerState {
   }
 
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const { isIdUserTyped, profile } = attempt.params;
     const restart = restartAfter({ kind: 'error', error });
-    if (restart?.kind === 'new-id' && !isIdUserTyped)
-      return this.#retryWithId(attempt, randomJoinerId());
-    if (restart?.kind === 'reopen') return this.#retryWithId(attempt, profile.id);
+    if (restart?.kind === 'new-id' && !attempt.params.isIdUserTyped)
+      return this.#retry(attempt, { id: randomJoinerId() });
+    if (restart?.kind === 'reopen') return this.#retry(attempt, {});
+    if (restart?.kind === 'heal') return this.#trackReopening(this.#retry(attempt, restart));
     if (!meansInvalidInvite(error.code) || !this.#mayAsk(attempt))
       return this.#fail(attempt, error);
     // The address has answered, so a hint that it is silent no longer holds.
@@ -438,17 +447,21 @@ export class GroupOpener implements OpenerState {
   }
 
   /**
-   * Retries under another id, because a member has taken this one or the data folder was restored from an old copy. The
-   * peer keeps its own messages, and the window keeps its content meanwhile.
+   * Opens the peer again after an error that a restart mends. The peer keeps its own messages, and the window keeps its content
+   * meanwhile.
    */
-  async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
+  async #retry(
+    attempt: OpeningAttempt,
+    { damage, id = attempt.params.profile.id }: { damage?: PeerError; id?: PeerId },
+  ): Promise<Result<null, FormError>> {
     const { params } = attempt;
-    this.#deps.logger.info('another-id', { id: params.profile.id });
+    if (damage === undefined) this.#deps.logger.info('another-id', { id: params.profile.id });
+    else this.#deps.logger.warn('healing', { why: damage.message });
     await attempt.close();
     if (!this.#isCurrent(attempt)) return ok(null);
     const profile = { ...params.profile, id, name: null };
-    const { fork: _, ...options } = params.options ?? {};
-    return this.open({ ...params, options, profile });
+    const { damage: _damage, fork: _fork, ...options } = params.options ?? {};
+    return this.open({ ...params, options: { ...options, ...(damage && { damage }) }, profile });
   }
 
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
@@ -497,7 +510,7 @@ export class GroupOpener implements OpenerState {
       peerHandle,
       origin: ready.origin,
       selfPerson,
-      wasTruncated: isForked,
+      wasTruncated: isForked || attempt.params.options?.damage !== undefined,
       onFailed,
     });
     if (await attempt.load(openGroup, stored?.topic, isCurrent))

@@ -23,7 +23,10 @@ export interface OpenParams {
   /** The user stays out of this new group's mailbox and DHT, by what they said at this time elsewhere. */
   readonly stayedOutAt?: number | undefined;
   /** Passed to the peer as they are. */
-  readonly options?: Pick<PeerOptions, 'fork' | 'groupName' | 'isDirect' | 'usesNatTraversal'>;
+  readonly options?: Pick<
+    PeerOptions,
+    'damage' | 'fork' | 'groupName' | 'isDirect' | 'usesNatTraversal'
+  >;
 }
 
 /** Overrides for reopening a stored group. */

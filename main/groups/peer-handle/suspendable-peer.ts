@@ -41,8 +41,8 @@ export class SuspendablePeers {
     };
     const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
-    // Reopening must not repeat the fork or reset the name, which may have changed. Port 0 means the stored port, or else a free one.
-    const { fork: _, ...reopenOptions } = options;
+    // Reopening must not repeat the fork or the healing, or reset the name, which may have changed. Port 0 means the stored port, or else a free one.
+    const { damage: _damage, fork: _fork, ...reopenOptions } = options;
     const reopen = () => this.#open({ ...reopenOptions, name: null, port: 0 }, emit);
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,

@@ -55,6 +55,7 @@ import { DepartureProof } from '../services/departure-proof.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
+import { Healing } from '../services/healing.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
 import { OwnExclusion } from '../services/own-exclusion.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -233,6 +234,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
+    healing: new Healing(groupParts),
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
     logEvidence: new LogEvidence(groupParts),
@@ -283,6 +285,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(debts);
+  status.register(services.healing);
   status.register(infoIndex);
   status.register(mailbox);
   status.register(reach);

@@ -14,6 +14,7 @@ import { reportBug } from '../../util/guard.ts';
 import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
 import { badCommand } from '../command-errors.ts';
 import { forkGroup } from '../data-folder/fork.ts';
+import { finishSwap, healFolder, healingWarning } from '../data-folder/heal.ts';
 import { importDoubts } from '../data-folder/recovery-store.ts';
 import { repairLog } from '../data-folder/repair.ts';
 import { staleWarning } from '../data-folder/stale-folder.ts';
@@ -51,6 +52,10 @@ export async function openPeer(
         failed: (error) => peer?.shutdown.storeFailed(error),
       },
     });
+  const healed = options.damage && (await healFolder(options.data, options.damage));
+  if (healed?.ok === false) return healed;
+  const swapped = await finishSwap(options.data);
+  if (!swapped.ok) return swapped;
   let store = await openStore();
   if (!store.ok) return store;
   const reopen = (outdated: LogStore): ReturnType<LogStoreOpener> =>
@@ -74,7 +79,8 @@ export async function openPeer(
     return metadata;
   }
   const { stale } = metadata.value;
-  if (stale) onEvent({ kind: 'error', error: staleWarning(options.data, stale) });
+  if (stale === 'damaged') onEvent({ kind: 'error', error: healingWarning(options.data) });
+  else if (stale) onEvent({ kind: 'error', error: staleWarning(options.data, stale) });
   // Assign `peer` before the startup, because the store's `failed` handler needs it if the store fails during the startup.
   peer = assemble({
     options,

@@ -62,6 +62,7 @@ export class RecordApplier {
       deps.debts,
       deps.departureProof,
       deps.storageReceipts,
+      deps.healing,
     ];
   }
 

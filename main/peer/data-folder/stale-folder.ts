@@ -5,6 +5,7 @@ import type { Staleness } from '../storage/log-store.ts';
 
 const CAUSES: Readonly<Record<Staleness, string>> = {
   backup: 'is a restored backup, and lacks what was said since',
+  damaged: 'was damaged, and may lack the newest messages',
   restored: 'is an old copy, and may lack the newest messages',
   'no-wal': `was copied without its file ${DATABASE_FILE}-wal, and may lack the newest messages`,
   'no-journal': `was copied without its file ${JOURNAL_FILE}, and may lack the newest messages`,

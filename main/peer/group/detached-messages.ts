@@ -157,6 +157,13 @@ export class DetachedMessages implements MessageListener {
     runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 
+  /** Removes messages that can never attach. Resolves once they are gone from the disk. */
+  discard(ids: Iterable<MessageId>): Promise<void> {
+    for (const id of ids) this.#remove(id);
+    this.#rewriteIfNeeded();
+    return this.flush();
+  }
+
   /** Resolves once everything that was added is on disk. */
   flush(): Promise<void> {
     return this.#file.flush();

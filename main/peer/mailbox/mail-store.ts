@@ -19,7 +19,7 @@ import {
   type MailState,
   stateAfterFork,
 } from '../../../shared/mailbox/state.ts';
-import type { InviteKey, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
+import type { InviteKey, MessageId, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
 import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import {
@@ -324,6 +324,18 @@ export class MailStore {
     // The machine holds this array.
     own.splice(0, own.length, ...kept);
     this.#update({ deposits, members, coveredTo: Math.min(coveredTo, commit) });
+  }
+
+  /** After a healing: a receipt for a later record must not tick one that is lost or detached, and nothing can post that. */
+  keepOwnRecords(commit: Seq, uncommitted: ReadonlySet<MessageId>): void {
+    const { coveredTo, own } = this.#data;
+    const kept = own.flatMap((record) => {
+      if (uncommitted.has(record.id)) return { ...record, seq: null };
+      return record.seq !== null && record.seq <= commit ? record : [];
+    });
+    // The machine holds this array.
+    own.splice(0, own.length, ...kept);
+    this.#update({ coveredTo: Math.min(coveredTo, commit) });
   }
 
   trackInvitedTo(device: PeerKey, groupId: Uint8Array): void {

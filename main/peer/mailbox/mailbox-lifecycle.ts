@@ -15,6 +15,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
+import { uncommittedOnDisk } from '../group/history.ts';
 import type { MailDebts } from '../services/debts.ts';
 import { writeUpdateNoticeIfFirst } from '../services/update-notice.ts';
 import { guardedRelays } from './guarded-relays.ts';
@@ -130,6 +131,12 @@ export class MailboxLifecycle {
     if (repair !== null && repair.cuts > 0 && repair.after === store.stored.durable?.commitIndex) {
       mailStore.forgetAfter(repair.after);
       mailStore.requireReceipt('refill');
+    }
+    const { durable, metadata } = store.stored;
+    if (metadata?.stale === 'damaged' && durable !== null) {
+      const uncommitted = new Set(uncommittedOnDisk(durable).map(({ id }) => id));
+      mailStore.keepOwnRecords(durable.commitIndex, uncommitted);
+      await mailStore.save();
     }
     this.#isFetching = this.isOn && this.isParticipating;
     this.#context.onChange();

@@ -8,6 +8,7 @@ import type { DepartureProof } from './departure-proof.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
+import type { Healing } from './healing.ts';
 import type { OwnExclusion } from './own-exclusion.ts';
 import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
@@ -27,6 +28,7 @@ export interface ServiceParts extends GroupParts {
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
+  readonly healing: Healing;
   readonly ownExclusion: OwnExclusion;
   readonly readReceipts: ReadReceipts;
   readonly recentExchange: RecentMessagesExchange;

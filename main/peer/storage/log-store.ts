@@ -18,8 +18,8 @@ export interface StoredGroup {
   readonly credentials: Uint8Array;
 }
 
-/** Why a folder may lack acknowledged writes: it is a backup, or one of its files was missing. `restored`: a peer has run on it since. */
-export type Staleness = 'backup' | 'no-wal' | 'no-journal' | 'restored';
+/** Why a folder may lack acknowledged writes: it is a backup, one of its files was missing, or its database was damaged. `restored`: a peer has run on it since. */
+export type Staleness = 'backup' | 'no-wal' | 'no-journal' | 'damaged' | 'restored';
 
 /**
  * The identity of the peer in a data folder. The private key is stored only here, with the log, so that a peer that loses its log also

@@ -1,15 +1,9 @@
 /** Maps corruption, and the exceptions of SQLite and the file system, to errors for the user. */
 import type { PeerError } from '../../../shared/model.ts';
 
-/** The CORRUPT error, with advice for the user. */
+/** The CORRUPT error. A peer's host answers it by healing the folder (data-folder/restart.ts). */
 export function corrupt(folder: string, detail: string): PeerError {
-  return {
-    code: 'CORRUPT',
-    message:
-      `The data in ${folder} is damaged (${detail}). Keep the folder, because somebody may be able to repair it, and ` +
-      'join the group again in a new one, with a new id: the other peers have the whole history.',
-    fatal: true,
-  };
+  return { code: 'CORRUPT', message: `The data in ${folder} is damaged (${detail}).`, fatal: true };
 }
 
 /**

@@ -37,14 +37,8 @@ export function unpackStored({ durable, ...rest }: PackedStoredState): StoredSta
 /** The database must have passed the integrity checks. */
 export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredState {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
-  const metadata = state.self_id === null ? null : metadataOf(state, state.self_id);
-  const recovery = state.recovery === null ? HEALTHY : (JSON.parse(state.recovery) as Recovery);
-  if (state.group_id === null) return { metadata, group: null, durable: null, recovery };
-  const group: StoredGroup = {
-    id: plainCopy(state.group_id),
-    roots: plainCopy(must(state.group_roots, 'state.group_roots is set')),
-    credentials: plainCopy(must(state.credentials, 'state.credentials is set')),
-  };
+  const { group, metadata, recovery } = identityIn(state);
+  if (group === null) return { metadata, group, durable: null, recovery };
   const first = firstOfTail(db, state.mark, limits);
   const tailPrev = must(loadChainPoint(db, first - 1), 'the entry before the tail is stored');
   return {
@@ -63,6 +57,18 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
       ...(state.stale !== null && { isStale: true }),
     },
   };
+}
+
+/** The parts of the stored state that the state row holds by itself. */
+export function identityIn(state: StateRow): Omit<StoredState, 'durable'> {
+  const metadata = state.self_id === null ? null : metadataOf(state, state.self_id);
+  const recovery = state.recovery === null ? HEALTHY : (JSON.parse(state.recovery) as Recovery);
+  const group: StoredGroup | null = state.group_id && {
+    id: plainCopy(state.group_id),
+    roots: plainCopy(must(state.group_roots, 'state.group_roots is set')),
+    credentials: plainCopy(must(state.credentials, 'state.credentials is set')),
+  };
+  return { metadata, group, recovery };
 }
 
 function metadataOf(state: StateRow, selfId: number): FolderMetadata {

@@ -41,6 +41,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRepaired = useChat(({ status }) => status?.isRepaired === true);
+  const healing = useChat(({ status }) => status?.healing);
   const { dismissWarning, forkGroup, run } = useActions();
   const alarm = health?.tone === 'alarm';
   const isRemoved = health?.kind === 'removed';
@@ -63,8 +64,9 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       )}
       <ForkNotice />
       <ConflictNotice />
-      {isStale && <StaleNotice />}
-      {isRepaired && <RepairedNotice />}
+      {healing === 'fetching' ? <HealingNotice mayFork={isStale} /> : isStale && <StaleNotice />}
+      {healing === 'done' && <MendedNotice text={t.fork.healing.done} />}
+      {isRepaired && <MendedNotice text={t.fork.repaired} />}
       {warning !== null && (
         <NoticeBanner kind="error" role="alert">
           <p>{warning.message}</p>
@@ -126,12 +128,25 @@ function StaleNotice() {
   );
 }
 
-function RepairedNotice() {
+function HealingNotice({ mayFork }: { readonly mayFork: boolean }) {
+  const { openDialog } = useActions();
+  const { startsGroups } = useCapabilities();
+  return (
+    <NoticeBanner kind="old-copy" role="status">
+      <p>{t.fork.healing.fetching}</p>
+      {mayFork && startsGroups && (
+        <Button onClick={() => openDialog({ kind: 'fork' })}>{t.fork.alone}</Button>
+      )}
+    </NoticeBanner>
+  );
+}
+
+function MendedNotice({ text }: { readonly text: string }) {
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed) return null;
   return (
     <NoticeBanner kind="old-copy" Icon={ListChecks} className="notice-news" role="status">
-      <p>{t.fork.repaired}</p>
+      <p>{text}</p>
       <DismissButton onClick={() => setDismissed(true)} />
     </NoticeBanner>
   );

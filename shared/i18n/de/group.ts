@@ -133,6 +133,11 @@ export const group = {
     awaits: (names: string) =>
       `Das ist eine ältere Kopie. Du kannst schreiben. Für die endgültige Reihenfolge wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
     more: (number: number) => `${number} weitere`,
+    healing: {
+      fetching:
+        'Die Unterhaltung auf diesem Gerät war beschädigt. Was fehlt, kommt von den anderen zurück, sobald sie online sind. Du kannst inzwischen schreiben.',
+      done: 'Die Unterhaltung auf diesem Gerät war beschädigt, und Lockstep hat sie von den anderen zurückgeholt. Fehlen kann nur eine Nachricht, die dieses Gerät noch nicht verlassen hatte.',
+    },
     repair: 'Reihenfolge übernehmen',
     repaired:
       'Dieses Gerät folgt jetzt der Reihenfolge der Gruppe. Nachrichten, die es nur hier gab, bekommen neue Nummern.',

@@ -307,7 +307,12 @@ export const onboarding = {
     NOT_INVITED: notInvited,
     CORRUPT: {
       title: 'Die Unterhaltung auf diesem Computer ist beschädigt',
-      body: 'Die anderen haben sie noch ganz. Bitte sie um eine neue Einladung, und sie ist wieder da.',
+      body: 'Lockstep kann sie hier nicht reparieren und hat nichts gelöscht. Stell ein Backup wieder her. Oder bitte ein anderes Mitglied um eine neue Einladung, dann kommt zurück, was die anderen haben.',
+      short: 'Die Daten sind beschädigt',
+    },
+    onlyCopy: {
+      title: 'Die Unterhaltung auf diesem Computer ist beschädigt',
+      body: 'Lockstep kennt sonst niemanden, der sie zurückgeben könnte, und hat nichts gelöscht. Wenn du ein Backup hast, stell es wieder her.',
       short: 'Die Daten sind beschädigt',
     },
     DISK: {

@@ -140,6 +140,11 @@ export const group = {
     awaits: (names: string) =>
       `This is an older copy. You can write. The order of messages becomes final once it has heard from ${names}, who may have newer messages.`,
     more: (number: number) => `${number} more`,
+    healing: {
+      fetching:
+        'The conversation on this device was damaged. What is missing comes back from the others when they are online. You can write meanwhile.',
+      done: 'The conversation on this device was damaged, and Lockstep has fetched it again from the others. Only a message that had not left this device can be missing.',
+    },
     repair: 'Use the group’s order',
     repaired:
       'This device now follows the group’s order. Messages that the group lacked get new numbers.',

@@ -306,7 +306,12 @@ export const onboarding = {
     NOT_INVITED: notInvited,
     CORRUPT: {
       title: 'The conversation on this computer is damaged',
-      body: 'The others still have all of it. Ask them for a new invitation, and it comes back.',
+      body: 'Lockstep can’t mend it here, and has deleted nothing. Restore a backup. Or ask another member for a new invitation, and what they have comes back.',
+      short: 'Its data is damaged',
+    },
+    onlyCopy: {
+      title: 'The conversation on this computer is damaged',
+      body: 'Lockstep knows of nobody else who could give it back, and has deleted nothing. If you have a backup, restore it.',
       short: 'Its data is damaged',
     },
     DISK: {

@@ -29,7 +29,32 @@ function nodeFor(path: string, mode: OpenMode): FileNode {
     : tree.create(path, 'blob');
 }
 
+/** Opens a copy of a closed database or of its WAL, for reading. Null if the path names neither. */
+function openDatabase(path: string): Promise<OpenFile> | null {
+  const { databases, tree } = mounted();
+  const suffix = path.endsWith('-wal') ? '-wal' : '';
+  const node = tree.get(path.slice(0, path.length - suffix.length));
+  const copy = node?.kind === 'database' ? databases.bytesOf(node.id, suffix) : null;
+  const refuse = (): Promise<never> => Promise.reject(fileError('EBADF', path));
+  return (
+    copy?.then((bytes) => ({
+      read(into, at) {
+        const part = bytes.subarray(at, at + into.length);
+        into.set(part);
+        return Promise.resolve(part.length);
+      },
+      size: () => Promise.resolve(bytes.length),
+      write: refuse,
+      append: refuse,
+      sync: refuse,
+      close: () => Promise.resolve(),
+    })) ?? null
+  );
+}
+
 async function open(path: string, mode: OpenMode): Promise<OpenFile> {
+  const database = mode === 'read' ? openDatabase(path) : null;
+  if (database !== null) return database;
   const { blobs, tree } = mounted();
   const node = nodeFor(path, mode);
   const blob = await blobs.open(node.id);

@@ -113,6 +113,16 @@ export class Databases {
     return new SqliteConnection(this.#sqlite, new this.#sqlite.oo1.DB(':memory:'));
   }
 
+  /** The bytes of a closed database's file, or of its WAL; null if there is none. In memory, closing leaves no WAL. */
+  bytesOf(id: string, suffix: '' | '-wal'): Promise<Uint8Array> | null {
+    if (suffix !== '' && !this.hasWal(id)) return null;
+    if (this.#pool !== null) return Promise.resolve(this.#pool.exportFile(`/${id}${suffix}`));
+    const pages = this.borrow(id, (db) =>
+      db.prepare('SELECT data FROM sqlite_dbpage').pluck().all(),
+    );
+    return new Blob(pages as BlobPart[]).arrayBuffer().then((buffer) => new Uint8Array(buffer));
+  }
+
   hasWal(id: string): boolean {
     return this.#pool?.getFileNames().includes(`/${id}-wal`) ?? false;
   }

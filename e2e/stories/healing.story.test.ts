@@ -1,0 +1,358 @@
+/** A damaged database heals from the members. */
+import { randomBytes, randomInt } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { markAsBackup } from '../../main/backup/mark-as-backup.ts';
+import { finishSwap, healFolder } from '../../main/peer/data-folder/heal.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import {
+  finalTexts,
+  letPass,
+  pendingTexts,
+  quit,
+  World,
+} from '../../main/peer/mailbox/scenarios/testing/world.ts';
+import { CHECKED_AT_OPENING } from '../../main/peer/storage/integrity-check.ts';
+import {
+  finalAt,
+  joinPeer,
+  linkOf,
+  startPeer,
+  until,
+  valueOf,
+} from '../../main/peer/testing/peers.ts';
+import { files } from '../../main/platform/files.ts';
+import { sleep } from '../../main/util/clock.ts';
+import { fatalErrorTextOf } from '../../shared/i18n/fatal-error-text.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { APP_FOUNDER_ID, type PeerError } from '../../shared/model.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
+import { DAMAGE, damageWal } from '../damaged-log.ts';
+import { replaceFolder } from '../host/folders.ts';
+import { HeadlessGroup } from './headless-group.ts';
+
+const [ADA, BEN, CLEO] = [APP_FOUNDER_ID, 3, 2];
+
+/** Long enough to fill pages. */
+function numbered(word: string, length: number): readonly string[] {
+  return Array.from({ length }, (_, at) => `${word} ${at}.`.padEnd(200, '.'));
+}
+
+const damage: PeerError = { code: 'CORRUPT', message: 'damaged', fatal: true };
+
+const ROUNDS = 40;
+
+const HISTORY = [...numbered('old', 40), 'long '.repeat(2_000)];
+
+function databaseFilesIn(folder: string): readonly string[] {
+  return readdirSync(folder).filter((name) => /^lockstep\.db(?!-wal)/.test(name));
+}
+
+async function talkingGroup(): Promise<HeadlessGroup> {
+  const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+  await group.commit(ADA, ...HISTORY.slice(0, 15));
+  await group.commit(CLEO, ...HISTORY.slice(15, 30));
+  await group.commit(ADA, ...HISTORY.slice(30));
+  return group;
+}
+
+/** Ends all peers, after this one has stored texts that no other has. */
+async function writeUnsent(group: HeadlessGroup, id: number, ...texts: string[]): Promise<void> {
+  await group.kill();
+  const alone = await group.start(id);
+  for (const text of texts) await alone.say(text);
+  await group.kill();
+}
+
+async function expectHealed(group: HeadlessGroup, id: number, texts: readonly string[]) {
+  await group.peer(id).reaches({ healing: 'done' });
+  await group.commit(id, 'afterwards');
+  expect(await group.agreedTexts()).toEqual([...texts, 'afterwards']);
+  expect(group.peer(id).peer.history.pending()).toEqual([]);
+  expect(group.peer(id).status.id).toBe(id);
+  expect(databaseFilesIn(group.dataOf(id))).toEqual(['lockstep.db']);
+}
+
+describe('over connections', () => {
+  test.each([
+    ['bytes', ADA],
+    ['page', CLEO],
+    ['header', ADA],
+    ['truncation', CLEO],
+  ] as const)('damage of the kind %s heals at peer %i, with what was unsent', async (kind, id) => {
+    const group = await talkingGroup();
+    await writeUnsent(group, id, 'unsent 1', 'unsent 2');
+    DAMAGE[kind](group.dataOf(id), 'old 20.');
+    const healed = await group.start(id);
+    expect(healed.all('error')).toMatchObject([{ code: 'HEALING' }]);
+    expect(healed.status).toMatchObject({ healing: 'fetching', stale: true });
+    expect(pendingTexts(healed.peer)).toEqual(expect.arrayContaining(['unsent 1', 'unsent 2']));
+    expect(databaseFilesIn(group.dataOf(id))).toEqual(['lockstep.db', 'lockstep.db.damaged']);
+    await group.restart(...[ADA, BEN, CLEO].filter((other) => other !== id));
+    await expectHealed(group, id, [...HISTORY, 'unsent 1', 'unsent 2']);
+  });
+
+  test('a bad frame in the write-ahead log costs no later write', async () => {
+    const group = await talkingGroup();
+    await group.kill(ADA, BEN);
+    await group.peer(CLEO).say('unsent');
+    await group.backUp(CLEO, { isMarked: false });
+    await group.restore(CLEO);
+    damageWal(group.dataOf(CLEO));
+    await group.restart(ADA, BEN, CLEO);
+    await expectHealed(group, CLEO, [...HISTORY, 'unsent']);
+  });
+
+  test('the texts after a lost unsent one are sent, once', async () => {
+    const group = await talkingGroup();
+    await writeUnsent(group, CLEO, 'unsent 1', 'unsent 2', 'unsent 3', 'unsent 4');
+    DAMAGE.bytes(group.dataOf(CLEO), 'unsent 2');
+    await group.restart(ADA, BEN, CLEO);
+    await expectHealed(group, CLEO, [...HISTORY, 'unsent 1', 'unsent 3', 'unsent 4']);
+  });
+
+  test('a damaged pending text that a member holds comes back, and doubles none', async () => {
+    const group = await talkingGroup();
+    await group.join(1, ADA);
+    await group.join(4, ADA);
+    await group.settled();
+    await group.kill(ADA, 1, 4);
+    for (const text of ['held 1', 'held 2']) await group.peer(CLEO).say(text);
+    await group.peer(BEN).reads('held 2');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(CLEO), 'held 1');
+    await group.restart(ADA, CLEO, 1, 4);
+    await sleep(60_000);
+    await group.start(BEN);
+    await expectHealed(group, CLEO, [...HISTORY, 'held 1', 'held 2']);
+  });
+
+  test('a running leader heals when the background check finds the damage', async () => {
+    const group = await talkingGroup();
+    const later = Array.from({ length: CHECKED_AT_OPENING }, (_, at) => `later ${at}`);
+    await Promise.all(later.map((text) => group.peer(BEN).peer.messages.sendText({ text })));
+    await group.settled();
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(ADA), 'old 20.');
+    const [leader] = await group.restart(ADA, BEN, CLEO);
+    expect(leader.all('error')).toEqual([]);
+    await leader.reaches({ healing: 'done' });
+    await group.settled();
+    expect(leader.all('error').map(({ code }) => code)).not.toContain('CORRUPT');
+    expect(leader.texts).toEqual(expect.arrayContaining([HISTORY[20], later.at(-1)]));
+  });
+
+  test('a voter that has lost an acknowledged entry forms no quorum with one that missed it', async () => {
+    const group = await talkingGroup();
+    await group.kill(BEN);
+    await group.commit(CLEO, 'acknowledged');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(ADA), 'acknowledged');
+    await group.restart(ADA, BEN);
+    await group.peer(BEN).say('meanwhile');
+    await sleep(60_000);
+    expect(group.running.map(({ texts }) => texts)).toEqual([[], []]);
+    await group.start(CLEO);
+    await expectHealed(group, ADA, [...HISTORY, 'acknowledged', 'meanwhile']);
+  });
+});
+
+describe('the swap', () => {
+  test('yields a folder that opens, or changes nothing, wherever the damage is', async () => {
+    const group = await talkingGroup();
+    await writeUnsent(group, CLEO, 'unsent');
+    const [folder, path] = [group.dataOf(CLEO), join(group.dataOf(CLEO), 'lockstep.db')];
+    const intact = readFileSync(path);
+    let healings = 0;
+    for (let round = 0; round < ROUNDS; round++) {
+      const bytes = Buffer.from(intact);
+      // A page's header and cell pointers are at its start, and its rows at its end.
+      for (let page = 0; page < bytes.length; page += 4_096) {
+        const at = page + ((randomInt(-600, 40) + 4_096) % 4_096);
+        if (randomInt(0, 4) === 0) randomBytes(randomInt(1, 20)).copy(bytes, at);
+      }
+      writeFileSync(path, bytes);
+      const healed = await healFolder(folder, damage);
+      valueOf(await finishSwap(folder));
+      if (healed.ok) healings += Number(valueOf(markAsBackup(folder)) === 'damaged');
+      else expect([healed.error.code, readFileSync(path).equals(bytes)]).toEqual(['CORRUPT', true]);
+    }
+    expect(healings).toBeGreaterThan(ROUNDS / 2);
+  });
+
+  test('bears a kill or a full disk at each step', async () => {
+    const group = await talkingGroup();
+    await group.kill(ADA, BEN);
+    await group.peer(CLEO).say('unsent');
+    await group.backUp(CLEO, { isMarked: false });
+    await group.kill();
+    const [folder, damaged] = [group.dataOf(CLEO), `${group.dataOf(CLEO)}-backup`];
+    damageWal(damaged);
+    const { rename } = files;
+    for (const failing of ['.healed', '.damaged-wal', '.damaged', 'lockstep.db']) {
+      replaceFolder(folder, damaged);
+      Object.assign(files, {
+        rename: (from: string, to: string) => {
+          if (!to.endsWith(failing)) return rename(from, to);
+          replaceFolder(`${folder}-killed`, folder);
+          return Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+        },
+      });
+      const refused = group.spawn(CLEO);
+      expect([await refused.ended(), refused.all('error')]).toMatchObject([1, [{ code: 'DISK' }]]);
+      Object.assign(files, { rename });
+      for (const isKilled of [false, true]) {
+        if (isKilled) replaceFolder(folder, `${folder}-killed`);
+        const { peer, status } = await group.start(CLEO);
+        expect([status.stale, pendingTexts(peer)]).toEqual([true, ['unsent']]);
+        await group.kill();
+      }
+    }
+  });
+
+  test('is refused on a disk that keeps damaging, until the next day', async () => {
+    const group = await talkingGroup();
+    await group.kill();
+    for (const text of ['old 30.', 'old 20.', 'old 10.']) {
+      DAMAGE.bytes(group.dataOf(BEN), text);
+      await group.start(BEN);
+      await group.kill();
+    }
+    DAMAGE.bytes(group.dataOf(BEN), 'old 5.');
+    await expectRefusal(group, BEN, 'the disk may be failing');
+    letPass(DAY_MS);
+    await group.restart(ADA, BEN, CLEO);
+    await expectHealed(group, BEN, HISTORY);
+  });
+
+  async function expectRefusal(group: HeadlessGroup, id: number, reason: string): Promise<void> {
+    const bytes = (): Buffer => readFileSync(join(group.dataOf(id), 'lockstep.db'));
+    const [before, names] = [bytes(), readdirSync(group.dataOf(id))];
+    const refused = group.spawn(id);
+    expect(await refused.ended()).toBe(1);
+    const message = expect.stringContaining(reason);
+    expect(refused.all('error')).toMatchObject([{ code: 'CORRUPT', message }]);
+    expect([bytes().equals(before), readdirSync(group.dataOf(id))]).toEqual([true, names]);
+  }
+
+  test('is refused without the keys', async () => {
+    const group = await HeadlessGroup.of([ADA, BEN]);
+    await group.kill();
+    await group.start(BEN, '--name', 'Benedict');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(BEN), 'Benedict');
+    await expectRefusal(group, BEN, 'keys cannot be read');
+  });
+
+  test.each([[[ADA]], [[ADA, BEN]]])('is refused if only one of %j is a member', async (ids) => {
+    const group = await HeadlessGroup.of(ids);
+    await group.commit(ADA, 'only here');
+    if (ids.includes(BEN))
+      await group.peer(ADA).say({ cmd: 'remove', member: group.peer(BEN).status.key });
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(ADA), 'only here');
+    await expectRefusal(group, ADA, 'no other member');
+  });
+});
+
+describe('by mail only', () => {
+  test.each([
+    ['sole voter', 'entry 1'],
+    ['sole voter', 'first'],
+    ['sole voter', 'second'],
+    ['sole voter', 'unsent'],
+    ['phone', 'entry 1'],
+    ['phone', 'second'],
+    ['phone', 'unsent'],
+  ])('a %s heals damage in "%s"', async (who, text) => {
+    const world = await World.create();
+    const [ada, ben] = await world.pairByMail(['first']);
+    const given = (person: typeof ada) => ({ learner: person === ben });
+    const visit = async (person: typeof ada, says?: string) => {
+      const peer = await person.startAndRead(given(person));
+      if (says !== undefined) valueOf(await peer.messages.sendText({ text: says }));
+      await sleep(20_000);
+      const seen = [await finalTexts(peer), pendingTexts(peer), peer.status().stale];
+      await quit(peer);
+      return seen;
+    };
+    await visit(ben, 'second');
+    await visit(ada, 'third');
+    await visit(ben);
+    const [victim, other] = who === 'phone' ? [ben, ada] : [ada, ben];
+    for (const relay of world.relays) relay.disappear();
+    const offline = await victim.start(given(victim));
+    for (const unsent of ['unsent', 'last'])
+      valueOf(await offline.messages.sendText({ text: unsent }));
+    await sleep(5_000);
+    const { hash } = (await offline.history.entries(1, 1))[0];
+    await offline.close();
+    for (const relay of world.relays) relay.reappear();
+    DAMAGE.bytes(victim.data, text === 'entry 1' ? Buffer.from(hash).toString('latin1') : text);
+
+    await quit(await victim.startAndRead({ ...given(victim), damage }));
+    for (const person of [other, victim, other]) await visit(person);
+    // The text after a lost one waits a day for the members.
+    if (text === 'unsent') {
+      letPass(DAY_MS);
+      for (const person of [victim, other, victim, other]) await visit(person);
+    }
+    const texts = ['first', 'second', 'third', ...(text === 'unsent' ? [] : ['unsent']), 'last'];
+    for (const person of [victim, other])
+      expect(await visit(person)).toEqual([texts, [], undefined]);
+    expect(databaseFilesIn(victim.data)).toEqual(['lockstep.db']);
+  });
+});
+
+describe('in the app', () => {
+  test('the conversation, its search and the read marks are as before', async () => {
+    const ada = await startPeer(ADA, { groupName: 'Club' });
+    await joinPeer(BEN, ada.peer);
+    const cleo = await TestApp.open('Cleo');
+    await cleo.join(await linkOf(ada.peer), 'Club', 'Cleo');
+    const say = async (text: string): Promise<void> => {
+      await finalAt(ada.peer, ada.peer.messages.sendText({ text }));
+      await until(() =>
+        expect(cleo.group('Club').snapshot().conversation.rows.at(-1)?.text).toBe(text),
+      );
+    };
+    for (const text of ['Apples', 'Bananas', 'Cherries']) await say(text);
+    cleo.read('Club');
+    await say('Dates');
+    const { ref } = cleo.group('Club');
+    await cleo.quit();
+    cleo.ringing.clear();
+    DAMAGE.bytes(cleo.store.folderOf(ref), 'Bananas');
+
+    await cleo.start();
+    await until(() => expect(cleo.group('Club').snapshot().status?.healing).toBe('done'));
+    await cleo.say('Club', 'Figs');
+    await until(() =>
+      expect(cleo.texts('Club')).toEqual(['Apples', 'Bananas', 'Cherries', 'Dates', 'Figs']),
+    );
+    const { queries } = cleo.group('Club').openGroup;
+    await until(async () => {
+      const { hits } = await queries.search({ query: 'bananas', before: null, limit: 5 });
+      expect(hits).toHaveLength(1);
+    });
+    await cleo.group('Club').recountUnread();
+    expect(cleo.group('Club').snapshot().unread.count).toBe(1);
+    expect(JSON.stringify([...cleo.ringing.values()])).not.toMatch(/Bananas|Cherries/);
+  });
+
+  test('a group of one ends, and promises no other copy', async () => {
+    const ada = await TestApp.open('Ada');
+    await ada.startGroup('Diary');
+    await ada.say('Diary', 'Dear diary');
+    const { ref } = ada.group('Diary');
+    await ada.quit();
+    DAMAGE.bytes(ada.store.folderOf(ref), 'Dear diary');
+    await ada.start();
+    const { error } = await until(() => {
+      expect(ada.manager.get(ref).phase.kind).toBe('ended');
+      return ada.manager.get(ref).phase;
+    });
+    expect(fatalErrorTextOf(error)).toBe(t.endings.onlyCopy);
+  });
+});
