@@ -880,6 +880,17 @@ describe('the details panel', () => {
     expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'create' }]);
   });
 
+  test('a damaged history has one notice while it heals, and one that can be dismissed afterwards', async () => {
+    const fetching = status({ established: false, stale: true, healing: 'fetching' });
+    const fake = show({ snapshot: { ...conversation(), status: fetching } });
+    await screen.findByText(t.fork.healing.fetching);
+    expect(screen.queryByText(t.fork.oldCopy)).toBeNull();
+    act(() => fake.emit('status-changed', status({ healing: 'done' })));
+    const notice = (await screen.findByText(t.fork.healing.done)).closest('[role=status]');
+    await userEvent.click(within(notice).getByRole('button'));
+    expect(screen.queryByText(t.fork.healing.done)).toBeNull();
+  });
+
   test('a fork by an unknown member is attributed to the group', async () => {
     const phase = { ...openPhase(), forkedBy: keyOf(99) };
     show({ snapshot: { ...conversation(), phase } });

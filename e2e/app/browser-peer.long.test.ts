@@ -11,6 +11,7 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { OLD_BROWSER } from '../../web/peer/i18n/old-browser.ts';
 import { GRACE_MS } from '../../web/peer/worker/page-suspender.ts';
 import { finalTexts, groupAtPageServer, shownTexts } from './browser-peer.ts';
+import { damageText } from './browser-storage.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
@@ -168,6 +169,35 @@ describe('with OPFS', () => {
     }
     said.push('draft 0', question, 'draft 1');
     expect(await finalTexts(ada)).toEqual(said);
+  });
+
+  test('a damaged history heals from a member, and keeps an unsent text and the draft', async () => {
+    const { composer, page } = phone.app;
+    launcher.console.provokes(/healing/);
+    let ada = await group.restart();
+    await ada.messages.sendText({ text: 'Mind the gap' });
+    said.push('Mind the gap');
+    await expect.poll(() => phone.app.messages('final')).toContain('Mind the gap');
+    await ada.close();
+    await sayAndSee('not sent yet');
+    await composer.fill('a draft');
+    await page.reload();
+    await expect.poll(() => composer.inputValue()).toBe('a draft');
+    await damageText(page, group.origin, 'Mind the gap');
+
+    await page.goto(group.origin);
+    await page.getByText(t.fork.healing.fetching).waitFor();
+    await expect.poll(() => shownTexts(phone)).toContain('not sent yet');
+    await phone.app.saveScreenshots('browser-healing');
+    ada = await group.restart();
+    await page.getByText(t.fork.healing.done).waitFor();
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+    await page.reload();
+    await expect
+      .poll(() => shownTexts(phone))
+      .toEqual(said.map((text) => text.replaceAll('*', '')));
+    expect(await composer.inputValue()).toBe('a draft');
+    await composer.fill('');
   });
 
   losesNothing('opfs');

@@ -50,6 +50,31 @@ export async function eraseStorage(
   await expect(() => page.evaluate(kind === 'opfs' ? eraseOpfs : eraseIndexedDb)).toPass();
 }
 
+/** Leaves the page, and changes a byte of this text wherever OPFS has it. */
+export async function damageText(page: Page, origin: string, text: string): Promise<void> {
+  await goAside(page, origin);
+  const damage = async (sought: string): Promise<void> => {
+    const walk = async (folder: FileSystemDirectoryHandle): Promise<void> => {
+      for await (const entry of folder.values()) {
+        if (entry.kind === 'directory') {
+          await walk(entry);
+          continue;
+        }
+        const content = new TextDecoder('latin1').decode(
+          await (await entry.getFile()).arrayBuffer(),
+        );
+        const writer = await entry.createWritable({ keepExistingData: true });
+        for (const { index } of content.matchAll(new RegExp(sought, 'g')))
+          await writer.write({ type: 'write', position: index, data: '#' });
+        await writer.close();
+      }
+    };
+    await walk(await navigator.storage.getDirectory());
+  };
+  // The files stay locked for a moment after their worker has ended.
+  await expect(() => page.evaluate(damage, text)).toPass();
+}
+
 /** Leaves the page, as a user who closes the tab. */
 export async function dumpStorage(page: Page, origin: string): Promise<string> {
   await goAside(page, origin);

@@ -75,6 +75,7 @@ export interface Files {
   /** The folder for data that all of this user's peers share. It may not exist yet. */
   readonly userFolder: () => string;
 
+  /** A closed database of `#platform/sql` and its WAL can be read and renamed like any file. */
   readonly open: (path: string, mode: OpenMode) => Promise<OpenFile>;
   readonly read: (path: string) => Promise<Uint8Array>;
   /** UTF-8; invalid bytes become U+FFFD. */

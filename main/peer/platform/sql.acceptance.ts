@@ -1,4 +1,6 @@
 /** The acceptance suite for implementations of `Sql`. */
+import { files } from '#platform/files';
+import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { LogFile, Sql, SqlDatabase } from './sql.ts';
 import { expect, test } from 'vitest';
@@ -110,5 +112,21 @@ export function describeSqlContract(sql: Sql, newFolder: () => string): void {
     const reopened = openLog(folder).db;
     expect(count(reopened)).toBe(2);
     reopened.close();
+  });
+
+  test('a closed log can be read as a file, and moved to another folder', async () => {
+    const [from, to] = [newFolder(), newFolder()];
+    const db = withRows(openLog(from).db);
+    db.exec("INSERT INTO t VALUES (3, 'needle')");
+    db.close();
+    await files.rename(files.join(from, 'lockstep.db'), files.join(to, 'lockstep.db'));
+    const file = await files.open(files.join(to, 'lockstep.db'), 'read');
+    const bytes = new Uint8Array(await file.size());
+    expect(await file.read(bytes, 0)).toBe(bytes.length);
+    await file.close();
+    expect(decodeUtf8(bytes)).toMatch(/^SQLite format 3.*needle/s);
+    const moved = openLog(to).db;
+    expect(count(moved)).toBe(3);
+    moved.close();
   });
 }
