@@ -46,6 +46,9 @@ async function sayAndSee(text: string): Promise<void> {
   await expect.poll(() => shownTexts(phone)).toContain(text);
 }
 
+const hasDraft = () =>
+  phone.app.page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.hasDraft);
+
 const worker = () => phone.app.page.workers()[0]!;
 
 describe('on plain http', () => {
@@ -117,8 +120,6 @@ describe('with OPFS', () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
     await composer.fill('Look');
-    const hasDraft = () =>
-      page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.hasDraft);
     await expect.poll(hasDraft).toBe(true);
     // Ben goes to the other app. The worker answers again once the draft is on disk.
     await phone.hide(true);
@@ -181,8 +182,9 @@ describe('with OPFS', () => {
     await ada.close();
     await sayAndSee('not sent yet');
     await composer.fill('a draft');
-    await page.reload();
-    await expect.poll(() => composer.inputValue()).toBe('a draft');
+    await expect.poll(hasDraft).toBe(true);
+    await phone.hide(true);
+    await hasDraft();
     await damageText(page, group.origin, 'Mind the gap');
 
     await page.goto(group.origin);
@@ -192,12 +194,13 @@ describe('with OPFS', () => {
     ada = await group.restart();
     await page.getByText(t.fork.healing.done).waitFor();
     await expect.poll(() => finalTexts(ada)).toEqual(said);
-    await page.reload();
-    await expect
-      .poll(() => shownTexts(phone))
-      .toEqual(said.map((text) => text.replaceAll('*', '')));
     expect(await composer.inputValue()).toBe('a draft');
-    await composer.fill('');
+    await page.reload();
+    await sayAndSee('healed');
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+    await expect
+      .poll(() => phone.app.messages('final'))
+      .toEqual(expect.arrayContaining(['Mind the gap', 'not sent yet', 'healed']));
   });
 
   losesNothing('opfs');

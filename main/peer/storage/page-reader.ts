@@ -6,12 +6,10 @@
 import { files, type OpenFile } from '#platform/files';
 import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
+import { FRAME_HEADER_BYTES, WAL_HEADER_BYTES } from './wal-frames.ts';
 
 /** The default page sizes of better-sqlite3 and of sqlite-wasm. A backup brings either to any host. */
 export const PAGE_SIZES = [4_096, 8_192] as const;
-
-const WAL_HEADER_BYTES = 32;
-const FRAME_HEADER_BYTES = 24;
 
 const INDEX_INTERIOR = 2;
 const INDEX_LEAF = 10;

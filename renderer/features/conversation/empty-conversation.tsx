@@ -24,7 +24,8 @@ export function EmptyConversation({ conversation }: { readonly conversation: Con
     state.status?.direct === undefined ? null : groupTitle(state),
   );
   const invited = useInvitationsToSelectedGroup().map(({ to }) => sanitizeLine(to.name));
-  if (!isEmpty(conversation)) return null;
+  const isHealing = useChat(({ status }) => status?.healing === 'fetching');
+  if (isHealing || !isEmpty(conversation)) return null;
   if (partner !== null) {
     return (
       <div className="list-empty">

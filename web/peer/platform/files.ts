@@ -29,32 +29,33 @@ function nodeFor(path: string, mode: OpenMode): FileNode {
     : tree.create(path, 'blob');
 }
 
-/** Opens a copy of a closed database or of its WAL, for reading. Null if the path names neither. */
-function openDatabase(path: string): Promise<OpenFile> | null {
+/** A copy of a closed database or of its WAL; null if the path names neither. */
+function databaseBytes(path: string): Promise<Uint8Array> | Uint8Array | null {
   const { databases, tree } = mounted();
-  const suffix = path.endsWith('-wal') ? '-wal' : '';
-  const node = tree.get(path.slice(0, path.length - suffix.length));
-  const copy = node?.kind === 'database' ? databases.bytesOf(node.id, suffix) : null;
+  const node = tree.get(path.replace(/-wal$/, ''));
+  if (node?.kind !== 'database') return null;
+  return path.endsWith('-wal') ? databases.walOf(node.id) : databases.bytesOf(node.id);
+}
+
+function readOnlyFile(path: string, bytes: Uint8Array): OpenFile {
   const refuse = (): Promise<never> => Promise.reject(fileError('EBADF', path));
-  return (
-    copy?.then((bytes) => ({
-      read(into, at) {
-        const part = bytes.subarray(at, at + into.length);
-        into.set(part);
-        return Promise.resolve(part.length);
-      },
-      size: () => Promise.resolve(bytes.length),
-      write: refuse,
-      append: refuse,
-      sync: refuse,
-      close: () => Promise.resolve(),
-    })) ?? null
-  );
+  return {
+    read(into, at) {
+      const part = bytes.subarray(at, at + into.length);
+      into.set(part);
+      return Promise.resolve(part.length);
+    },
+    size: () => Promise.resolve(bytes.length),
+    write: refuse,
+    append: refuse,
+    sync: refuse,
+    close: () => Promise.resolve(),
+  };
 }
 
 async function open(path: string, mode: OpenMode): Promise<OpenFile> {
-  const database = mode === 'read' ? openDatabase(path) : null;
-  if (database !== null) return database;
+  const copy = mode === 'read' ? databaseBytes(path) : null;
+  if (copy !== null) return readOnlyFile(path, await copy);
   const { blobs, tree } = mounted();
   const node = nodeFor(path, mode);
   const blob = await blobs.open(node.id);

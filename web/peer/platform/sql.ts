@@ -1,7 +1,8 @@
 /** `Sql` on sqlite-wasm. A database is a node of the file tree, so it is moved and deleted together with its folder. */
 import type { LogFile, Sql, SqlDatabase } from '../../../main/peer/platform/sql.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
-import { readingError, storageError } from '../../../main/peer/storage/storage-errors.ts';
+import { corrupt, readingError, storageError } from '../../../main/peer/storage/storage-errors.ts';
+import { damageInWal } from '../../../main/peer/storage/wal-frames.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { files } from './files.ts';
 import { mounted } from './storage/mount.ts';
@@ -32,12 +33,15 @@ export const sql: Sql = {
     try {
       tree.makeFolders(folder);
       const id = idOf(folder, DATABASE_FILE);
-      const wal = databases.hasWal(id) ? 'written' : 'none';
+      const wal = databases.walOf(id);
+      const damage =
+        wal && damageInWal((at, length) => new DataView(wal.buffer, at, length), wal.length);
+      if (damage !== null) return err(corrupt(folder, damage));
       db = databases.open(id);
       configure(db);
       return ok<LogFile>({
         db,
-        wal,
+        wal: wal === null ? 'none' : 'written',
         // No other program can reach these files.
         watch: () => () => null,
         readLegacyJournal: () => ok({ writes: [], isTruncated: true }),

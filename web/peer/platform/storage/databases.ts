@@ -113,18 +113,18 @@ export class Databases {
     return new SqliteConnection(this.#sqlite, new this.#sqlite.oo1.DB(':memory:'));
   }
 
-  /** The bytes of a closed database's file, or of its WAL; null if there is none. In memory, closing leaves no WAL. */
-  bytesOf(id: string, suffix: '' | '-wal'): Promise<Uint8Array> | null {
-    if (suffix !== '' && !this.hasWal(id)) return null;
-    if (this.#pool !== null) return Promise.resolve(this.#pool.exportFile(`/${id}${suffix}`));
-    const pages = this.borrow(id, (db) =>
-      db.prepare('SELECT data FROM sqlite_dbpage').pluck().all(),
-    );
-    return new Blob(pages as BlobPart[]).arrayBuffer().then((buffer) => new Uint8Array(buffer));
+  /** The bytes of a closed database's file. */
+  async bytesOf(id: string): Promise<Uint8Array> {
+    if (this.#pool !== null) return this.#pool.exportFile(`/${id}`);
+    const select = 'SELECT data FROM sqlite_dbpage';
+    const pages = this.borrow(id, (db) => db.prepare(select).pluck().all() as BlobPart[]);
+    return new Uint8Array(await new Blob(pages).arrayBuffer());
   }
 
-  hasWal(id: string): boolean {
-    return this.#pool?.getFileNames().includes(`/${id}-wal`) ?? false;
+  /** The bytes of a database's WAL; null if there is none. In memory, closing leaves none. */
+  walOf(id: string): Uint8Array | null {
+    const name = `/${id}-wal`;
+    return this.#pool?.getFileNames().includes(name) === true ? this.#pool.exportFile(name) : null;
   }
 
   /**
