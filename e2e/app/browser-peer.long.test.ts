@@ -181,6 +181,7 @@ describe('with OPFS', () => {
     await expect.poll(() => phone.app.messages('final')).toContain('Mind the gap');
     await ada.close();
     await sayAndSee('not sent yet');
+    await expect.poll(hasDraft).toBe(false);
     await composer.fill('a draft');
     await expect.poll(hasDraft).toBe(true);
     await phone.hide(true);
@@ -193,6 +194,7 @@ describe('with OPFS', () => {
     await phone.app.saveScreenshots('browser-healing');
     ada = await group.restart();
     await page.getByText(t.fork.healing.done).waitFor();
+    await page.getByText(t.health.members(2, 2)).first().waitFor();
     await expect.poll(() => finalTexts(ada)).toEqual(said);
     expect(await composer.inputValue()).toBe('a draft');
     await page.reload();

@@ -1,6 +1,5 @@
 /** The acceptance suite for implementations of `Sql`. */
 import { files } from '#platform/files';
-import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { LogFile, Sql, SqlDatabase } from './sql.ts';
 import { expect, test } from 'vitest';
@@ -124,7 +123,7 @@ export function describeSqlContract(sql: Sql, newFolder: () => string): void {
     const bytes = new Uint8Array(await file.size());
     expect(await file.read(bytes, 0)).toBe(bytes.length);
     await file.close();
-    expect(decodeUtf8(bytes)).toMatch(/^SQLite format 3.*needle/s);
+    expect(String.fromCharCode(...bytes)).toMatch(/^SQLite format 3.*needle/s);
     const moved = openLog(to).db;
     expect(count(moved)).toBe(3);
     moved.close();
