@@ -341,6 +341,30 @@ describe('in the app', () => {
     expect(JSON.stringify([...cleo.ringing.values()])).not.toMatch(/Bananas|Cherries/);
   });
 
+  test('an open group stays open when the background check finds the damage', async () => {
+    const ada = await startPeer(ADA, { groupName: 'Club' });
+    const cleo = await TestApp.open('Cleo');
+    await cleo.join(await linkOf(ada.peer), 'Club', 'Cleo');
+    const later = Array.from({ length: CHECKED_AT_OPENING }, (_, at) => `later ${at}`);
+    await Promise.all(['Bananas', ...later].map((text) => ada.peer.messages.sendText({ text })));
+    await until(() => expect(cleo.texts('Club').at(-1)).toBe(later.at(-1)));
+    await cleo.untilSettled('Club');
+    const { ref } = cleo.group('Club');
+    await cleo.quit();
+    DAMAGE.bytes(cleo.store.folderOf(ref), 'Bananas');
+
+    await cleo.start();
+    await until(() => expect(cleo.status('Club').healing).toBeUndefined());
+    const phases = new Set<string>();
+    await until(() => {
+      phases.add(cleo.manager.get(ref).phase.kind);
+      expect(cleo.status('Club').healing).toBe('done');
+    });
+    await cleo.say('Club', 'Figs');
+    await until(() => expect(cleo.texts('Club').slice(-2)).toEqual([later.at(-1), 'Figs']));
+    expect([...phases]).toEqual(['open']);
+  });
+
   test('a group of one ends, and promises no other copy', async () => {
     const ada = await TestApp.open('Ada');
     await ada.startGroup('Diary');
