@@ -7,6 +7,7 @@ import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { WebClientHosting } from './web-client-hosting.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import { StateWriter } from '../util/state-writer.ts';
 
 const BROWSER = { learner: true, departed: false, excluded: false };
 
@@ -21,7 +22,12 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
       start: async ({ port }) =>
         taken.has(port) ? err({ kind: 'port-in-use', why: '' }) : (ports.push(port), ok(port)),
     },
-    settingsStore: { folder, damage: new DamageWarnings(), folderOf: (ref) => join(folder, ref) },
+    settingsStore: {
+      folder,
+      damage: new DamageWarnings(),
+      writer: new StateWriter(SILENT),
+      folderOf: (ref) => join(folder, ref),
+    },
     membersOf: () => members as unknown as PeerStatus['members'],
     logger: SILENT,
   });

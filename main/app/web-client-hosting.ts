@@ -32,7 +32,7 @@ type Stored = v.InferOutput<typeof storedSchema>;
 
 export interface WebClientHostingDeps {
   readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
-  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
+  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf' | 'writer'>;
   /** Empty while the group is not open. */
   readonly membersOf: (group: GroupRef) => PeerStatus['members'];
   readonly logger: Logger;
@@ -48,9 +48,9 @@ export class WebClientHosting implements GroupListener {
 
   constructor(deps: WebClientHostingDeps) {
     this.#deps = deps;
-    const { damage, folder } = deps.settingsStore;
+    const { damage, folder, writer } = deps.settingsStore;
     const defaults: Stored = { port: FIRST_PORT, groups: [] };
-    const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger };
+    const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger, writer };
     this.#stored = new JsonDocument({ ...file, empty: defaults, failSafe: () => defaults, damage });
   }
 

@@ -1,7 +1,7 @@
 /** `backup.json`: when this device last made a backup, and how it makes the weekly ones. No backup contains this file. */
 import { JsonDocument } from '../util/json-document.ts';
 import type { Logger } from '../util/logger.ts';
-import type { DamageWarnings } from '../groups/settings/damage-warnings.ts';
+import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import * as v from 'valibot';
 
 const weekly = v.object({
@@ -31,7 +31,11 @@ export type WeeklyPlan = v.InferOutput<typeof weekly>;
 type BackupState = v.InferOutput<typeof schema>;
 
 export class BackupStore extends JsonDocument<BackupState> {
-  constructor(root: string, damage: Pick<DamageWarnings, 'report'>, logger: Logger) {
+  constructor(
+    root: string,
+    { damage, writer }: Pick<SettingsStore, 'damage' | 'writer'>,
+    logger: Logger,
+  ) {
     const empty = { madeAt: null, weekly: null };
     super({
       folder: root,
@@ -41,6 +45,7 @@ export class BackupStore extends JsonDocument<BackupState> {
       failSafe: () => empty,
       damage,
       logger,
+      writer,
     });
   }
 

@@ -13,6 +13,7 @@ import {
 import type { GroupSettings, SettingsContent } from '../groups/settings/settings-schema.ts';
 import type { Logger } from '../util/logger.ts';
 import { committedFolderOf, groupsFolderOf, scratchFolderOf } from './backup-folders.ts';
+import { StateWriter } from '../util/state-writer.ts';
 
 const { documents, join } = files;
 
@@ -71,7 +72,7 @@ export function placeRestore(root: string, folders: Folders, logger: Logger): re
   folders.sync(to);
   const content = isUnused ? replacedBy(backup, current) : withGroups(current, added, backup);
   commitSettings(root, content);
-  writeSettingsBackup(root, content, logger);
+  writeSettingsBackup(root, content, StateWriter.withoutRetries(logger));
   folders.sync(root);
   folders.rename(committed, scratchFolderOf(root));
   folders.remove(scratchFolderOf(root));

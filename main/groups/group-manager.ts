@@ -260,6 +260,7 @@ export class GroupManager {
     if (writing.length > 0) await waitAtMost(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
     await Promise.all(all.map((session) => session.opener.stopPeer()));
+    await this.#deps.settingsStore.writer.close();
   }
 
   #createSession(ref: GroupRef): GroupSession {

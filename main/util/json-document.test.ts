@@ -1,11 +1,14 @@
 import { createLogger } from '../platform/logger.ts';
 import { JsonDocument } from './json-document.ts';
+import { StateWriter } from './state-writer.ts';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
+const logger = createLogger({ level: 'silent' });
+let writer: StateWriter;
 let folder: string;
 let path: string;
 let reported: (string | undefined)[];
@@ -13,9 +16,13 @@ let reported: (string | undefined)[];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-document-'));
   [path, reported] = [join(folder, 'door.json'), []];
+  writer = new StateWriter(logger);
 });
 
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(async () => {
+  await writer.close();
+  rmSync(folder, { recursive: true });
+});
 
 function open(): JsonDocument<{ isOpen: boolean }> {
   return new JsonDocument({
@@ -25,7 +32,8 @@ function open(): JsonDocument<{ isOpen: boolean }> {
     empty: { isOpen: true },
     failSafe: () => ({ isOpen: false }),
     damage: { report: ({ about }) => void reported.push(about) },
-    logger: createLogger({ level: 'silent' }),
+    logger,
+    writer,
   });
 }
 
@@ -63,6 +71,9 @@ test('a file that can’t be read is not written in that run, and counts again i
   expect([document.data, reported]).toEqual([{ isOpen: false }, ['door.json']]);
   rmSync(path, { recursive: true });
   writeFileSync(path, '{"isOpen":true}');
+  expect(writer.unsaved).toEqual([]);
+  document.data.isOpen = true;
   expect(document.save()).toBe(false);
+  expect(writer.unsaved).toMatchObject([{ path, cause: 'unread' }]);
   expect([open().data, readdirSync(folder)]).toEqual([{ isOpen: true }, ['door.json']]);
 });

@@ -1,7 +1,10 @@
 /** A small JSON document that is held in memory and changed in place. */
 import { files } from '#platform/files';
+import { t } from '../../shared/i18n/texts.ts';
 import type { PeerError } from '../../shared/model.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import { readStateFile, type StateFileOptions } from './state-file.ts';
+import { type StateWriter, UnreadFileError, type WriteOutcome } from './state-writer.ts';
 
 export interface JsonDocumentDeps<Data> extends StateFileOptions<Data> {
   /** Used if the file is missing. */
@@ -9,6 +12,7 @@ export interface JsonDocumentDeps<Data> extends StateFileOptions<Data> {
   /** The fail-safe content that replaces a damaged file, and is saved at once. It must permit nothing that the file may have forbidden. */
   readonly failSafe: () => Data;
   readonly damage: { readonly report: (warning: PeerError) => void };
+  readonly writer: StateWriter;
   /** Makes `save` write even unchanged `empty` data, for a file whose mere existence carries information. */
   readonly savesEmpty?: boolean;
 }
@@ -26,7 +30,8 @@ export class JsonDocument<Data> {
     this.#isWritable = file.kind !== 'damaged' || file.isSetAside;
     if (file.kind === 'damaged') {
       this.data = failSafe();
-      this.save();
+      if (file.isSetAside) this.save();
+      else if (!savesEmpty) this.#saved = JSON.stringify(this.data);
       damage.report(file.warning);
     } else {
       this.data = file.kind === 'read' ? file.data : empty;
@@ -34,25 +39,36 @@ export class JsonDocument<Data> {
     }
   }
 
-  /** Like {@link save}, and waits for a browser's late write. An intent must last before any of its effects does. */
-  async saveDurably(): Promise<boolean> {
-    return this.save() && (await files.documents.whenDurable());
+  /**
+   * Like {@link save}, and waits for a browser's late write. An intent must last before any of its effects does. On a failure the caller
+   * refuses the tap with the error, and `takeBack` undoes the change in {@link data}, which a retry would otherwise store after all.
+   */
+  async saveDurably(takeBack?: () => void): Promise<Result<null, PeerError>> {
+    const written = this.#write();
+    if (written.ok && (await files.documents.whenDurable())) return ok(null);
+    if (takeBack !== undefined) {
+      takeBack();
+      this.save();
+    }
+    const remedy = t.unsaved.remedies[written.ok ? 'full' : written.error.cause];
+    return err({ code: 'NOT_READY', message: `${t.unsaved.refused} ${remedy}`, fatal: false });
   }
 
-  /** Writes synchronously, unless nothing has changed. False if that fails, or would replace a file that could not be read. */
+  /** Writes synchronously, unless nothing has changed. False if that has failed: the writer then reports it, and retries. */
   save(): boolean {
-    const { folder, logger, name } = this.#deps;
-    if (!this.#isWritable) return false;
-    const text = JSON.stringify(this.data);
-    if (text === this.#saved) return true;
-    try {
+    return this.#write().ok;
+  }
+
+  #write(): WriteOutcome {
+    const { folder, name, writer } = this.#deps;
+    const path = files.join(folder, name);
+    return writer.write(path, () => {
+      const text = JSON.stringify(this.data);
+      if (text === this.#saved) return;
+      if (!this.#isWritable) throw new UnreadFileError(`${name} could not be read`);
       files.documents.makeFolder(folder);
-      files.documents.write(files.join(folder, name), text);
+      files.documents.write(path, text);
       this.#saved = text;
-      return true;
-    } catch (error) {
-      logger.error('document-not-written', { name, why: (error as Error).message });
-      return false;
-    }
+    });
   }
 }

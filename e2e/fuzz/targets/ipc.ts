@@ -50,6 +50,7 @@ import {
 } from '../fuzz-target.ts';
 import { scratchFolder } from '../scratch.ts';
 import { validLinks } from './invites.ts';
+import { StateWriter } from '../../../main/util/state-writer.ts';
 
 // From here on, imports of `electron` and of the port probe resolve to the stubs. Real probes would collide with
 // programs that listen.
@@ -206,7 +207,7 @@ function changedArguments(random: Random, args: unknown): unknown {
 async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const logger = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const settingsStore = new SettingsStore(root, remembered, logger);
+  const settingsStore = new SettingsStore(root, remembered, new StateWriter(logger));
   const { manager, user, controller } = createGroupFixture(openPeer, settingsStore, { logger });
   const applySettings = (): void => undefined;
   const askExportPath = async (): Promise<null> => null;

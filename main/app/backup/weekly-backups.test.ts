@@ -16,6 +16,7 @@ import { err, ok } from '../../../shared/util/result.ts';
 import { DamageWarnings } from '../../groups/settings/damage-warnings.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { WeeklyBackups } from './weekly-backups.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 const day = (number: number): number => new Date(2027, 0, number, 12).getTime();
 
@@ -26,7 +27,11 @@ async function started() {
   const folder = mkdtempSync(join(root, 'stick'));
   const [damage, leftOut] = [new DamageWarnings(), [] as { ref: string; title: string }[]];
   const run = vi.fn(async ({ file }) => (writeFileSync(file, ''), ok(leftOut)));
-  const settingsStore = { damage, groups: () => [{}] };
+  const settingsStore = {
+    damage,
+    groups: () => [{}],
+    writer: new StateWriter(createLogger({ level: 'silent' })),
+  };
   const deps = {
     root,
     runner: { isBusy: false, run },

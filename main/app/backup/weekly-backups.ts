@@ -25,7 +25,7 @@ const PLACEHOLDER = /^\.(.+)\.icloud$|^(.+)\.(?:nextcloud|owncloud|\w+_virtual)$
 interface WeeklyBackupsDeps {
   readonly root: string;
   readonly runner: Pick<BackupRunner, 'isBusy' | 'run'>;
-  readonly settingsStore: Pick<SettingsStore, 'damage' | 'groups'>;
+  readonly settingsStore: Pick<SettingsStore, 'damage' | 'groups' | 'writer'>;
   /** Tells a user who is not looking at the window; null withdraws the text. */
   readonly notify: (problem: string | null) => void;
   readonly logger: Logger;
@@ -45,7 +45,7 @@ export class WeeklyBackups {
 
   constructor(deps: WeeklyBackupsDeps) {
     this.#deps = deps;
-    this.#store = new BackupStore(deps.root, deps.settingsStore.damage, deps.logger);
+    this.#store = new BackupStore(deps.root, deps.settingsStore, deps.logger);
   }
 
   get status(): BackupStatus {

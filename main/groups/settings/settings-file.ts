@@ -22,6 +22,7 @@ import {
   type SettingsJson,
   settingsToJson,
 } from './settings-schema.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 import * as v from 'valibot';
 
 const MAIN_FILE = 'lockstep.json';
@@ -54,7 +55,11 @@ export interface LoadedSettings {
  * Creates the data root if it is missing, and replaces damaged files. Throws if the root can't be created or a file can't be
  * read. Throws {@link NewerSettingsError}, and writes nothing, if a newer version wrote the settings.
  */
-export function readSettings(root: string, logger: Logger): LoadedSettings {
+export function readSettings(
+  root: string,
+  logger: Logger,
+  writer = StateWriter.withoutRetries(logger),
+): LoadedSettings {
   files.documents.makeFolder(root);
   const backup = read(root, BACKUP_FILE, logger);
   const main = read(root, MAIN_FILE, logger);
@@ -67,8 +72,8 @@ export function readSettings(root: string, logger: Logger): LoadedSettings {
     settings: { ...restored.settings, ...STRICTEST_PRIVACY },
   });
   const content = settingsFromJson(contentOf(main, isNew ? backedUp : strictest));
-  if (main.kind === 'damaged') writeSettings(root, content, logger);
-  if (backup.kind === 'damaged') writeSettingsBackup(root, content, logger);
+  if (main.kind === 'damaged') writeSettings(root, content, writer);
+  if (backup.kind === 'damaged') writeSettingsBackup(root, content, writer);
   const warnings = [main, backup].flatMap((file) =>
     file.kind === 'damaged' ? [file.warning] : [],
   );
@@ -94,15 +99,19 @@ function contentOf(file: StateFile<SettingsJson>, fallback: SettingsJson): Setti
   return file.kind === 'read' ? file.data : salvage(file.json, fallback);
 }
 
-/** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
-export function writeSettings(root: string, content: SettingsContent, logger: Logger): void {
-  write(files.join(root, MAIN_FILE), content, logger);
+/** Never throws: the writer reports a failure, and retries. */
+export function writeSettings(root: string, content: SettingsContent, writer: StateWriter): void {
+  write(files.join(root, MAIN_FILE), content, writer);
 }
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
-export function writeSettingsBackup(root: string, content: SettingsContent, logger: Logger): void {
+export function writeSettingsBackup(
+  root: string,
+  content: SettingsContent,
+  writer: StateWriter,
+): void {
   const backup = { ...content, drafts: {}, draftTargets: {}, early: {} };
-  write(files.join(root, BACKUP_FILE), backup, logger);
+  write(files.join(root, BACKUP_FILE), backup, writer);
 }
 
 /** Like {@link writeSettings}, but throws a failure. */
@@ -121,12 +130,8 @@ function textOf(content: SettingsContent): string {
   return `${JSON.stringify(settingsToJson(content), null, 2)}\n`;
 }
 
-function write(path: string, content: SettingsContent, logger: Logger): void {
-  try {
-    files.documents.write(path, textOf(content));
-  } catch (error) {
-    logger.warn('settings-not-saved', { reason: (error as Error).message });
-  }
+function write(path: string, content: SettingsContent, writer: StateWriter): void {
+  writer.write(path, () => files.documents.write(path, textOf(content)));
 }
 
 /** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */

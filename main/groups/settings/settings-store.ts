@@ -20,6 +20,7 @@ import type {
   SettingsContent,
   WindowBounds,
 } from './settings-schema.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 export type GroupSettingsPatch = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
 
@@ -32,8 +33,9 @@ const LAZY_WRITE_DELAY_MS = 10_000;
 export class SettingsStore {
   /** Warnings about the damaged files in this data root that belong to no group. */
   readonly damage = new DamageWarnings();
+  /** Writes all files of state in this data root. The groups' peers have children of it. */
+  readonly writer: StateWriter;
   readonly #root: string;
-  readonly #logger: Logger;
   #content: SettingsContent;
   #writtenDrafts: SettingsContent['drafts'];
   readonly #writeDue = new Alarm(() => this.#write());
@@ -41,11 +43,11 @@ export class SettingsStore {
   /** No app has used this data root before. */
   #isNew: boolean;
 
-  constructor(root: string, content: SettingsContent, logger: Logger, isNew = false) {
+  constructor(root: string, content: SettingsContent, writer: StateWriter, isNew = false) {
     this.#root = root;
     this.#content = withTopicDrafts(content);
     this.#writtenDrafts = this.#content.drafts;
-    this.#logger = logger;
+    this.writer = writer;
     this.#isNew = isNew;
   }
 
@@ -222,7 +224,7 @@ export class SettingsStore {
     const isFirst = this.#isNew;
     this.#isNew = false;
     // The file's existence tells later starts that they are not the first.
-    if (isFirst) writeSettings(this.#root, this.#content, this.#logger);
+    if (isFirst) writeSettings(this.#root, this.#content, this.writer);
     return isFirst;
   }
 
@@ -235,7 +237,7 @@ export class SettingsStore {
     this.#change({ closingExplained: true });
   }
 
-  /** Writes outstanding changes; call it before the process exits. A failure is only logged. */
+  /** Writes outstanding changes; call it before the process exits. */
   flush(): void {
     if (this.#writeDue.isSet) this.#write();
   }
@@ -243,7 +245,7 @@ export class SettingsStore {
   #write(): void {
     this.#writeDue.clear();
     this.#writtenDrafts = this.#content.drafts;
-    writeSettings(this.#root, this.#content, this.#logger);
+    writeSettings(this.#root, this.#content, this.writer);
   }
 
   #otherGroups(ref: GroupRef): readonly GroupSettings[] {
@@ -258,7 +260,7 @@ export class SettingsStore {
   #changeWithBackup(part: Partial<SettingsContent>): void {
     this.#change(part);
     this.flush();
-    writeSettingsBackup(this.#root, this.#content, this.#logger);
+    writeSettingsBackup(this.#root, this.#content, this.writer);
   }
 
   #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
@@ -280,8 +282,9 @@ function withTopicDrafts(content: SettingsContent): SettingsContent {
 
 /** Throws what {@link readSettings} throws. */
 export function openSettingsStore(root: string, logger: Logger): SettingsStore {
-  const { content, isNew, warnings } = readSettings(root, logger);
-  const store = new SettingsStore(root, content, logger, isNew);
+  const writer = new StateWriter(logger);
+  const { content, isNew, warnings } = readSettings(root, logger, writer);
+  const store = new SettingsStore(root, content, writer, isNew);
   for (const warning of warnings) store.damage.report(warning);
   return store;
 }

@@ -104,10 +104,10 @@ export class DeviceStore extends JsonDocument<DeviceState> {
    * If the file is damaged, all groups are withheld, because the lost file may have withheld any of them.
    */
   constructor({ logger, settingsStore }: ServiceDeps, self: LocalDevice) {
-    const { damage, folder } = settingsStore;
+    const { damage, folder, writer } = settingsStore;
     const empty = freshDeviceState(self);
     const failSafe = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
-    const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger };
+    const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger, writer };
     super({ ...file, empty, savesEmpty: true, failSafe, damage });
     const { id, kind, name, version = 0 } = this.data.self;
     // A backup has moved this device between the app and a browser.

@@ -244,6 +244,7 @@ export class Linking {
     addOffers(this.#deps, offers);
     if (!deviceStore.save()) {
       deviceStore.replace(before);
+      deviceStore.save();
       return false;
     }
     if (deviceStore.data.withheld.length > 0) this.#notice = { kind: 'sharing' };

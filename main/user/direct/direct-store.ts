@@ -74,7 +74,7 @@ type DirectState = v.InferOutput<typeof schema>;
 /** If the file is lost, the invitations are read from the groups' logs again. */
 export class DirectStore extends JsonDocument<DirectState> {
   constructor({ jobs, logger, settingsStore }: ServiceDeps) {
-    const { damage, folder } = settingsStore;
+    const { damage, folder, writer } = settingsStore;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (): DirectState => {
       const lost = settingsStore
@@ -82,7 +82,7 @@ export class DirectStore extends JsonDocument<DirectState> {
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger });
+    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger, writer });
     jobs.adopt((this.data.foundings ?? []).map((one) => ({ kind: 'chat-founding', ...one })));
     delete this.data.foundings;
     for (const [origin, { invitations }] of Object.entries(this.data.inboxes))

@@ -138,8 +138,12 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (target === undefined) return notReady(t.errors.notOpen);
       const contacts = addressees(context, people, target);
       if (!contacts.ok) return contacts;
-      for (const contact of contacts.value) addInvitation(context, target, contact);
-      if (!(await this.#store.saveDurably())) return notReady(t.contacts.notSaved);
+      const { data } = this.#store;
+      const added = contacts.value.map((contact) => addInvitation(context, target, contact));
+      const saved = await this.#store.saveDurably(() => {
+        data.sent = data.sent.filter((sent) => !added.includes(sent));
+      });
+      if (!saved.ok) return saved;
       await advanceInvitations(context);
       return ok(null);
     });
@@ -176,8 +180,10 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#command(async (context) => {
       const sent = this.#store.data.sent.find((one) => one.id === id);
       if (sent === undefined) return notReady(t.direct.isGone);
+      const { isWithdrawn } = sent;
       sent.isWithdrawn = true;
-      await this.#store.saveDurably();
+      const saved = await this.#store.saveDurably(() => (sent.isWithdrawn = isWithdrawn));
+      if (!saved.ok) return saved;
       await advanceInvitations(context);
       return ok(null);
     });

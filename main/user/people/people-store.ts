@@ -77,7 +77,7 @@ export type StoredInvitation = v.InferOutput<typeof received>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends JsonDocument<PeopleState> {
-  constructor({ jobs, logger, settingsStore: { damage, folder } }: ServiceDeps) {
+  constructor({ jobs, logger, settingsStore: { damage, folder, writer } }: ServiceDeps) {
     const empty = (): PeopleState => ({
       inboxes: {},
       sent: [],
@@ -86,7 +86,16 @@ export class PeopleStore extends JsonDocument<PeopleState> {
       joined: [],
       dismissed: [],
     });
-    super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });
+    super({
+      folder,
+      name: PEOPLE_FILE,
+      schema,
+      empty: empty(),
+      failSafe: empty,
+      damage,
+      logger,
+      writer,
+    });
     jobs.adopt(this.data.tasks ?? []);
     delete this.data.tasks;
     for (const [origin, { invitations }] of Object.entries(this.data.inboxes))

@@ -6,7 +6,6 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
 import type { MemberDevice, PeerError } from '../../../shared/model.ts';
 import { isSameName } from '../../../shared/names.ts';
@@ -60,9 +59,9 @@ type Outcome = Result<null, PeerError>;
 export class ProfileKeeper {
   readonly #document: JsonDocument<ProfileState>;
 
-  constructor({ logger, settingsStore: { damage, folder } }: PeopleServiceDeps) {
+  constructor({ logger, settingsStore: { damage, folder, writer } }: PeopleServiceDeps) {
     const empty = (): ProfileState => ({ profile: { ownNames: {} }, copied: {}, told: [] });
-    const file = { folder, name: PROFILE_FILE, schema, damage, logger };
+    const file = { folder, name: PROFILE_FILE, schema, damage, logger, writer };
     this.#document = new JsonDocument({ ...file, empty: empty(), failSafe: empty });
   }
 
@@ -140,10 +139,12 @@ export class ProfileKeeper {
     if (original !== null && (bytes === null || pictureTypeOf(bytes) === null))
       return notReady(reasonText('invalid-argument'));
     const file = bytes && fileOf(bytes);
-    this.#document.data.bytes = bytes === null ? undefined : base64UrlOf(bytes);
-    return this.#edit(context, {
-      picture: { file, at: timestampAfter(this.#profile.picture, wallNow()) },
-    });
+    const picture = { file, at: timestampAfter(this.#profile.picture, wallNow()) };
+    return this.#edit(
+      context,
+      { picture },
+      { bytes: bytes === null ? undefined : base64UrlOf(bytes) },
+    );
   }
 
   async setNameIn(
@@ -158,7 +159,8 @@ export class ProfileKeeper {
       if (!renamed.ok) return renamed;
     }
     this.#setKeepsName(group, name !== shownName);
-    return this.#document.save() ? ok(null) : notReady(t.contacts.notSaved);
+    this.#document.save();
+    return ok(null);
   }
 
   #setKeepsName(group: ActiveMembership, isOn: boolean): void {
@@ -168,11 +170,18 @@ export class ProfileKeeper {
     this.#document.data.told = [];
   }
 
-  async #edit(context: PeopleContext, change: Partial<Profile>): Promise<Outcome> {
+  async #edit(
+    context: PeopleContext,
+    change: Partial<Profile>,
+    file: Pick<ProfileState, 'bytes'> = {},
+  ): Promise<Outcome> {
     this.#trackGroups(context);
-    Object.assign(this.#profile, change);
-    this.#document.data.told = [];
-    if (!this.#document.save()) return notReady(t.contacts.notSaved);
+    const { data } = this.#document;
+    const { bytes, profile, told } = data;
+    Object.assign(data, { ...file, profile: { ...profile, ...change }, told: [] });
+    const takeBack = (): void => void Object.assign(data, { bytes, profile, told });
+    const saved = await this.#document.saveDurably(takeBack);
+    if (!saved.ok) return saved;
     await this.#copyToGroups(context);
     return ok(null);
   }

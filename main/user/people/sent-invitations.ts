@@ -229,11 +229,11 @@ async function tell(
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
     await pages.serve(target.session.ref);
   if (to.length === 0) return;
-  if (!(await store.saveDurably())) return;
+  if (!(await store.saveDurably()).ok) return;
   const link = member === undefined ? await linkFor(sent, target) : undefined;
   if (link === null) return;
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
-  if (!(await store.saveDurably())) return;
+  if (!(await store.saveDurably()).ok) return;
   const note = await sendNote(
     carrier,
     {

@@ -62,9 +62,9 @@ export interface RecoveryContext extends ServiceDeps {
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export class RecoveryFileStore extends JsonDocument<RecoveryState> {
   constructor({ logger, settingsStore }: ServiceDeps) {
-    const { damage, folder } = settingsStore;
+    const { damage, folder, writer } = settingsStore;
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
     const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
-    super({ folder, name: 'recovery.json', schema, empty, failSafe, damage, logger });
+    super({ folder, name: 'recovery.json', schema, empty, failSafe, damage, logger, writer });
   }
 }

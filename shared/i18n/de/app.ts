@@ -253,6 +253,23 @@ export const app = {
     },
   },
 
+  unsaved: {
+    banner:
+      'Lockstep kann deine letzten Änderungen nicht speichern, etwa neue Gruppen, Einstellungen und Entwürfe. Wenn du es jetzt beendest, können sie verloren gehen.',
+    refused: 'Das ließ sich nicht speichern, darum wurde nichts geändert.',
+    question: 'Deine letzten Änderungen sind nicht gespeichert.',
+    atStake:
+      'Wenn du Lockstep jetzt schließt, können neue Gruppen, Einstellungen und Entwürfe verloren gehen.',
+    remedies: {
+      full: 'Der Speicher ist voll: Schaff Platz.',
+      forbidden:
+        'Lockstep darf nicht in seinen Datenordner schreiben: Prüfe die Rechte des Ordners.',
+      held: 'Ein anderes Programm, etwa ein Virenscanner, scheint die Dateien zu sperren: Warte, oder schließe es.',
+      unread: 'Lockstep konnte beim Start eine seiner Dateien nicht lesen: Starte es neu.',
+      other: 'Prüfe, ob das Laufwerk mit den Daten von Lockstep angeschlossen ist und Platz hat.',
+    },
+    retries: 'Lockstep versucht es weiter.',
+  },
   closing: {
     question: (messages: number, groups: readonly string[]) =>
       plural(messages, {

@@ -20,7 +20,6 @@ export const people = {
   },
   contacts: {
     invites: (name: string) => `${name} lädt dich in eine Gruppe ein.`,
-    notSaved: 'Dieser Computer konnte das nicht speichern. Ist der Speicher voll?',
     notAddable:
       'Eine dieser Personen kann nicht mehr hinzugefügt werden. Niemand wurde eingeladen.',
     noHeir: 'Das neue Gerät ist nicht mehr in dieser Gruppe oder gehört zur selben Person.',

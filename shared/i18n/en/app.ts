@@ -248,6 +248,22 @@ export const app = {
   },
 
   /** Shown when the user quits with unsent messages. */
+  /** A file of state could not be written. A remedy follows each of these texts. */
+  unsaved: {
+    banner:
+      'Lockstep can’t save your latest changes, such as new groups, settings and drafts. If you quit now, they may be lost.',
+    refused: 'That could not be saved, so nothing was changed.',
+    question: 'Your latest changes are not saved.',
+    atStake: 'If you close Lockstep now, new groups, settings and drafts may be lost.',
+    remedies: {
+      full: 'The disk is full: free some space.',
+      forbidden: 'Lockstep may not write to its data folder: check the folder’s permissions.',
+      held: 'Another program, such as a virus scanner, seems to hold the files: wait, or close it.',
+      unread: 'Lockstep couldn’t read one of its files when it started: start it again.',
+      other: 'Check that the disk with Lockstep’s data is connected and has room.',
+    },
+    retries: 'Lockstep keeps trying.',
+  },
   closing: {
     question: (messages: number, groups: readonly string[]) =>
       plural(messages, {

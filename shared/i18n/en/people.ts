@@ -19,7 +19,6 @@ export const people = {
   },
   contacts: {
     invites: (name: string) => `${name} invites you to a group.`,
-    notSaved: 'This computer could not save that. Is its disk full?',
     notAddable: 'One of these people can’t be added any more. Nobody was invited.',
     noHeir: 'The new device is no longer in this group, or belongs to the same person.',
     refusedIn: (groups: readonly string[]) => `That was not possible in ${and(groups)}.`,

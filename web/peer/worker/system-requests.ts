@@ -52,7 +52,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     },
     createBackupWords: async () => (await loadBackups()).createRecoveryWords(),
     getBackupStatus: () => ({
-      madeAt: new BackupStore(DATA_ROOT, settingsStore.damage, consoleLogger).data.madeAt,
+      madeAt: new BackupStore(DATA_ROOT, settingsStore, consoleLogger).data.madeAt,
       weekly: null,
     }),
     getBackupProgress: async () => (await loadBackups()).getBackupProgress(),

@@ -40,7 +40,7 @@ export async function answerBackupCall(
   { manager, root, settingsStore }: PageBackupDeps,
 ): Promise<Result<PageBackup | readonly string[] | null, PeerError>> {
   if (call.kind === 'backup-kept') {
-    new BackupStore(root, settingsStore.damage, consoleLogger).update({ madeAt: wallNow() });
+    new BackupStore(root, settingsStore, consoleLogger).update({ madeAt: wallNow() });
     return ok(null);
   }
   if (running !== null) return answerTo({ kind: 'failed', reason: t.backup.isBusy });
