@@ -30,6 +30,7 @@ import { TerminalInput } from './cli/terminal/terminal-input.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
+import { StateWriter } from './util/state-writer.ts';
 
 /** Exit code for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_SOFTWARE = 70;
@@ -64,10 +65,12 @@ async function main(argv: readonly string[]): Promise<number> {
     else terminal.print(line);
   };
   const { serve } = options;
+  const writer = new StateWriter(logger);
   const opened =
     serve &&
     (await import('./cli/serve.ts')).createClub(options, serve, logger, {
       print,
+      writer,
       onMove: (): void => headless.restart(),
     });
   if (opened?.ok === false) return rejectOption(argv, opened.error);
@@ -107,6 +110,7 @@ async function main(argv: readonly string[]): Promise<number> {
     asks: options.asks ?? atTerminal,
     takesRequests: takesRequests(options, atTerminal),
     logger,
+    writer,
     services: {
       nearby,
       areSeedsTyped: atTerminal,

@@ -16,6 +16,7 @@ import { BackupDialogs } from './features/recovery/backup-dialogs.tsx';
 import { RestoreRefusedNotice } from './features/recovery/recovery-banners.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DamageNotice } from './features/shell/damage-notice.tsx';
+import { UnsavedNotice } from './features/shell/unsaved-notice.tsx';
 import { DialogOutlet } from './features/shell/dialog-outlet.tsx';
 import {
   EndedCard,
@@ -87,6 +88,7 @@ function Layout() {
         <RestoreRefusedNotice />
         <DamageNotice />
         <LeavingNotice />
+        <UnsavedNotice />
         <DropZone />
         <ErrorBoundary
           key={attempt}

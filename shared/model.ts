@@ -428,6 +428,8 @@ export type WarningCode =
   | 'GROUP_FULL'
   /** A small file of state is damaged or unreadable, and the peer goes on without it. `about` is its name. */
   | 'DAMAGED'
+  /** A file of state could not be written, and the peer keeps trying. `about` is its path. */
+  | 'UNSAVED'
   /** Clock skew: the other peers' clocks agree, and this computer's is far off. */
   | 'CLOCK';
 

@@ -30,6 +30,7 @@ import {
 } from './services.ts';
 import { MOVE_STATUS } from '../../main/server/move-route.ts';
 import { ok } from '../../shared/util/result.ts';
+import { StateWriter } from '../../main/util/state-writer.ts';
 
 export const SERVER_NAME = 'Server';
 const START_MS = 5_000;
@@ -69,7 +70,9 @@ export class Server {
     const parsed = parseCommandLine(['--data', this.folder, '--serve', SERVER_ORIGIN]);
     if (!parsed.ok || typeof parsed.value === 'string') throw new Error('bad server options');
     const options = parsed.value;
+    const writer = new StateWriter(logger);
     const club = createClub(options, must(options.serve, 'it serves'), logger, {
+      writer,
       onMove: (): void => headless.restart(),
       print: (line) => {
         if (line.startsWith(`${SERVER_ORIGIN}/#`))
@@ -86,6 +89,7 @@ export class Server {
     setServerPass(host.relayUrl);
     const isKilled = (): boolean => this.#isKilled;
     const headless: HeadlessPeer = new HeadlessPeer({
+      writer,
       options,
       output: new BufferedStdout(new PassThrough(), nothing),
       input: null,

@@ -2,7 +2,10 @@ import { EventEmitter } from 'node:events';
 import { type BrowserWindow, dialog } from 'electron';
 import { afterAll, expect, test, vi } from 'vitest';
 import { type ShutdownOptions, hideOrQuitOnClose } from './lifecycle.ts';
+import { StateWriter } from '../util/state-writer.ts';
+import { createLogger } from '../platform/logger.ts';
 
+const SILENT = createLogger({ level: 'silent' });
 const story = vi.hoisted(() => [] as string[]);
 
 vi.mock('electron', () => ({
@@ -34,6 +37,7 @@ afterAll(() => {
 function inviteAndOpen(
   updates: { readonly isQuittingToInstall: boolean },
   backups = { isBusy: false, cancel: async (): Promise<unknown> => null },
+  writer = new StateWriter(SILENT),
 ): () => void {
   story.length = 0;
   const window = Object.assign(new EventEmitter(), {
@@ -65,6 +69,7 @@ function inviteAndOpen(
       group: () => known,
       updateGroupLater: (_: string, note: object) => Object.assign(known, note),
       flush: nothing,
+      writer,
     },
     views: { close: async () => void story.push('end the thread') },
     tray: { applySettings: async () => false },
@@ -122,4 +127,20 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
   });
   window.emit('session-end', {});
   expect(story.slice(4)).toEqual(['write', 'quit']);
+});
+
+test('quitting tries a failed write again, and asks only if it still fails', async () => {
+  const writer = new StateWriter(SILENT);
+  let isFull = true;
+  writer.write('lockstep.json', () => {
+    if (isFull) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+  });
+  const close = inviteAndOpen({ isQuittingToInstall: true }, undefined, writer);
+  close();
+  await vi.waitFor(() => expect(story).toContain('stay'));
+  expect(story).toEqual(['Your latest changes are not saved.', 'stay']);
+  isFull = false;
+  close();
+  await vi.waitFor(() => expect(story).toContain('quit'));
+  expect(story.slice(2)).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });

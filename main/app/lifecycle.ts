@@ -7,7 +7,11 @@ import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerMonitor }
 import { isInviteLink } from '../../shared/invites/join-text.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { quitWarning, unfinishedFilesWarning } from '../user/window/quit-warning.ts';
+import {
+  quitWarning,
+  unfinishedFilesWarning,
+  unsavedWarning,
+} from '../user/window/quit-warning.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
@@ -76,10 +80,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
         ? await staysOpenForInvitees(window, options, sessionEnd)
         : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
-      else if (
-        shouldQuit &&
-        (await confirmQuit(window, options.manager, sessionEnd, isQuitRequested))
-      ) {
+      else if (shouldQuit && (await confirmQuit(window, options, sessionEnd, isQuitRequested))) {
         await shutDownAndQuit(window, options);
         return;
       }
@@ -152,11 +153,11 @@ async function finishSendingOrConfirm(
 
 /**
  * Asks for confirmation, except at shutdown or logout: if a join request has not been posted to a mailbox, so that quitting
- * would stall the join, and if there are unreplicated messages or files.
+ * would stall the join, if a file of state can't be written, and if there are unreplicated messages or files.
  */
 async function confirmQuit(
   window: BrowserWindow,
-  manager: GroupManager,
+  { manager, settingsStore }: ShutdownOptions,
   sessionEnd: AbortSignal,
   isQuitRequested: boolean,
 ): Promise<boolean> {
@@ -166,6 +167,10 @@ async function confirmQuit(
     const buttons = [keepWaiting, close];
     if (!(await confirm(window, sessionEnd, { message, detail, buttons }))) return false;
   }
+  settingsStore.flush();
+  await waitAtMost(settingsStore.writer.retry(), SHUTDOWN_STEP_MS);
+  const unsaved = sessionEnd.aborted ? null : unsavedWarning(settingsStore.writer.unsaved);
+  if (unsaved !== null && !(await confirm(window, sessionEnd, unsaved))) return false;
   const question = quitWarning(manager.unreplicated);
   return question === null || sessionEnd.aborted || confirm(window, sessionEnd, question);
 }

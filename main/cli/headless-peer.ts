@@ -26,6 +26,8 @@ import { askForInvite, inviteRequestError } from '../peer/admission/ask-for-invi
 import { type InviteRequester, InviteRequests } from '../peer/network/invite-requests.ts';
 import { parseAddressList } from '../util/addresses.ts';
 import { defaultNameOf } from '../../shared/names.ts';
+import { StateWriter } from '../util/state-writer.ts';
+import { reportUnsaved } from './report-unsaved.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const END_OF_INPUT_STALL_MS = 10_000;
@@ -52,6 +54,8 @@ export interface HeadlessPeerDeps {
   /** Null: read no input, and run until stopped. */
   readonly input: LineInput | null;
   readonly logger: Logger;
+  /** The writer of the host's own files of state, if it has any. The run closes it. */
+  readonly writer?: StateWriter;
   /** Whether to ask for an invite if the seeds refuse this peer. */
   readonly asks?: boolean;
   /** Whether to show other people's invite requests. */
@@ -78,6 +82,7 @@ export class HeadlessPeer {
     () => performance.now(),
   );
   readonly #deps: HeadlessPeerDeps;
+  readonly #writer: StateWriter;
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
   #exitCode = 0;
@@ -113,6 +118,7 @@ export class HeadlessPeer {
 
   constructor(deps: HeadlessPeerDeps) {
     this.#deps = deps;
+    this.#writer = deps.writer ?? new StateWriter(deps.logger);
     const { code, deviceLink = null, inviteLink } = deps.options;
     this.#ownRequest =
       deps.asks === true && (code ?? deviceLink ?? inviteLink) === null ? 'possible' : 'none';
@@ -126,6 +132,7 @@ export class HeadlessPeer {
   /** Opens the peer and resolves with the exit code once it has closed. */
   async run(ui: HeadlessInterface): Promise<number> {
     this.#interface = ui;
+    reportUnsaved(this.#writer, ui);
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
     if (!this.#isQuitting && this.#deps.input !== null) this.#readInput(this.#deps.input);
@@ -148,7 +155,7 @@ export class HeadlessPeer {
       onInviteRequest: (requester: InviteRequester) => this.inviteRequests.handle(null, requester),
     };
     const opened = await openPeer(
-      { ...peerOptions, ...services, ...overrides?.(), logger },
+      { ...peerOptions, ...services, ...overrides?.(), logger, writer: this.#writer },
       (event) => this.#onEvent(event),
     );
     if (!opened.ok) {
@@ -248,6 +255,7 @@ export class HeadlessPeer {
 
   /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
   async #flushOutput(code: number): Promise<number> {
+    await this.#writer.close();
     // The JSON interface may delay lines until the next tick (json/accepted-refs.ts).
     await new Promise((resolve) => process.nextTick(resolve));
     const elapsedMs = this.#quitStartedAt === null ? 0 : performance.now() - this.#quitStartedAt;

@@ -16,6 +16,7 @@ import { printable } from './terminal/status-lines.ts';
 import { holdsGroup, setGroupAside } from '../server/unused-group.ts';
 import { SERVER_NAME } from '../../shared/mailbox/server-member.ts';
 import { jsonLine } from './json/json-line.ts';
+import type { StateWriter } from '../util/state-writer.ts';
 
 /** Above every id that an app gives. */
 const JOINING_SERVER_ID = 2 * APP_FOUNDER_ID;
@@ -26,19 +27,25 @@ export interface Club {
   readonly peerOptions: () => Partial<PeerOptions>;
 }
 
+interface ClubDeps {
+  readonly print: (line: string) => void;
+  readonly onMove: () => void;
+  readonly writer: StateWriter;
+}
+
 /** The error is worded for the user. */
 export function createClub(
   options: CommandLine,
   serve: ServeOption,
   logger: Logger,
-  { print, onMove }: { readonly print: (line: string) => void; readonly onMove: () => void },
+  { print, onMove, writer }: ClubDeps,
 ): Result<Club, string> {
   const { data, json } = options;
   const onNotice = (notice: ClubNotice): void => {
     const { kind: event, ...fields } = notice;
     for (const line of json ? [jsonLine({ event, ...fields })] : linesOf(notice)) print(line);
   };
-  const host = ClubHost.create({ ...serve, data, logger, onMove, onNotice });
+  const host = ClubHost.create({ ...serve, data, logger, onMove, onNotice, writer });
   if (!host.ok) return err(`--serve: ${host.error}`);
   const mailbox = mailboxOf(serve, host.value.relayUrl, logger);
   const openStore = storeOpenerOf(host.value);

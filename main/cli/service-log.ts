@@ -13,6 +13,7 @@ export function asServiceLog(terminal: HeadlessInterface): HeadlessInterface {
       if (event.kind === 'asking' || event.kind === 'ask-lost') terminal.showInviteRequest(event);
     },
     showError: (error) => terminal.showError(error),
+    showSaved: () => terminal.showSaved(),
     handleLine: (line, isText) => terminal.handleLine(line, isText),
     finish: async () => terminal.finish?.(),
   };

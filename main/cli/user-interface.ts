@@ -52,6 +52,8 @@ export interface HeadlessInterface {
   readonly showFinal: (entries: readonly Entry[]) => void;
   /** Shows an error that is not an event of the peer. */
   readonly showError: (error: PeerError) => void;
+  /** The files of an `UNSAVED` error are saved. */
+  readonly showSaved: () => void;
   /** Shows trace events; JSON interface only. */
   readonly showTraceEvents?: (events: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */

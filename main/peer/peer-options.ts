@@ -40,6 +40,7 @@ import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
 import type { DhtOptions } from './platform/network.ts';
 import type { LogStoreOpener } from './storage/log-store.ts';
 import type { InviteRequestHandler } from './network/invite-requests.ts';
+import type { StateWriter } from '../util/state-writer.ts';
 
 export interface PeerOptions {
   /** The data folder; created if it is missing. */
@@ -108,6 +109,8 @@ export interface PeerOptions {
   readonly pages?: AttachEndpoint | undefined;
   /** The user's local invites; the default store unless a test passes one. */
   readonly inviteStore?: InviteStore;
+  /** The host's writer, which then also lists this peer's unsaved files. */
+  readonly writer?: StateWriter;
   /** A disk quota shared with other groups; without it the group has its own. */
   readonly quota?: DiskQuota;
   /** Download every file, whatever its size and age, up to this many bytes in total; null: only small, recent ones. */

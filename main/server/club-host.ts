@@ -24,6 +24,7 @@ import {
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { moveRoute, type MoveOutcome } from './move-route.ts';
+import { StateWriter } from '../util/state-writer.ts';
 
 /** How soon an expired link of the first admin is replaced. */
 const RENEWAL_CHECK_MS = 60_000;
@@ -39,6 +40,7 @@ interface ClubHostOptions {
   readonly origin: string;
   readonly quotaBytes: number;
   readonly logger: Logger;
+  readonly writer: StateWriter;
   readonly onNotice: (notice: ClubNotice) => void;
   /** The peer has to reopen, to join the group of {@link ClubHost.move}. */
   readonly onMove: () => void;
@@ -109,16 +111,19 @@ export class ClubHost {
     const isValid = key === moveInvite || (key === adminInvite && isUsable(this.#peer, key));
     if (!isValid || this.#peer.status().members.length > 1) return 'refused';
     this.#state = { ...this.#state, moveInvite: key };
-    if (inviteLink === undefined) return this.#save(this.#state) ? 'accepted' : 'later';
+    if (inviteLink === undefined) return this.#save() ? 'accepted' : 'later';
     const origin = groupOriginIn(inviteLink);
     const unusedGroup = begun?.unusedGroup ?? this.#groupOrigin;
     if (origin === null || origin === unusedGroup) return 'malformed';
     // Random, because the ids of the group's earlier servers stay taken.
     const id = crypto.randomInt(3 * APP_FOUNDER_ID, 1_000 * APP_FOUNDER_ID);
     const move = { unusedGroup, inviteLink, id };
-    const state = { ...this.#state, adminInvite: null, move };
-    if (!this.#save(state)) return 'later';
-    this.#state = state;
+    const before = this.#state;
+    this.#state = { ...before, adminInvite: null, move };
+    if (!this.#save()) {
+      this.#state = before;
+      return 'later';
+    }
     this.#groupOrigin = origin;
     this.#peer = null;
     this.#options.onMove();
@@ -130,7 +135,9 @@ export class ClubHost {
     if (this.#stores !== null) return ok(null);
     const { logger, quotaBytes } = this.#options;
     const folder = folderOf(this.#options);
-    const saved = this.#isNew ? saveServerState(folder, this.#state) : ok(null);
+    // A failure ends the start, and with it the lock on the folder.
+    const once = StateWriter.withoutRetries(logger);
+    const saved = this.#isNew ? saveServerState(folder, () => this.#state, once) : ok(null);
     if (!saved.ok) return saved;
     const { pass } = this.#state;
     const stores = await openMailStores({ folder, pass, quotaBytes, logger });
@@ -204,17 +211,15 @@ export class ClubHost {
     this.#notify(invite.key, { kind: 'admin-invite', link, until: invite.until });
   }
 
-  /** After a failure the key still counts until the process ends, or each attempt would add an invite to the log. */
+  /** After a failure the key counts all the same, or each attempt would add an invite to the log. */
   #storeAdminInvite(adminInvite: string | null): void {
     if (adminInvite === this.#state.adminInvite) return;
     this.#state = { ...this.#state, adminInvite };
-    this.#save(this.#state);
+    this.#save();
   }
 
-  #save(state: ServerState): boolean {
-    const saved = saveServerState(folderOf(this.#options), state);
-    if (!saved.ok) this.#options.logger.error('server-state-not-saved', { why: saved.error });
-    return saved.ok;
+  #save(): boolean {
+    return saveServerState(folderOf(this.#options), () => this.#state, this.#options.writer).ok;
   }
 
   #notify(id: string, notice: ClubNotice): void {

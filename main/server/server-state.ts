@@ -7,6 +7,7 @@ import { parseJson } from '../../shared/util/parse-json.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
 import { documents } from '../platform/fs/json-documents.ts';
+import type { StateWriter } from '../util/state-writer.ts';
 
 const FILE = 'server.json';
 
@@ -46,15 +47,17 @@ export function readServerState(folder: string): Result<ServerState | null, stri
   }
 }
 
-/** Durable. */
-export function saveServerState(folder: string, state: ServerState): Result<null, string> {
+/** Durable. A retry stores what `current` returns then. */
+export function saveServerState(
+  folder: string,
+  current: () => ServerState,
+  writer: StateWriter,
+): Result<null, string> {
   const path = join(folder, FILE);
-  try {
+  const written = writer.write(path, () => {
     documents.makeFolder(folder);
-    documents.write(path, `${JSON.stringify(state)}\n`);
+    documents.write(path, `${JSON.stringify(current())}\n`);
     for (const changed of [folder, dirname(folder)]) fsyncPath(changed);
-    return ok(null);
-  } catch (error) {
-    return err(`cannot write ${path}: ${(error as Error).message}`);
-  }
+  });
+  return written.ok ? written : err(`cannot write ${path}: ${written.error.why}`);
 }

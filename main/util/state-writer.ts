@@ -18,6 +18,8 @@ export interface UnsavedFile {
 
 export type WriteOutcome = Result<null, UnsavedFile>;
 
+export type UnsavedChange = 'failed' | 'saved' | 'given-up';
+
 /** Thrown in place of a write that would replace a file whose content is unknown. */
 export class UnreadFileError extends Error {}
 
@@ -37,7 +39,7 @@ export class StateWriter {
   readonly #failed = new Map<string, { file: UnsavedFile; retry: () => unknown }>();
   /** The newest asynchronous write of each file, until it has ended. */
   readonly #running = new Map<string, Promise<WriteOutcome>>();
-  readonly #listeners: (() => void)[] = [];
+  readonly #listeners: ((change: UnsavedChange) => void)[] = [];
   #timer: Timer | null = null;
   #retries = 0;
   #isClosed = false;
@@ -61,7 +63,7 @@ export class StateWriter {
   }
 
   /** `onChange` is called when {@link unsaved} has changed. */
-  subscribe(onChange: () => void): void {
+  subscribe(onChange: (change: UnsavedChange) => void): void {
     this.#listeners.push(onChange);
   }
 
@@ -107,18 +109,18 @@ export class StateWriter {
     this.#isClosed = true;
     this.#clearTimer();
     if (this.#running.size > 0) await Promise.all(this.#running.values());
+    if (this.#failed.size > 0) await this.retry();
     if (this.#failed.size === 0) return;
-    await this.retry();
     for (const path of this.#failed.keys()) this.#logger.error('state-file-given-up', { path });
     this.#failed.clear();
-    this.#onChanged();
+    this.#onChanged('given-up');
   }
 
   #onWritten(path: string): WriteOutcome {
     if (!this.#failed.delete(path)) return ok(null);
     this.#logger.info('state-file-saved', { path });
     if (this.#failed.size === 0) this.#clearTimer();
-    this.#onChanged();
+    this.#onChanged('saved');
     return ok(null);
   }
 
@@ -129,7 +131,7 @@ export class StateWriter {
     if (this.#isClosed && before === undefined) return err(file);
     this.#failed.set(path, { file, retry });
     if (!this.#isClosed) this.#timer ??= this.#scheduleRetry();
-    if (before?.cause !== file.cause) this.#onChanged();
+    if (before?.cause !== file.cause) this.#onChanged('failed');
     return err(file);
   }
 
@@ -147,12 +149,12 @@ export class StateWriter {
     this.#retries = 0;
   }
 
-  #onChanged(): void {
-    for (const onChange of this.#listeners) onChange();
+  #onChanged(change: UnsavedChange): void {
+    for (const onChange of this.#listeners) onChange(change);
     if (this.#parent === null) return;
     if (this.unsaved.length > 0) this.#parent.#children.add(this);
     else this.#parent.#children.delete(this);
-    this.#parent.#onChanged();
+    this.#parent.#onChanged(change);
   }
 }
 

@@ -829,6 +829,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'reported-device': () => lostDeviceScene('Chiara'),
   'returned-device': () => lostDeviceScene(null),
   damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
+  unsaved: () => ({ ...talk(14), app: appView({ unsaved: 'held' }) }),
   'wrong-clock': () => {
     const warning = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
     return talk(1234, { warning: warning });

@@ -15,6 +15,7 @@ const PRIORITY = [
   // Faults.
   'overdue',
   'damage',
+  'unsaved',
   'restore-refused',
   'stopped',
   'forked',

@@ -34,6 +34,7 @@ import type { LeaderChange } from '../view/leader-change.ts';
 import type { InviteRequestFailure } from '../invites/invite-request.ts';
 
 export type * from '../view/query-results.ts';
+import type { UnsavedCause } from '../unsaved.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -266,6 +267,8 @@ export interface AppView {
   readonly update: AvailableUpdate | null;
   /** A text for each of the app's files that was found damaged; absent if there is none, or the user has dismissed them. */
   readonly damage?: readonly string[];
+  /** Why a file of state is not saved; absent while all are. */
+  readonly unsaved?: UnsavedCause;
   /**
    * A counter that invalidates the listings across groups (saved messages, search): the renderer reloads them when it
    * changes. Absent until the first change.

@@ -98,6 +98,10 @@ export class JsonEventWriter {
     this.#output.line(errorLine(error, correlationId));
   }
 
+  showSaved(): void {
+    this.reply('saved', {}, undefined);
+  }
+
   /** Rejects a command with BAD_COMMAND. */
   reject(reason: RejectionReason, message: string, correlationId: CorrelationId): void {
     this.showError(badCommand(reason, message).error, correlationId);

@@ -109,6 +109,10 @@ export class TerminalInterface implements HeadlessInterface {
     this.#print(errorLine({ ...error, message }));
   }
 
+  showSaved(): void {
+    this.#print('-- everything is saved again');
+  }
+
   handleLine(line: string, isText = false): void {
     this.#commands.run(line, isText);
   }

@@ -10,6 +10,7 @@ import { Author } from '../../peer/storage/testing/conversation.ts';
 import { openLocalStore } from '../../peer/storage/testing/local-store.ts';
 import { linkOf, SILENT, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../../user/devices/testing/apps.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 test('an app that starts with detached messages shows them as such, and the user can write', async () => {
   const ben = await startPeer(1, { name: 'Ben', groupName: 'Lake', openStore: openLocalStore });
@@ -30,7 +31,11 @@ test('an app that starts with detached messages shows them as such, and the user
   const [own] = readdirSync(join(ada.root, 'groups'), { withFileTypes: true }).filter((one) =>
     one.isDirectory(),
   );
-  const file = new DetachedFile({ folder: join(own.parentPath, own.name), logger: SILENT });
+  const file = new DetachedFile({
+    folder: join(own.parentPath, own.name),
+    logger: SILENT,
+    writer: new StateWriter(SILENT),
+  });
   file.append(texts.map((text) => author.write(TEXT, Buffer.from(text))));
   await file.flush();
 

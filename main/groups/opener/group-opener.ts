@@ -275,6 +275,7 @@ export class GroupOpener implements OpenerState {
         onInviteRequest:
           inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
+        writer: settingsStore.writer,
         readMark,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         isLeaving: () => this.#context.isLeaving,

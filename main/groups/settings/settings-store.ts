@@ -237,7 +237,7 @@ export class SettingsStore {
     this.#change({ closingExplained: true });
   }
 
-  /** Writes outstanding changes; call it before the process exits. */
+  /** Writes outstanding changes; call it before the process exits. A failure is left to {@link writer}. */
   flush(): void {
     if (this.#writeDue.isSet) this.#write();
   }

@@ -74,6 +74,7 @@ import type { TopLayerParts } from './parts.ts';
 import { RecordApplier } from './record-applier.ts';
 import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 export interface PeerInputs {
   readonly options: PeerOptions;
@@ -149,6 +150,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     outbox,
     recovery: new RecoveryStore(store, () => status.invalidate()),
     store,
+    writer: new StateWriter(logger, options.writer),
   };
 
   // group/

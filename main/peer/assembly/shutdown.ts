@@ -176,10 +176,11 @@ export class Shutdown {
 
   async #close(): Promise<void> {
     const { files, lifecycle, metadata, network, outbox, runner, store } = this.#deps;
+    const { detachedMessages, group, mailbox, writer } = this.#deps;
     runner.stop();
     this.#deps.reach.close();
     // A broken part must not keep the store open: the folder could then be neither reopened nor exported.
-    for (const part of [this.#deps.mailbox, files, network, this.#deps.detachedMessages])
+    for (const part of [mailbox, files, network, detachedMessages, group, writer])
       await part.close().catch(reportBug);
     const { rollback } = lifecycle;
     if (rollback !== null) await rejoin({ metadata, store }, runner.durablePromise, rollback);
@@ -191,11 +192,11 @@ export class Shutdown {
 
   /** See `Peer.abandon`. */
   abandon(): Promise<void> {
-    const { lifecycle, runner, store } = this.#deps;
+    const { group, lifecycle, mailbox, runner, store, writer } = this.#deps;
     const storeStopped = store.abandon();
     // Outstanding reads now resolve empty, and the replica must not act on that.
     runner.stop();
-    void this.#deps.mailbox.close();
+    for (const part of [mailbox, group, writer]) void part.close();
     this.#closing ??= storeStopped;
     lifecycle.enter('closing');
     return storeStopped;

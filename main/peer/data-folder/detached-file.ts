@@ -10,12 +10,14 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { StateWriter } from '../../util/state-writer.ts';
 
 export const DETACHED_FILE = 'detached.bin';
 
 export interface DetachedFileDeps {
   readonly folder: string;
   readonly logger: Logger;
+  readonly writer: StateWriter;
   /** The messages that a rewrite keeps. */
   readonly current: () => readonly Message[];
   /** Resolves once the log store has processed its queued writes, which hold the messages that a rewrite drops. */
@@ -27,7 +29,6 @@ export class DetachedFile {
   readonly #path: string;
   #unwritten: Message[] = [];
   #needsRewrite = false;
-  #writing: Promise<void> = Promise.resolve();
 
   constructor(deps: DetachedFileDeps) {
     this.#deps = deps;
@@ -41,7 +42,7 @@ export class DetachedFile {
       await files.remove(`${this.#path}.new`);
       return messages;
     } catch (error) {
-      this.#warn(error);
+      this.#deps.logger.warn('detached-file-failed', { why: String(error) });
       return [];
     }
   }
@@ -56,15 +57,14 @@ export class DetachedFile {
     void this.flush();
   }
 
-  /** Resolves once all changes are on disk. After a failure, which is logged, the next change rewrites the file. */
-  flush(): Promise<void> {
-    this.#writing = this.#writing
-      .then(() => this.#write())
-      .catch((error: unknown) => {
+  /** Resolves once all changes are on disk, or the write has failed. Its retry rewrites the file. */
+  async flush(): Promise<void> {
+    await this.#deps.writer.writeAsync(this.#path, () =>
+      this.#write().catch((error: unknown) => {
         this.#needsRewrite = true;
-        this.#warn(error);
-      });
-    return this.#writing;
+        throw error;
+      }),
+    );
   }
 
   async #write(): Promise<void> {
@@ -83,10 +83,6 @@ export class DetachedFile {
     await files.remove(temporary);
     await appendBatch(temporary, remaining);
     await files.rename(temporary, this.#path);
-  }
-
-  #warn(error: unknown): void {
-    this.#deps.logger.warn('detached-file-failed', { why: String(error) });
   }
 }
 

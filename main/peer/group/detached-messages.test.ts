@@ -6,6 +6,7 @@ import { Author } from '../storage/testing/conversation.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { DETACHED_FILE } from '../data-folder/detached-file.ts';
 import { DETACHED_MAX, DetachedMessages } from './detached-messages.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -21,6 +22,7 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
   const detached = new DetachedMessages({
     folder,
     logger: SILENT,
+    writer: StateWriter.withoutRetries(SILENT),
     runner: {
       queueAndSchedule: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,

@@ -20,7 +20,10 @@ const BYTES_MAX = 32 * 1024 * 1024;
 /** Maximum size of the detached control records, which only a flood reaches. They are never evicted, so new ones are dropped instead. */
 const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface DetachedMessagesDeps extends Pick<RuntimeParts, 'logger' | 'runner' | 'store'> {
+export interface DetachedMessagesDeps extends Pick<
+  RuntimeParts,
+  'logger' | 'runner' | 'store' | 'writer'
+> {
   readonly folder: string;
   readonly group: Pick<GroupState, 'personOf' | 'roster' | 'self'>;
   /** Applies a new detached message like a pending one. */
@@ -49,9 +52,9 @@ export class DetachedMessages implements MessageListener {
 
   constructor(deps: DetachedMessagesDeps) {
     this.#deps = deps;
-    const { folder, logger, store } = deps;
+    const { folder, logger, store, writer } = deps;
     const barrier = (): Promise<unknown> => store.findIds([]);
-    this.#file = new DetachedFile({ folder, logger, barrier, current: () => this.all() });
+    this.#file = new DetachedFile({ folder, logger, writer, barrier, current: () => this.all() });
   }
 
   /** In arrival order. */

@@ -36,6 +36,7 @@ import {
 } from '../network/connection/credentials.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 export interface GroupStateDeps extends Pick<
   RuntimeParts,
@@ -71,6 +72,8 @@ export class GroupState {
     onChange: () => this.#deps.onStatusChange(),
   });
   readonly #deps: GroupStateDeps;
+  /** No host lists its failures: each start renews the invite, and a service's home folder is often read-only. */
+  readonly #inviteWriter: StateWriter;
   #knownGroup: KnownGroup | null = null;
   #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
@@ -80,6 +83,7 @@ export class GroupState {
 
   constructor(deps: GroupStateDeps) {
     this.#deps = deps;
+    this.#inviteWriter = new StateWriter(deps.logger);
     this.self = deps.identity.publicKey;
     const stored = deps.store.stored.group;
     if (stored === null) return;
@@ -290,10 +294,17 @@ export class GroupState {
 
   /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
   async saveLocalInvite({ id, origin }: GroupIdentity): Promise<void> {
-    const { identity, inviteStore, logger } = this.#deps;
+    const { identity, inviteStore } = this.#deps;
     const bearerInvite = bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 0 }));
-    const saved = await inviteStore.put({ groupId: id, origin, bearerInvite });
-    if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
+    await this.#inviteWriter.writeAsync('local invite', async () => {
+      const saved = await inviteStore.put({ groupId: id, origin, bearerInvite });
+      if (!saved.ok) throw new Error(saved.error);
+    });
+  }
+
+  /** Afterwards the local invite is not written again, so the host can remove it. */
+  close(): Promise<void> {
+    return this.#inviteWriter.close();
   }
 
   trackFirstEntry({ epoch, hash, seq }: Entry): void {

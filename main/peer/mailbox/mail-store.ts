@@ -36,6 +36,7 @@ import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
 import * as v from 'valibot';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -253,15 +254,20 @@ export class MailStore {
   readonly #data: MailData;
   /** Null if the file must not be overwritten. */
   #path: string | null;
-  readonly #logger: Logger;
+  readonly #writer: StateWriter;
   #timer: Timer | null = null;
-  #writing: Promise<void> = Promise.resolve();
+  #writing: Promise<unknown> = Promise.resolve();
 
-  private constructor(path: string, file: StateFile<Stored>, group: LoadedGroup, logger: Logger) {
+  private constructor(
+    path: string,
+    file: StateFile<Stored>,
+    group: LoadedGroup,
+    writer: StateWriter,
+  ) {
     const stored = file.kind === 'read' ? file.data : null;
     this.damage = file.kind === 'damaged' ? file.warning : null;
     this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
-    this.#logger = logger;
+    this.#writer = writer;
     const data = stored === null ? fresh(hexOf(group.id)) : migrated(stored);
     this.#data = data.group === hexOf(group.id) ? data : afterFork(data, group);
     this.wasUnconfirmed = this.#data.isUnconfirmed;
@@ -274,9 +280,10 @@ export class MailStore {
     id: Uint8Array,
     logger: Logger,
     fork: LoadedGroup['fork'] = null,
+    writer = StateWriter.withoutRetries(logger),
   ): Promise<MailStore> {
     const file = await readLargeStateFile({ folder, name: FILE, schema: FILE_CONTENT, logger });
-    return new MailStore(files.join(folder, FILE), file, { id, fork }, logger);
+    return new MailStore(files.join(folder, FILE), file, { id, fork }, writer);
   }
 
   get data(): Readonly<MailData> {
@@ -480,23 +487,21 @@ export class MailStore {
   }
 
   /** Saves for the last time. A post that ends later must not write into a folder that is deleted, or reopened on a fork. */
-  close(): Promise<void> {
+  close(): Promise<unknown> {
     const saved = this.save();
     this.#path = null;
     return saved;
   }
 
-  /** Resolves once all changes are written, or the write has failed. */
-  save(): Promise<void> {
+  /** Resolves once all changes are written, or the write has failed and is left to the writer. */
+  save(): Promise<unknown> {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
     const path = this.#path;
     const text = JSON.stringify(withRenamedKeys(this.#data, toFormat));
     if (path === null) return this.#writing;
-    this.#writing = this.#writing
-      .then(() => files.writeAtomically(path, text))
-      .catch((error: unknown) => this.#logger.warn('mailbox-not-saved', { why: String(error) }));
+    this.#writing = this.#writer.writeAsync(path, () => files.writeAtomically(path, text));
     return this.#writing;
   }
 }

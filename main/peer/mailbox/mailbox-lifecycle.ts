@@ -26,11 +26,13 @@ import type { MailStore } from './mail-store.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
+import type { StateWriter } from '../../util/state-writer.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends RunningMailboxDeps {
+  readonly writer: StateWriter;
   readonly onDebts: (debts: MailDebts) => void;
   readonly loadPushSender: (owner: MailPushSenderOwner) => Promise<MailPushSender>;
 }
@@ -199,6 +201,7 @@ export class MailboxLifecycle {
       id,
       logger,
       from === undefined ? null : { commit, from },
+      this.#deps.writer,
     );
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);

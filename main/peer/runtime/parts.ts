@@ -10,6 +10,7 @@ import type { LogStore } from '../storage/log-store.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { Outbox } from './outbox.ts';
+import type { StateWriter } from '../../util/state-writer.ts';
 
 /** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
 export interface RuntimeParts {
@@ -29,4 +30,6 @@ export interface RuntimeParts {
   readonly recovery: RecoveryStore;
   readonly runner: CoreRunner;
   readonly store: LogStore;
+  /** Writes the data folder's files of state, until the peer closes. */
+  readonly writer: StateWriter;
 }

@@ -6,6 +6,7 @@ import { identityFromPrivateKey } from '../keys/identity.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { joinPeer, SILENT, startPeer, valueOf } from '../testing/peers.ts';
+import { StateWriter } from '../../util/state-writer.ts';
 import { expect, test } from 'vitest';
 
 test('a peer starts with its detached messages: names apply, and a list among them takes picks', async () => {
@@ -28,7 +29,11 @@ test('a peer starts with its detached messages: names apply, and a list among th
       { style: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
     ),
   );
-  const file = new DetachedFile({ folder: ada.data, logger: SILENT });
+  const file = new DetachedFile({
+    folder: ada.data,
+    logger: SILENT,
+    writer: new StateWriter(SILENT),
+  });
   file.append([list, author.write(MEMBER_NAME, Buffer.from('Benjamin'))]);
   await file.flush();
 

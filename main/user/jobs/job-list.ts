@@ -36,7 +36,7 @@ export function attemptOf<Value>(result: Result<Value, PeerError>): Attempt<Valu
 }
 
 export interface JobListDeps {
-  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder'>;
+  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'writer'>;
   readonly logger: Logger;
   /** A job was added, has advanced, or has ended. */
   readonly onChange: () => void;
@@ -53,10 +53,10 @@ export class JobList {
   #retries = 0;
   #isClosed = false;
 
-  constructor({ logger, onChange, onDue, settingsStore: { damage, folder } }: JobListDeps) {
+  constructor({ logger, onChange, onDue, settingsStore: { damage, folder, writer } }: JobListDeps) {
     const schema = v.object({ jobs: v.array(jobSchema) });
     const failSafe = (): { jobs: Job[] } => ({ jobs: [] });
-    const file = { folder, name: 'jobs.json', schema, damage, logger };
+    const file = { folder, name: 'jobs.json', schema, damage, logger, writer };
     this.#document = new JsonDocument({ ...file, empty: failSafe(), failSafe });
     this.#onChange = onChange;
     this.#alarm = new Alarm(() => {
@@ -83,9 +83,7 @@ export class JobList {
     const { data } = this.#document;
     data.jobs = [...data.jobs, ...jobs];
     this.#retries = 0;
-    const saved = this.#document
-      .saveDurably()
-      .then((isSaved) => (isSaved ? ok(null) : notReady(t.contacts.notSaved)));
+    const saved = this.#document.saveDurably();
     const attempts = jobs.map((job) =>
       this.#run(job, async () => {
         const outcome = await saved;

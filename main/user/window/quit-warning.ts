@@ -1,7 +1,8 @@
-/** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
+/** The confirmation shown on quit while changes are unsaved, or the user has messages or files that no other peer has. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { UnreplicatedCounts } from '../../groups/session/unreplicated.ts';
+import type { UnsavedFile } from '../../util/state-writer.ts';
 
 interface QuitWarning {
   readonly message: string;
@@ -13,6 +14,16 @@ interface QuitWarning {
 export function unfinishedFilesWarning(): QuitWarning {
   const { files, keepRunning, unfinished } = t.closing;
   return { ...unfinished, buttons: [keepRunning, files.close] };
+}
+
+/** Null if all files of state are saved. */
+export function unsavedWarning([file]: readonly UnsavedFile[]): QuitWarning | null {
+  if (file === undefined) return null;
+  return {
+    message: t.unsaved.question,
+    detail: `${t.unsaved.atStake} ${t.unsaved.remedies[file.cause]}`,
+    buttons: [t.closing.keepRunning, t.closing.files.close],
+  };
 }
 
 /** Null if everything is replicated. The warning names unsent messages before files, since a file is not sent without its message. */

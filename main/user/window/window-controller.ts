@@ -109,6 +109,7 @@ export class WindowController
     manager.subscribe(this);
     deps.user.windows.subscribe(this);
     settingsStore.damage.subscribe(() => this.refreshSoon());
+    settingsStore.writer.subscribe(() => manager.isShutDown || this.refreshSoon());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -127,6 +128,7 @@ export class WindowController
     const download = this.#deps.download?.() ?? null;
     const clubRelays = knownClubRelays(settingsStore);
     const damage = settingsStore.damage.warnings.map(warningText);
+    const [unsaved] = settingsStore.writer.unsaved;
     return {
       groups: manager.list().map((session) => ({
         ...session.card(),
@@ -143,6 +145,7 @@ export class WindowController
       nearby: discovery.view(),
       ...this.#deps.user.view(),
       ...(damage.length > 0 && { damage }),
+      ...(unsaved && { unsaved: unsaved.cause }),
       update: this.#deps.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),

@@ -42,6 +42,7 @@ import { createSystemHandlers, DATA_ROOT, loadBackups, readFile } from './system
 import type { UserServices } from '../../../main/user/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
 import { type AssembledGroups, assembleGroups } from '../../../main/user/assemble.ts';
+import { watchLateWrites } from './late-writes.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
@@ -109,8 +110,7 @@ export class BrowserHost {
     const settingsStore = openSettingsStore(DATA_ROOT, logger);
     settingsStore.shortenWriteDelay();
     this.#settingsStore = settingsStore;
-    storage.tree.onUnsaved = () =>
-      settingsStore.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
+    watchLateWrites(storage.tree, settingsStore.writer);
     this.#push = new PushSubscriptions(settingsStore, post, pageInfo.forwarder !== null);
     enableDeviceWording();
     const applyLanguage = (): void =>

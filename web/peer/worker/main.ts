@@ -54,7 +54,7 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
     if (message.kind === 'webrtc' || message.kind === 'push') return post(message);
     // With closed files, the events would report a full disk.
     if (!checkFiles() && message.kind === 'event') return;
-    // Posts even if saving has failed, as on a full quota; the tree's `onUnsaved` reports that.
+    // Posts even if saving has failed, as on a full quota; late-writes.ts reports that.
     queue = Promise.allSettled([queue, tree.saved()]).then(() => post(message));
   };
 }

@@ -42,8 +42,8 @@ function parentOf(path: string): string {
 export class FileTree {
   /** Called when no persisted path refers to this content any more. */
   onUnlinked: (node: FileNode) => void = () => undefined;
-  /** Called when a save fails, and not again until one has succeeded. Writers of documents don't await the save, so they see no error. */
-  onUnsaved: () => void = () => undefined;
+  /** Called when saves begin to fail, and when they succeed again. Writers of documents don't await the save, so they see no error. */
+  onSavingChanged: () => void = () => undefined;
   readonly #db: LeasedDatabase;
   readonly #nodes: Map<string, TreeNode>;
   /** The paths whose nodes differ from the stored ones. */
@@ -213,10 +213,11 @@ export class FileTree {
     } catch (error) {
       for (const [path] of changes) this.#dirty.add(path);
       this.#unlinked.push(...unlinked);
-      if (!this.#isFailing) this.onUnsaved();
+      if (!this.#isFailing) this.onSavingChanged();
       this.#isFailing = true;
       throw error;
     }
+    if (this.#isFailing) this.onSavingChanged();
     this.#isFailing = false;
     for (const node of unlinked) this.onUnlinked(node);
   }
