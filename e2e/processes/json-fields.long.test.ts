@@ -13,6 +13,7 @@ import type { PeerProcess } from './peer-process.ts';
 const RARE_EVENTS = [
   'progress',
   'gone-on',
+  'saved',
   'warning',
   'admin-invite',
   'needs-admin',

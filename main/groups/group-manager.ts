@@ -2,6 +2,7 @@
  * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
  * failure shows only on that group's card.
  */
+import { files } from '#platform/files';
 import { t } from '../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
@@ -142,8 +143,20 @@ export class GroupManager {
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of settingsStore.joins())
       await this.#openIfIdle(join.ref, resumeJoinParams(join));
+    await this.#recoverGroups();
     this.notifyChanged();
     if (!this.#isShutDown) await removeMarkedFolders(settingsStore.folder, logger);
+  }
+
+  /** Lists and opens the groups that a failed write has kept out of the settings. */
+  async #recoverGroups(): Promise<void> {
+    const { settingsStore } = this.#deps;
+    for (const { isFolder, name } of await files.list(settingsStore.folder).catch(() => [])) {
+      const stored = isFolder && !this.#isShutDown ? settingsStore.recoverGroup(name) : null;
+      if (stored === null) continue;
+      this.#listed.set(stored.ref, this.#createSession(stored.ref));
+      await this.#openIfIdle(stored.ref, reopenParams(stored));
+    }
   }
 
   async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {

@@ -39,6 +39,7 @@ import { rememberGroup } from './remember-group.ts';
 import { askForInvite, inviteRequestError } from '../../peer/admission/ask-for-invite.ts';
 import { parseAddressList } from '../../util/addresses.ts';
 import type { AppDiscovery } from '../discovery.ts';
+import { DiskRetry } from './disk-retry.ts';
 
 /** A running peer that has its group's identity, from its disk or from a handshake. */
 export interface PeerWithGroup {
@@ -96,6 +97,7 @@ export class GroupOpener implements OpenerState {
   readonly #context: SessionContext;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
+  readonly #diskRetry: DiskRetry;
   #phase: GroupPhase = { kind: 'opening' };
   #attempt: OpeningAttempt | null = null;
   #selfPerson: PersonKey | null = null;
@@ -114,6 +116,7 @@ export class GroupOpener implements OpenerState {
     this.#context = context;
     this.#deps = deps;
     this.#listener = listener;
+    this.#diskRetry = new DiskRetry(context.settingsStore.folderOf(context.ref));
   }
 
   get phase(): GroupPhase {
@@ -149,7 +152,8 @@ export class GroupOpener implements OpenerState {
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
-  open(params: OpenParams): Promise<Result<null, FormError>> {
+  open(params: OpenParams, keepsPhase = false): Promise<Result<null, FormError>> {
+    this.#diskRetry.cancel();
     const attempt = new OpeningAttempt(params);
     this.#attempt = attempt;
     this.#failure = null;
@@ -158,7 +162,7 @@ export class GroupOpener implements OpenerState {
     const invitedTo = params.target.kind === 'invite' ? params.target.groupId : null;
     this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
     // A group stays on screen while it is reopened.
-    if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    if (this.#phase.kind !== 'open' && !keepsPhase) this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt).catch((bug) => this.#fail(attempt, reportBug(bug)));
     attempt.started = started;
     return started;
@@ -229,6 +233,7 @@ export class GroupOpener implements OpenerState {
   async #endAttempt(mode?: StopMode | 'to-reopen'): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
+    this.#diskRetry.cancel();
     attempt?.asking.abort();
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
@@ -474,7 +479,10 @@ export class GroupOpener implements OpenerState {
       this.#attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
-    await this.#trackShutdown(this.#discard(attempt));
+    const closed = this.#trackShutdown(this.#discard(attempt));
+    if (isCurrent && isStored && error.code === 'DISK')
+      this.#diskRetry.schedule(closed, () => this.#reopenUnasked());
+    await closed;
     const failure = await openFailureOf(attempt.params, error, isStored);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
@@ -483,6 +491,12 @@ export class GroupOpener implements OpenerState {
       this.#deps.onOpenFailed();
     }
     return err(failure.error);
+  }
+
+  /** The window goes on showing why the group has ended, until it is open. */
+  #reopenUnasked(): void {
+    const stored = this.#context.groupSettings;
+    if (stored !== null) void this.open(reopenParams(stored), true);
   }
 
   /** Takes an attempt from `group-known` to `open`, unless it ends meanwhile. */

@@ -21,6 +21,7 @@ import type {
   WindowBounds,
 } from './settings-schema.ts';
 import { StateWriter } from '../../util/state-writer.ts';
+import { readSpareEntry, saveSpareEntry } from './spare-entries.ts';
 
 export type GroupSettingsPatch = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
 
@@ -120,10 +121,22 @@ export class SettingsStore {
   saveGroup(stored: GroupSettings): void {
     const { ref } = stored;
     if (isDeepEqual(this.group(ref), stored)) return;
+    const isNew = this.group(ref) === null;
     this.#changeWithBackup({
       groups: [...this.#otherGroups(ref), stored],
       joins: this.#otherJoins(ref),
     });
+    saveSpareEntry(this.folderOf(ref), stored, isNew && this.writer.unsaved.length > 0);
+  }
+
+  /** Adds the group in this subfolder of {@link folder} if a failed write has kept it out of the file, and returns it; otherwise null. */
+  recoverGroup(name: string): GroupSettings | null {
+    const spare = this.refs().includes(name) ? null : readSpareEntry(this.folderOf(name));
+    // The folder may have been set aside under another name, or the user has joined that group again.
+    if (spare?.ref !== name || this.groups().some(({ origin }) => origin === spare.origin))
+      return null;
+    this.saveGroup(spare);
+    return spare;
   }
 
   /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */

@@ -7,7 +7,7 @@ import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { DETACHED_FILE } from '../data-folder/detached-file.ts';
 import { DETACHED_MAX, DetachedMessages } from './detached-messages.ts';
 import { StateWriter } from '../../util/state-writer.ts';
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -17,12 +17,17 @@ const newAuthor = () => new Author(GROUP, createIdentity(), { last: GAP });
 const say = (author, text) => author.write(TEXT, Buffer.from(text));
 const idsOf = (messages) => messages.map(({ id }) => id);
 
-function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
+function open({
+  folder = temporaryFolder(),
+  logged = [],
+  stranger = '',
+  writer = StateWriter.withoutRetries(SILENT),
+} = {}) {
   const [fed, added, status] = [[], [], { progress: null }];
   const detached = new DetachedMessages({
     folder,
     logger: SILENT,
-    writer: StateWriter.withoutRetries(SILENT),
+    writer,
     runner: {
       queueAndSchedule: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,
@@ -59,6 +64,17 @@ test('keeps members’ messages and all control records across a restart, even a
   second.detached.add([say(ada, 'Again')]);
   await second.detached.close();
   expect(await open(first).detached.load([])).toHaveLength(3);
+});
+
+test('a failed write is listed, and its retry stores the message', async () => {
+  const [folder, writer] = [join(temporaryFolder(), 'missing'), new StateWriter(SILENT)];
+  const { detached, file } = open({ folder, writer });
+  detached.add([say(newAuthor(), 'Hello')]);
+  await detached.flush();
+  expect(writer.unsaved).toMatchObject([{ path: file }]);
+  mkdirSync(folder);
+  await writer.close();
+  expect(await open({ folder }).detached.load([])).toHaveLength(1);
 });
 
 test.for(['before', 'after'])(

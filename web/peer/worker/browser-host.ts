@@ -20,7 +20,7 @@ import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { LIMITATION } from '../../../shared/features.ts';
-import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Capabilities } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';

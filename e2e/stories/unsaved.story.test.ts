@@ -1,0 +1,177 @@
+/** A write fails: it is shown and retried until it succeeds, and never reaches a folder that is gone. */
+import { files } from '#platform/files';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
+import { LogDatabase } from '../../main/peer/storage/database.ts';
+import {
+  NO_INVITES,
+  SILENT,
+  temporaryFolder,
+  until,
+  valueOf,
+} from '../../main/peer/testing/peers.ts';
+import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
+import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
+import { addable, open, peopleViewOf, requestsOf } from '../../main/user/people/testing/people.ts';
+import { sleep } from '../../main/util/clock.ts';
+import { wrapMethod } from '../year/cuts/effects.ts';
+import { HeadlessGroup } from './headless-group.ts';
+
+const LONGER_THAN_ANY_PAUSE_MS = 60_000;
+
+/** Makes the writes of these files below `folder` fail. The returned function ends that. */
+function refuse(folder: string, names: RegExp, code = 'ENOSPC'): () => void {
+  let isRefusing = true;
+  const write = (call: () => unknown, path: string): unknown => {
+    if (isRefusing && path.startsWith(folder) && names.test(basename(path)))
+      throw Object.assign(new Error(code), { code });
+    return call();
+  };
+  onTestFinished(wrapMethod(files.documents, 'write', write));
+  onTestFinished(wrapMethod(files, 'writeAtomically', async (call, path) => write(call, path)));
+  return () => void (isRefusing = false);
+}
+
+const shown = (app: TestApp) => app.session.view().unsaved;
+const untilShown = (app: TestApp, cause?: string) =>
+  until(() => expect(shown(app)).toBe(cause), LONGER_THAN_ANY_PAUSE_MS);
+
+/** The app that starts on what a kill at this moment would leave. */
+async function afterKill(app: TestApp, heal: () => void): Promise<TestApp> {
+  const left = temporaryFolder();
+  cpSync(app.root, left, { recursive: true });
+  await app.kill();
+  heal();
+  return TestApp.open(app.name, {}, left);
+}
+
+test('a new group that the settings refuse is shown as unsaved, until a retry has stored it', async () => {
+  const ada = await TestApp.open('Ada');
+  const heal = refuse(ada.root, /^lockstep/, 'EBUSY');
+  await ada.startGroup('Choir');
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect(shown(ada)).toBe('held');
+  heal();
+  await untilShown(ada, undefined);
+  expect(peekSettings(ada.root).groups).toMatchObject([{ title: 'Choir' }]);
+  expect(readFileSync(join(ada.root, 'lockstep.copy.json'), 'utf8')).toContain(
+    ada.group('Choir').ref,
+  );
+});
+
+test('such a group comes back after a kill, unless the user has left it', async () => {
+  const ada = await TestApp.open('Ada');
+  await ada.startGroup('Club');
+  const heal = refuse(ada.root, /^lockstep/);
+  for (const name of ['Choir', 'Left', 'Leaving']) await ada.startGroup(name);
+  await ada.say('Choir', 'Rehearsal on Monday');
+  await ada.user.leaveGroup({ group: ada.group('Left').ref });
+  void ada.user.leaveGroup({ group: ada.group('Leaving').ref });
+  // As a restore leaves a folder that it has replaced.
+  const choir = ada.store.folderOf(ada.group('Choir').ref);
+  cpSync(choir, `${choir}.replaced-1`, { recursive: true });
+  const again = await afterKill(ada, heal);
+  await until(() => expect(again.groupNames).toEqual(['Choir', 'Club']));
+  await until(() => expect(again.texts('Choir')).toEqual(['Rehearsal on Monday']));
+  await until(() => expect(peekSettings(again.root).groups).toHaveLength(2));
+});
+
+test('a tap whose intent can’t be stored is refused, and does not happen later', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  await ada.startGroup('Choir');
+  const adding = { group: ada.group('Choir').ref, people: await addable(ada, ['Ben'], 'Choir') };
+  const refusal = { error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` } };
+  let heal = refuse(ada.root, /^(people|profile)\.json/);
+  expect(await requestsOf(ada).addPeople(adding)).toMatchObject(refusal);
+  expect(await requestsOf(ada).setProfileName({ name: 'Adele' })).toMatchObject(refusal);
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([shown(ada), peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toEqual([
+    undefined,
+    [],
+    [],
+  ]);
+  expect([ada.people('Club'), await ada.user.profileName()]).toEqual([['Ada', 'Ben'], 'Ada']);
+
+  valueOf(await requestsOf(ada).addPeople(adding));
+  await until(() => expect(peopleViewOf(ben).invitations).toHaveLength(1));
+  heal = refuse(ada.root, /^people\.json/);
+  const [{ id }] = peopleViewOf(ada).sent;
+  expect(await requestsOf(ada).withdrawInvitation({ id })).toMatchObject(refusal);
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toMatchObject([[{ id }], [{}]]);
+});
+
+test('a peer’s unsaved file shows only in its own app, and no retry follows the group’s deletion', async () => {
+  const world = await World.create();
+  const relays = world.relays.map(({ url }) => url);
+  const mailbox = new MailServerProvider({ allowed: relays, candidates: [], logger: SILENT });
+  const [ada, ben] = [await TestApp.open('Ada', { mailbox }), await TestApp.open('Ben')];
+  const heal = refuse(ada.root, /^mailbox\.json/, 'EACCES');
+  await ada.startGroup('Club');
+  valueOf(await peerIn(ada, 'Club').mailbox.servers.chooseRelays({ relays }));
+  await untilShown(ada, 'forbidden');
+  expect(shown(ben)).toBeUndefined();
+  const { ref } = ada.group('Club');
+  await ada.user.leaveGroup({ group: ref });
+  await until(() => expect(ada.store.groups()).toEqual([]), LONGER_THAN_ANY_PAUSE_MS);
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([shown(ada), existsSync(ada.store.folderOf(ref))]).toEqual([undefined, false]);
+});
+
+test('the local invite is retried without a banner', async () => {
+  let tries = 0;
+  const put = async () => (++tries < 3 ? { ok: false, error: 'read-only' } : { ok: true });
+  const ada = await TestApp.open('Ada', { inviteStore: { ...NO_INVITES, put } });
+  await ada.startGroup('Club');
+  expect(shown(ada)).toBeUndefined();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect(tries).toBe(3);
+});
+
+test('a headless peer reports unsaved files once, and then that they are saved', async () => {
+  const world = await World.create();
+  const group = new HeadlessGroup(...world.relays.flatMap(({ url }) => ['--mailbox', url]));
+  const heal = refuse(group.dataOf(1), /^mailbox\.json/);
+  const run = await group.start(1);
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([run.all('error'), run.all('saved')]).toMatchObject([
+    [{ code: 'UNSAVED' }],
+    [],
+  ]);
+  heal();
+  await run.event('saved');
+  expect(existsSync(join(group.dataOf(1), 'mailbox.json'))).toBe(true);
+});
+
+test('a group that a full disk has ended stays so, and opens by itself once there is room', async () => {
+  const ada = await TestApp.open('Ada');
+  await ada.startGroup('Club');
+  const club = ada.group('Club');
+  const phases: string[] = [];
+  ada.manager.subscribe({
+    onGroupEvent: (_ref, { kind, payload }) =>
+      kind === 'phase-changed' && phases.push(payload.kind),
+  });
+  const full = { code: 'DISK', message: 'full', fatal: true };
+  const undo = [
+    wrapMethod(LogDatabase.prototype, 'transaction', () => full),
+    wrapMethod(files, 'freeBytes', async () => 0),
+  ];
+  const heal = (): void => undo.splice(0).forEach((step) => step());
+  onTestFinished(heal);
+  await expect(ada.say('Club', 'refused')).rejects.toThrow(/./);
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect(club.phase).toEqual({ kind: 'ended', error: full });
+  heal();
+  await until(() => expect(phases).toEqual(['ended', 'open']), LONGER_THAN_ANY_PAUSE_MS);
+  await ada.say('Club', 'afterwards');
+});
