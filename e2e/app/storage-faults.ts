@@ -40,7 +40,7 @@ export function fillQuota(): void {
   };
 }
 
-/** Fails the write of one record, though not of its draft. That stops the group's peer. */
+/** Fails the write of one record, though not of its draft. That stops the group's peer, and no space is free for it to reopen by itself. */
 export function failAtRecord(): void {
   const { prototype } = Reflect.get(globalThis, 'FileSystemSyncAccessHandle');
   const { write } = prototype;
@@ -48,6 +48,7 @@ export function failAtRecord(): void {
     if (!/(?<!")last straw/.test(new TextDecoder().decode(bytes)))
       return write.call(this, bytes, ...args);
     prototype.write = write;
+    navigator.storage.estimate = async () => ({ quota: 1, usage: 1 });
     throw new DOMException('No space', 'QuotaExceededError');
   };
 }

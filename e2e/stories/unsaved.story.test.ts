@@ -143,10 +143,7 @@ test('a headless peer reports unsaved files once, and then that they are saved',
   const heal = refuse(group.dataOf(1), /^mailbox\.json/);
   const run = await group.start(1);
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
-  expect([run.all('error'), run.all('saved')]).toMatchObject([
-    [{ code: 'UNSAVED' }],
-    [],
-  ]);
+  expect([run.all('error'), run.all('saved')]).toMatchObject([[{ code: 'UNSAVED' }], []]);
   heal();
   await run.event('saved');
   expect(existsSync(join(group.dataOf(1), 'mailbox.json'))).toBe(true);

@@ -331,18 +331,21 @@ test('closing is explained once', () => {
   expect(readdirSync(root)).toEqual(['lockstep.json']);
 });
 
-test.runIf(has('Linux'))('a full disk leaves the file unchanged, until the last try at shutdown', async () => {
-  const groups = openSettingsStore(root, logger);
-  groups.saveGroup(record('a', 1));
-  symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
-  groups.saveGroup(record('b', 2));
+test.runIf(has('Linux'))(
+  'a full disk leaves the file unchanged, until the last try at shutdown',
+  async () => {
+    const groups = openSettingsStore(root, logger);
+    groups.saveGroup(record('a', 1));
+    symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
+    groups.saveGroup(record('b', 2));
 
-  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
-  expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
-  expect(groups.writer.unsaved).toMatchObject([{ cause: 'full' }]);
-  await groups.writer.close();
-  expect(openSettingsStore(root, logger).groups()).toHaveLength(2);
-});
+    expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
+    expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
+    expect(groups.writer.unsaved).toMatchObject([{ cause: 'full' }]);
+    await groups.writer.close();
+    expect(openSettingsStore(root, logger).groups()).toHaveLength(2);
+  },
+);
 
 test('settings that are lost to damage disclose nothing, also after the next start', () => {
   const before = openSettingsStore(root, logger);
