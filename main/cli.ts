@@ -66,13 +66,9 @@ async function main(argv: readonly string[]): Promise<number> {
   };
   const { serve } = options;
   const writer = new StateWriter(logger);
+  const clubDeps = { print, writer, onMove: (): void => headless.restart() };
   const opened =
-    serve &&
-    (await import('./cli/serve.ts')).createClub(options, serve, logger, {
-      print,
-      writer,
-      onMove: (): void => headless.restart(),
-    });
+    serve && (await import('./cli/serve.ts')).createClub(options, serve, logger, clubDeps);
   if (opened?.ok === false) return rejectOption(argv, opened.error);
   const club = opened?.value;
   const pages = await servePages(options.pages, logger, club?.host);

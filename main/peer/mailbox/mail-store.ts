@@ -241,6 +241,11 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
   return { ...stored, members: Object.fromEntries(members), deposits };
 }
 
+interface LoadOptions {
+  readonly fork?: LoadedGroup['fork'];
+  readonly writer?: StateWriter;
+}
+
 /**
  * {@link machine} writes most fields of `MailState`, `PushSubscriptionStore` writes `subscriptions`, `ClaimLedger` writes `claims`, and
  * file-servers/ writes `blobs`; these rely on a call of {@link scheduleSave}. This class's methods write the rest.
@@ -279,8 +284,7 @@ export class MailStore {
     folder: string,
     id: Uint8Array,
     logger: Logger,
-    fork: LoadedGroup['fork'] = null,
-    writer = StateWriter.withoutRetries(logger),
+    { fork = null, writer = StateWriter.withoutRetries(logger) }: LoadOptions = {},
   ): Promise<MailStore> {
     const file = await readLargeStateFile({ folder, name: FILE, schema: FILE_CONTENT, logger });
     return new MailStore(files.join(folder, FILE), file, { id, fork }, writer);

@@ -190,19 +190,14 @@ export class MailboxLifecycle {
   }
 
   async loadMailStore(): Promise<MailStore | null> {
-    const { folder, group, logger } = this.#deps;
+    const { folder, group, logger, writer } = this.#deps;
     const { id } = group;
     if (this.#mailStore !== null || id === null) return this.#mailStore;
     const { MailStore } = await import('./mail-store.ts');
     const from = group.knownGroup?.roots.fork?.from;
     const commit = this.#deps.store.stored.durable?.commitIndex ?? 0;
-    const mailStore = await MailStore.load(
-      folder,
-      id,
-      logger,
-      from === undefined ? null : { commit, from },
-      this.#deps.writer,
-    );
+    const fork = from === undefined ? null : { commit, from };
+    const mailStore = await MailStore.load(folder, id, logger, { fork, writer });
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
     this.#mailStore ??= mailStore;
