@@ -14,6 +14,6 @@ test('the start screen says that changes are unsaved, with the remedy, until the
   const banner = await screen.findByRole('alert');
   expect(banner.textContent).toContain(t.unsaved.remedies.full);
   expect(banner.querySelector('button')).toBeNull();
-  act(() => fake.emit({ kind: 'app-changed', payload: app }));
+  act(() => fake.change(app));
   await expect.poll(() => screen.queryByRole('alert')).toBeNull();
 });
