@@ -152,7 +152,12 @@ describe('with OPFS', () => {
 
   test('a page whose files were closed restarts, on its return or at a write, and keeps what was typed', async () => {
     const [ada, { composer, page }] = [await group.restart(), phone.app];
-    launcher.console.provokes(/InvalidStateError/, /"code":"DISK"/, /SQLITE_IOERR|disk I\/O/);
+    launcher.console.provokes(
+      /InvalidStateError/,
+      /state-file-/,
+      /"code":"DISK"/,
+      /SQLITE_IOERR|disk I\/O/,
+    );
     await page.getByText(t.health.members(2, 2)).first().waitFor();
     const question = 'Who brings **crêpes**?';
     for (const [draft, notice] of [
@@ -254,7 +259,7 @@ describe('with OPFS', () => {
     await expectDownload('Lake weekend.txt', asText);
     await tap('button', t.common.close);
 
-    launcher.console.provokes(/QuotaExceededError/, /"code":"DISK"/);
+    launcher.console.provokes(/QuotaExceededError/, /"code":"DISK"/, /state-file-/);
     await worker().evaluate(failAtRecord);
     await phone.say('last straw');
     await page.getByText(t.endings.DISK.body).waitFor();
@@ -323,6 +328,7 @@ function losesNothing(kind: 'indexed-db' | 'opfs'): void {
       /"code":"DISK"/,
       /SQLITE_IOERR/,
       /file with bad digest/,
+      /state-file-(not-saved|given-up)/,
     );
     await worker().evaluate(fillQuota);
     if (kind === 'indexed-db') {

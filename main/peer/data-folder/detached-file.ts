@@ -39,7 +39,8 @@ export class DetachedFile {
     try {
       const { isTorn, messages } = await readBatches(this.#path);
       this.#needsRewrite = isTorn;
-      await files.remove(`${this.#path}.new`);
+      // A disk that refuses writes must not hide the messages. The next rewrite removes the leftover.
+      await files.remove(`${this.#path}.new`).catch(() => undefined);
       return messages;
     } catch (error) {
       this.#deps.logger.warn('detached-file-failed', { why: String(error) });
