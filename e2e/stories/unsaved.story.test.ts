@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
+import { personKeyOf } from '../../shared/persons.ts';
 import { peekSettings } from '../../main/groups/settings/settings-file.ts';
 import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
@@ -107,6 +108,36 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
   heal();
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
   expect([peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toMatchObject([[{ id }], [{}]]);
+});
+
+test.each(['jobs', 'people'])(
+  'a lock-out that %s.json refuses does not happen later',
+  async (file) => {
+    const [ada, ben] = await open('Ada', 'Ben');
+    await meet('Club', ada, ben);
+    const people = [
+      { group: ada.group('Club').ref, who: personKeyOf(peerIn(ben, 'Club').status()) },
+    ];
+    const heal = refuse(ada.root, new RegExp(`^${file}\\.json`));
+    expect(
+      await requestsOf(ada).lockOut({ people, heir: null, passesRights: false }),
+    ).toMatchObject({
+      error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` },
+    });
+    heal();
+    await sleep(LONGER_THAN_ANY_PAUSE_MS);
+    const { lockOuts } = JSON.parse(readFileSync(join(ada.store.folder, 'people.json'), 'utf8'));
+    expect([shown(ada), lockOuts, ada.people('Club')]).toEqual([undefined, [], ['Ada', 'Ben']]);
+  },
+);
+
+test('a group can be left although its job can’t be stored, which makes room', async () => {
+  const ada = await TestApp.open('Ada');
+  await ada.startGroup('Club');
+  const { ref } = ada.group('Club');
+  refuse(ada.root, /^jobs\.json/);
+  await ada.user.leaveGroup({ group: ref });
+  expect([ada.groupNames, existsSync(ada.store.folderOf(ref))]).toEqual([[], false]);
 });
 
 test('a peer’s unsaved file shows only in its own app, and no retry follows the group’s deletion', async () => {

@@ -69,7 +69,8 @@ export class Leaving {
       stage: 'departing',
       ...terms,
     } as const;
-    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one));
+    // Leaving is how a user makes room, so a full disk doesn't refuse it.
+    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one), 'go-on');
     await waitAtMost(begun, 2 * ANSWER_MS);
     if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
     this.#onGone.delete(ref);

@@ -24,7 +24,7 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
   'unstored-intent': {
     tap: 'lock-out@phones',
     apply() {
-      JsonDocument.prototype.saveDurably = () => Promise.resolve(true);
+      JsonDocument.prototype.saveDurably = () => Promise.resolve({ ok: true, value: null });
     },
   },
   /** A push counts as sent once it is decided on, so the next start owes nothing. It is held until that is stored. */

@@ -230,8 +230,8 @@ export class DirectService {
   }
 
   async #beginJob(job: ChatJob): Promise<ChatOutcome> {
-    const [outcome] = await this.#deps.jobs.begin([job], this.#work);
-    return must(outcome, 'each job has an outcome');
+    const begun = await this.#deps.jobs.begin([job], this.#work);
+    return begun.ok ? must(begun.value[0], 'each job has an outcome') : begun;
   }
 
   readonly #work = async (job: ChatJob): Promise<Attempt<GroupRef>> => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
+import { SILENT, temporaryFolder, valueOf } from '../../peer/testing/peers.ts';
 import { openSettingsStore } from '../../groups/settings/settings-store.ts';
 import { sleep } from '../../util/clock.ts';
 import { DONE, JobList, LATER } from './job-list.ts';
@@ -30,7 +30,7 @@ test.each([
     expect(stored()).toEqual([JOB]);
     return attempt;
   });
-  const [outcome] = await jobs.begin([{ ...JOB }], work);
+  const [outcome] = valueOf(await jobs.begin([{ ...JOB }], work));
   expect([work.mock.calls.length, outcome.ok]).toEqual([1, attempt === DONE]);
   expect(open(root).jobs.of('report')).toEqual(left);
 });

@@ -75,15 +75,21 @@ export class JobList {
     return this.#document.data.jobs.filter(isWanted);
   }
 
-  /** Stores all jobs of a tap in one write, and tries each once. The result has their values, or the error of each that is not done. */
+  /**
+   * Stores all jobs of a tap in one write, and tries each once. The result has their values, or the error of each that is not done. If the
+   * write fails, the tap is refused, unless `ifUnsaved` says otherwise.
+   */
   async begin<Kind extends Job['kind'], Value>(
     jobs: readonly JobOf<Kind>[],
     work: Worker<Kind, Value>,
-  ): Promise<readonly Result<Value, PeerError>[]> {
+    ifUnsaved: 'refuse' | 'go-on' = 'refuse',
+  ): Promise<Result<readonly Result<Value, PeerError>[], PeerError>> {
     const { data } = this.#document;
     data.jobs = [...data.jobs, ...jobs];
     this.#retries = 0;
-    const saved = this.#document.saveDurably();
+    const saved = this.#document
+      .saveDurably()
+      .then((it) => (ifUnsaved === 'go-on' ? ok(null) : it));
     const attempts = jobs.map((job) =>
       this.#run(job, async () => {
         const outcome = await saved;
@@ -91,10 +97,12 @@ export class JobList {
       }),
     );
     this.#onChange();
-    return (await Promise.all(attempts)).map((attempt) => {
+    const outcomes = (await Promise.all(attempts)).map((attempt) => {
       if (attempt.kind === 'later') return notReady(t.errors.notOpen);
       return attempt.kind === 'done' ? ok(attempt.value) : err(attempt.error);
     });
+    const stored = await saved;
+    return stored.ok ? ok(outcomes) : stored;
   }
 
   /** Tries each waiting job of these kinds once. */
@@ -114,7 +122,7 @@ export class JobList {
     this.#document.save();
   }
 
-  /** Stores a job's progress. */
+  /** Stores a job's progress. If that fails, the next start may repeat a stage. */
   async update<One extends Job>(job: One, change: Partial<One>): Promise<void> {
     Object.assign(job, change);
     this.#onChange();

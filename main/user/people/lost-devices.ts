@@ -75,12 +75,17 @@ async function inEachGroup(
   people: Args<'removePeople'>['people'],
   jobFor: (contact: Contact) => PeopleJob | null,
   further: readonly PeopleJob[] = [],
+  before = context.store.data,
 ): Promise<Outcome> {
   const jobs = people.map((place) => {
     const contact = context.book.find(place);
     return contact && jobFor(contact);
   });
-  const begun = await beginJobs(context, [...further, ...jobs.filter((job) => job !== null)]);
+  const begun = await beginJobs(
+    context,
+    [...further, ...jobs.filter((job) => job !== null)],
+    before,
+  );
   if (!begun.ok) return begun;
   const refused = [
     ...people.flatMap(({ group }, at) =>
@@ -115,6 +120,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
   if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
+  const before = structuredClone(store.data);
   const reports: PeopleJob[] = [];
   if (lost.some(mayRemove)) {
     const everywhere = new Set(lost.flatMap((contact) => book.possibly(contact)));
@@ -138,7 +144,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     const invitation = isOriginal ? addInvitation(context, carrier, heir, earlier).id : undefined;
     return { kind: 'lock-out', ...storedPlaceOf(contact), invitation };
   };
-  return inEachGroup(context, args.people, jobFor, reports);
+  return inEachGroup(context, args.people, jobFor, reports, before);
 }
 
 /** A thief may have joined a group again. The person who comes back is the one whom the admin has picked, or else the oldest. */

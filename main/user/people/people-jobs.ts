@@ -15,14 +15,26 @@ const KINDS = ['lock-out', 'removal', 'report', 'founding'] as const;
 
 export type PeopleJob = JobOf<(typeof KINDS)[number]>;
 
-/** Resolves with the names of the groups that are closed, or have refused. The closed ones' jobs stay. */
+/**
+ * Resolves with the names of the groups that are closed, or have refused. The closed ones' jobs stay. `before` is the store's data without
+ * the invitations and lock-outs that the tap has added for its jobs.
+ */
 export async function beginJobs(
   context: PeopleContext,
   jobs: readonly PeopleJob[],
+  before = context.store.data,
 ): Promise<Result<readonly string[], PeerError>> {
-  // The jobs refer to the invitations and lock-outs that the tap has added.
-  await context.store.saveDurably();
-  const outcomes = await context.jobs.begin(jobs, (job: PeopleJob) => work(context, job));
+  const { store } = context;
+  const saved = await store.saveDurably();
+  const begun = saved.ok
+    ? await context.jobs.begin(jobs, (job: PeopleJob) => work(context, job))
+    : saved;
+  if (!begun.ok) {
+    Object.assign(store.data, before);
+    store.save();
+    return begun;
+  }
+  const outcomes = begun.value;
   const refused = jobs.filter(({ kind }, at) => outcomes[at]?.ok !== true && kind !== 'report');
   return ok(
     refused.flatMap(({ group }) => context.manager.findByGroupId(group)?.card().name ?? []),

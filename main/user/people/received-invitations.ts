@@ -216,9 +216,11 @@ export async function accept(
   const jobs = invitations.map(
     ({ id }) => ({ kind: 'acceptance', group: sender.carrier.origin, invitation: id }) as const,
   );
-  const outcomes = await context.jobs.begin(jobs, (job: Acceptance) =>
+  const begun = await context.jobs.begin(jobs, (job: Acceptance) =>
     join(context, job, profileName),
   );
+  if (!begun.ok) return begun;
+  const outcomes = begun.value;
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 
