@@ -1,8 +1,11 @@
 /** The ways in which a peer shuts down: graceful stop, close, store failure, a bug, removal by an admin, and a crash-like abort. */
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
+import { encodeKey } from '../../../shared/record/membership.ts';
+import { DEPARTURE, RETIREMENT, REVOCATION } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/util/result.ts';
+import { wallNow } from '../../util/clock.ts';
 import { reportBug } from '../../util/guard.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
@@ -122,6 +125,7 @@ export class Shutdown {
     const { group, mailbox, outbox, stance, succession } = this.#deps;
     stance.beginLeaving();
     mailbox.introduceVoters();
+    if (mode === 'depart-as-person') this.#revokeDeviceInvites();
     const stored = group.roster.departed.has(group.self)
       ? null
       : outbox.send(DEPARTURE, new Uint8Array(0));
@@ -132,6 +136,22 @@ export class Shutdown {
     );
     // On a slow disk the record may be stored only after that wait.
     this.#deps.guard(() => Promise.resolve(stored).then(() => this.#deps.departureProof.load()));
+  }
+
+  /**
+   * A device that is lost never follows, so the roster would go on counting the person as a member. In a group that has nobody else the other
+   * devices stay, and so do the invites.
+   */
+  #revokeDeviceInvites(): void {
+    const { group, outbox } = this.#deps;
+    const { roster } = group;
+    const devices = [...roster.admittedDevices.keys()];
+    if (!devices.some((key) => roster.isCurrentMember(key) && !group.isSelfPerson(key))) return;
+    for (const invite of roster.invites.values()) {
+      const isOwn = invite.device !== undefined && group.isSelfPerson(invite.maker);
+      if (isOwn && isUsableWithinGrace(invite, wallNow()))
+        void outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
+    }
   }
 
   async #windDown(mode: StopMode): Promise<void> {

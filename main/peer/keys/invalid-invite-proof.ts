@@ -26,7 +26,7 @@ export type InviteUse = Pick<Admission, 'joiner' | 'signature'>;
 export interface InvalidInviteProof {
   readonly roots: GroupRoots;
   /**
-   * Membership records. The last one revokes the invite, or removes or retires its maker. The earlier ones prove that its author may do
+   * Membership records. The last one revokes the invite, removes or retires its maker, or is the departure that ends a device invite. The earlier ones prove that its author may do
    * so: they are the device links and admin appointments that lead from the founder to that author.
    */
   readonly records: readonly Message[];
@@ -110,6 +110,8 @@ function isInvalidatedByRecords(
       owners.set(payload.joiner, personOf(payload.invite.maker));
       continue;
     }
+    if (payload.kind === 'departure')
+      return invite.device !== undefined && personOf(author) === personOf(invite.maker);
     const isByAdmin = admins.has(personOf(author));
     const invalidates =
       (payload.kind === 'revocation' && payload.inviteKey === invite.key) ||

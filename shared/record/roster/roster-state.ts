@@ -51,7 +51,7 @@ export type AdmissionProblem =
   /** The invite's maker, or a direct chat's terms, are not known to this peer yet. */
   | 'unknown'
   | 'expired'
-  /** The invite is revoked, or the device that made it is retired. */
+  /** The invite is revoked, the device that made it is retired, or it is a device invite of a person who has left. */
   | 'revoked'
   | 'used'
   /** The joining peer is removed or retired. */

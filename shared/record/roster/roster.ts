@@ -70,6 +70,8 @@ export class Roster {
   readonly #deviceOnlyDepartures = new Set<Seq>();
   /** The devices that have left: `final` by the final records alone, `current` by all records in arrival order. */
   readonly #departures: { readonly final: Departures; readonly current: Departures };
+  /** The record with which each person's last device has left, in arrival order. */
+  readonly #lastDepartures = new Map<PersonKey, Message>();
   readonly #inheritances = new Inheritances();
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
@@ -120,7 +122,7 @@ export class Roster {
     this.#hasHistory = true;
     if (needsAdmin(message.body)) this.#applyAdminRecord(message);
     if (this.#departures.final.apply(message) === 'left') this.#trackDeviceOnlyDeparture(message);
-    if (this.#departures.current.apply(message) !== null) return true;
+    if (this.#applyDeparture(message)) return true;
     if (isInheritanceRecord(message.body) && this.#checks.hasValidSignature(message)) {
       this.#inheritances.apply(message, this.#final);
       return true;
@@ -159,6 +161,29 @@ export class Roster {
     } else if (firstDeviceOf(person) === device)
       this.#membershipSpans.set(person, [from, Infinity]);
     else this.#devices.set(device, { person, from, until: Infinity });
+  }
+
+  /** False unless the message's author leaves or returns with it. */
+  #applyDeparture(message: Message): boolean {
+    if (this.#departures.current.apply(message) === null) return false;
+    const person = this.personOf(message.author);
+    if (this.#hasCurrentDevice(person)) this.#lastDepartures.delete(person);
+    else this.#lastDepartures.set(person, message);
+    return true;
+  }
+
+  #hasCurrentDevice(person: PersonKey): boolean {
+    return this.unretiredDevicesOf(person).some((device) => !this.departed.has(device));
+  }
+
+  /**
+   * The departure that has ended a device invite: the one with which its maker's person has left. Only the admitting member checks this. An
+   * admission that is in the log counts regardless, since old logs hold such admissions.
+   */
+  #departureEnding({ device, maker }: Pick<Invite, 'device' | 'maker'>): Message | undefined {
+    if (device === undefined) return undefined;
+    const person = this.personOf(maker);
+    return this.#hasCurrentDevice(person) ? undefined : this.#lastDepartures.get(person);
   }
 
   #trackDeviceOnlyDeparture({ author, seq }: Message & { readonly seq: Seq }): void {
@@ -234,7 +259,7 @@ export class Roster {
   applyPending(message: Message): boolean {
     if (!this.#hasHistory && isServerChoice(message.body) && this.mayChooseServers(message.author))
       this.#choicesBeforeHistory.add(message.id);
-    if (this.#departures.current.apply(message) !== null) return true;
+    if (this.#applyDeparture(message)) return true;
     if (!this.#isMembershipRecord(message) || this.#pending.has(message.id)) return false;
     this.#pending.set(message.id, message);
     if (this.#withPending !== null) this.#applyTo(this.#withPending, message, PENDING_SEQ);
@@ -493,9 +518,16 @@ export class Roster {
   /**
    * The records that revoked an invite or removed its maker, preceded by the appointments that made their authors
    * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder.
-   * Empty if the invite is not revoked and its maker is not removed.
+   * For a device invite of a person who has left, the departure stands in their place. Empty if none of that has happened.
    */
-  revocationEvidenceFor({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
+  revocationEvidenceFor(invite: Pick<Invite, 'device' | 'key' | 'maker'>): readonly Message[] {
+    const { key, maker } = invite;
+    const departure = this.#departureEnding(invite);
+    if (departure !== undefined)
+      return [
+        ...new Set([maker, departure.author].flatMap((one) => this.#linksTo(one))),
+        departure,
+      ];
     const { excluded, evidence } = this.#current;
     const record =
       this.invites.get(key)?.isRevoked === true ? evidence.get(key) : excluded.get(maker);
@@ -584,14 +616,23 @@ export class Roster {
     );
   }
 
-  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
+  /** Why a member refuses this admission at time `at` (milliseconds since 1970); null if it is valid. */
   admissionProblem(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#current.admissionProblem(admission, at, this.#isSigned);
+    return this.#refusalOf(admission, at, this.#isSigned);
   }
 
   /** Like {@link admissionProblem}, but cheap: it skips the signature checks. */
   unverifiedAdmissionProblem(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#current.admissionProblem(admission, at, () => true);
+    return this.#refusalOf(admission, at, () => true);
+  }
+
+  #refusalOf(
+    admission: Admission,
+    at: number,
+    isSigned: AdmissionSignatureCheck,
+  ): AdmissionProblem | null {
+    const problem = this.#current.admissionProblem(admission, at, isSigned);
+    return problem ?? (this.#departureEnding(admission.invite) === undefined ? null : 'revoked');
   }
 
   /** True if this message is a member's admission of `who`. */
