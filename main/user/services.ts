@@ -11,7 +11,7 @@ export { DeviceService } from './devices/device-service.ts';
 export type ServicesDeps = ClubMoverDeps &
   DirectServiceDeps &
   Omit<PeopleServiceDeps, 'direct'> &
-  Omit<RecoveryContext, 'recoveryStore'>;
+  Omit<RecoveryContext, 'noteServices' | 'recoveryStore'>;
 
 export class Services {
   readonly direct: DirectService;
@@ -22,7 +22,7 @@ export class Services {
   constructor(deps: ServicesDeps) {
     this.direct = new DirectService(deps);
     this.people = new PeopleService({ ...deps, direct: this.direct });
-    this.recovery = new RecoveryService(deps);
+    this.recovery = new RecoveryService({ ...deps, noteServices: [this.direct, this.people] });
     this.clubMover = new ClubMover(deps);
   }
 

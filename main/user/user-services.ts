@@ -36,7 +36,7 @@ const LOAD_DELAY_MS = 1_000;
 
 export type UserServicesDeps = Omit<
   DeviceServiceDeps & ServicesDeps,
-  'devices' | 'jobs' | 'leaving' | 'startedAt' | 'windows'
+  'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
 >;
 
 export class UserServices implements GroupListener, DraftListener {
@@ -64,7 +64,9 @@ export class UserServices implements GroupListener, DraftListener {
     }));
     const announce = (session: GroupSession): Promise<unknown> => this.#announceLeaving(session);
     this.leaving = new Leaving({ ...deps, announce, jobs });
-    const shared = { ...deps, jobs, leaving: this.leaving, windows: this.windows };
+    const recoveryBoxesOf = (ref: GroupRef): readonly string[] =>
+      this.#services.loaded?.recovery.boxesOf(ref) ?? [];
+    const shared = { ...deps, jobs, leaving: this.leaving, recoveryBoxesOf, windows: this.windows };
     this.devices = new LazyDeviceService(
       shared,
       async () => new (await import('./services.ts')).DeviceService(shared),
@@ -79,6 +81,8 @@ export class UserServices implements GroupListener, DraftListener {
     this.recovery = forward(RECOVERY_REQUESTS, async () => (await this.#services.load()).recovery);
     if (settingsStore.groups().some(({ clubMove }) => clubMove?.stage === 'running'))
       void this.#services.tryLoad();
+    // A restore may have no open group, whose status would load the services.
+    if (settingsStore.joins().some(({ isDevice }) => isDevice)) void this.#reconcile();
   }
 
   /** See `AppView.owed`. */

@@ -17,6 +17,8 @@ export interface RecoveryView {
   readonly uncovered: readonly string[];
   /** Some group has a valid recovery invite from another file, made on another of the user's devices, possibly by a thief. */
   readonly hasOtherFiles: boolean;
+  /** This device has made a file that works, but the user has not confirmed that it is saved. */
+  readonly hasUnconfirmedFile: boolean;
   readonly isOfferDismissed: boolean;
   /** The refs of the groups in which the user has dismissed the question to the only admin. */
   readonly staysSoleAdmin: readonly string[];
@@ -24,7 +26,7 @@ export interface RecoveryView {
   readonly refused: readonly string[];
 }
 
-/** A new file, until it is saved. */
+/** A new file. It is valid already. */
 export interface NewRecoveryFile {
   readonly text: string;
   readonly words: readonly string[];

@@ -272,7 +272,7 @@ export const RECOVERY_REQUESTS = {
   /** Recomputes `AppView.recovery`. */
   checkRecovery: appRequest({}, noResult),
   makeRecoveryFile: appRequest({}, orError<NewRecoveryFile>),
-  /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
+  /** If the user has saved the new recovery file, revokes all others. Otherwise revokes the new one, which must never have left the app. */
   finishRecoveryFile: appRequest({ wasSaved: v.boolean() }, noResult),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
   revokeRecoveryFiles: appRequest({ keepsOwn: v.boolean() }, noResult),
@@ -285,9 +285,14 @@ export const RECOVERY_REQUESTS = {
     { file: recoveryFile, words: v.nullable(shortString) },
     orError<RecoveryPreview | null>,
   ),
-  /** Joins the file's groups in the background. With `retiresOthers` it retires the user's other devices there. */
+  /** Joins the file's groups in the background. With `retiresOthers` it retires the user's other devices there. With `beginsLocally` it uses no server for a group until it has read there that the user takes part. */
   restoreFromFile: appRequest(
-    { file: recoveryFile, words: shortString, retiresOthers: v.boolean() },
+    {
+      file: recoveryFile,
+      words: shortString,
+      retiresOthers: v.boolean(),
+      beginsLocally: v.optional(v.boolean()),
+    },
     orError<null>,
   ),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */

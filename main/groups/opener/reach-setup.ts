@@ -33,9 +33,14 @@ export class ReachSetup {
     return ok(null);
   }
 
-  setStaysOut({ isOut }: GroupArgs<'setStaysOut'>): Promise<ResponseTo<'setStaysOut'>> {
+  async setStaysOut({ isOut }: GroupArgs<'setStaysOut'>): Promise<ResponseTo<'setStaysOut'>> {
     const before = this.#context.groupSettings?.stayedOutAt ?? 0;
-    return this.#setOut(isOut, isOut ? Math.max(wallNow(), before + 1) : before);
+    if (isOut) return this.#setOut(true, Math.max(wallNow(), before + 1));
+    // The switches go first: while both are off, the next start would take them for a no.
+    const reset = await this.#run(({ mailbox, reach }) =>
+      Promise.all([reach.setNatTraversal(false), mailbox.setOptedOut({ isOut: false })]),
+    );
+    return reset.ok ? this.#setOut(false, before) : reset;
   }
 
   /**
@@ -46,31 +51,37 @@ export class ReachSetup {
     if (at > (this.#context.groupSettings?.stayedOutAt ?? 0)) await this.#setOut(true, at);
   }
 
-  /** The settings hold from their one write on. The data folder gets the no too, in case they are lost. */
+  /** Only the settings hold the no. The peer reads it through `PeerOptions.staysOut`. */
   #setOut(isOut: boolean, stayedOutAt: number): Promise<Result<null, PeerError>> {
     this.#context.updateSettingsNow({ staysOut: isOut || undefined, stayedOutAt });
-    return this.#run(({ mailbox, reach }) =>
-      Promise.all([reach.setNatTraversal(isOut && 'never'), mailbox.setOptedOut({ isOut })]),
+    return this.#run(({ reach }) => reach.followStaysOut());
+  }
+
+  setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Result<null, PeerError>> {
+    return this.#flipSwitch(isOn, ({ reach }) => reach.setNatTraversal(isOn || 'never'));
+  }
+
+  setMailboxOptOut({
+    isOptedOut,
+  }: GroupArgs<'setMailboxOptOut'>): Promise<Result<null, PeerError>> {
+    return this.#flipSwitch(!isOptedOut, ({ mailbox }) =>
+      mailbox.setOptedOut({ isOut: isOptedOut }),
     );
   }
 
-  async setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Result<null, PeerError>> {
-    if (isOn) await this.#leaveOutToSwitches();
-    return this.#run(({ reach }) => reach.setNatTraversal(isOn || 'never'));
-  }
-
-  async setMailboxOptOut({
-    isOptedOut,
-  }: GroupArgs<'setMailboxOptOut'>): Promise<Result<null, PeerError>> {
-    if (!isOptedOut) await this.#leaveOutToSwitches();
-    return this.#run(({ mailbox }) => mailbox.setOptedOut({ isOut: isOptedOut }));
-  }
-
-  /** Turns the no to both into one for each switch, so that one of them can go on alone. */
-  async #leaveOutToSwitches(): Promise<void> {
-    const { stayedOutAt = 0, staysOut } = this.#context.groupSettings ?? {};
-    if (staysOut !== true || !(await this.#setOut(true, stayedOutAt)).ok) return;
-    this.#context.updateSettingsNow({ staysOut: undefined });
+  /** A switch that goes on ends the no, and leaves the other one off. Two that are off are a no. */
+  #flipSwitch(
+    isOn: boolean,
+    flip: (peer: Peer) => Promise<void>,
+  ): Promise<Result<null, PeerError>> {
+    return this.#run(async (peer) => {
+      const { stayedOutAt = 0, staysOut = false } = this.#context.groupSettings ?? {};
+      if (isOn && staysOut) await peer.reach.turnSwitchesOff();
+      await flip(peer);
+      if (isOn && staysOut) await this.#setOut(false, stayedOutAt);
+      else if (!isOn && !staysOut && peer.status().staysOut)
+        await this.setStaysOut({ isOut: true });
+    });
   }
 
   listenOnAllInterfaces(): Promise<ResponseTo<'listenOnAllInterfaces'>> {

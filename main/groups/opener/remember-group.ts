@@ -30,6 +30,13 @@ export function rememberGroup(
     ...(readAsGuestUntil && { readAsGuestUntil }),
     ...(params.stayedOutAt !== undefined && { staysOut: true, stayedOutAt: params.stayedOutAt }),
   };
-  settingsStore.saveGroup({ ...known, ...profile, ref, origin });
+  // An earlier version has stored the no only in the data folder's two switches.
+  const migrated = status.staysOut &&
+    groupSettings !== null &&
+    groupSettings.staysOut !== true && {
+      staysOut: true,
+      stayedOutAt: (groupSettings.stayedOutAt ?? 0) + 1,
+    };
+  settingsStore.saveGroup({ ...known, ...profile, ...migrated, ref, origin });
   return profile;
 }

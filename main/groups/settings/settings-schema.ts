@@ -121,7 +121,7 @@ export const groupSchema = v.object({
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** See `PeerOptions.staysOut`. */
   staysOut: v.optional(v.boolean()),
-  /** When the user last said so, on any device. It outlasts `staysOut`, so that the same no is not adopted twice. */
+  /** When the user last said so, on any device. It outlasts `staysOut`, so that the same no is not adopted twice. See also `UNKNOWN_CHOICE_AT`. */
   stayedOutAt: v.optional(number),
   /** An invite link with relays, by which this member asks for the mail that it has missed. Dropped once it has the mailbox. */
   returnLink: v.optional(v.string()),

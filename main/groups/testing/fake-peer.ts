@@ -146,6 +146,8 @@ export const UNUSED_MAILBOX: Peer['mailbox'] = {
 export const UNDECIDED_REACH: Peer['reach'] = {
   choose: async () => ok('01900000-0000-7000-8000-00000000000d'),
   setNatTraversal: async () => {},
+  followStaysOut: async () => {},
+  turnSwitchesOff: async () => {},
   inheritNatTraversal: async () => {},
   wake: () => {},
 };

@@ -152,7 +152,15 @@ interface PublicParts extends Pick<
     | 'setOptedOut'
   >;
   readonly pushSender: Only<'pushSender', 'notifyDirect'>;
-  readonly reach: Only<'reach', 'choose' | 'inheritNatTraversal' | 'setNatTraversal' | 'wake'>;
+  readonly reach: Only<
+    'reach',
+    | 'choose'
+    | 'followStaysOut'
+    | 'inheritNatTraversal'
+    | 'setNatTraversal'
+    | 'turnSwitchesOff'
+    | 'wake'
+  >;
   readonly ownSubscription: Only<
     'ownSubscription',
     'isJoinSubscriptionDue' | 'publish' | 'revokedInvites'

@@ -142,7 +142,7 @@ export class MailboxLifecycle {
     }
     this.#isFetching = this.isOn && this.isParticipating;
     this.#context.onChange();
-    this.#deps.guard(() => this.#startOrStop());
+    this.#deps.guard(() => this.startOrStop());
     if (!this.#isFetching) return;
     this.#backlogTimer = setTimeout(() => this.#releaseReplica(), MAIL_FETCH_TIMEOUT_MS);
   }
@@ -247,7 +247,7 @@ export class MailboxLifecycle {
     // This peer may just have been made admin.
     if (this.#mailStore !== null) this.#context.servers.applyOptions(this.#mailStore);
     if (this.#running !== null && this.shouldRun) this.#running.wake();
-    else if (!this.#isSwitching) this.#deps.guard(() => this.#startOrStop());
+    else if (!this.#isSwitching) this.#deps.guard(() => this.startOrStop());
   }
 
   /**
@@ -265,12 +265,12 @@ export class MailboxLifecycle {
     if (mailStore === null) return;
     mailStore.updateSettings({ isOut });
     // Stored last: afterwards this device could not tell the others any more.
-    await this.#startOrStop();
+    await this.startOrStop();
     await mailStore.save();
   }
 
   /** Starts or stops the running mailbox. Calls are serialised. */
-  #startOrStop(): Promise<void> {
+  startOrStop(): Promise<void> {
     this.#isSwitching = true;
     const switching = this.#switching
       .then(() => this.#switchNow())

@@ -118,6 +118,11 @@ export class Mailbox implements StatusExtension {
     return this.#mailboxLifecycle.setOptedOut(isOut);
   }
 
+  /** Call when {@link isParticipating} may have changed. */
+  async startOrStop(): Promise<void> {
+    await this.#mailboxLifecycle.startOrStop();
+  }
+
   /** Sets the push subscription that this device's letters carry; null withdraws it. */
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;

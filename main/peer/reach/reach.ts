@@ -58,6 +58,21 @@ export class Reach implements StatusExtension {
     this.refresh();
   }
 
+  /** Call when `PeerOptions.staysOut` has changed. */
+  async followStaysOut(): Promise<void> {
+    this.refresh();
+    await this.#deps.mailbox.startOrStop();
+    this.refresh();
+  }
+
+  /** Keeps this device out of the mailbox and the DHT by its two stored switches, unless they do that already. */
+  async turnSwitchesOff(): Promise<void> {
+    const { mailbox, metadata } = this.#deps;
+    await mailbox.loadSettings();
+    if (mailbox.isOptedOut && metadata.current.usesNatTraversal !== true) return;
+    await Promise.all([this.setNatTraversal('never'), mailbox.setOptedOut({ isOut: true })]);
+  }
+
   /** For a direct chat: follows the groups that both people share, unless the user has said no to this one. */
   async inheritNatTraversal(isOn: boolean): Promise<void> {
     if (this.#deps.metadata.current.usesNatTraversal === !isOn) await this.setNatTraversal(isOn);

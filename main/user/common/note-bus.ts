@@ -1,6 +1,6 @@
 /** Delivers one channel's notes from all of the user's groups to a handler: each at least once, also across restarts and forks. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { MemberDevice, MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
@@ -118,14 +118,30 @@ export class NoteBus<Content> {
   }
 }
 
+/** Reads the new notes of a channel that the user's earlier devices have sealed for the recovery file. */
+export type ReadRecovered = <Content>(
+  channel: NoteChannel,
+  schema: v.GenericSchema<unknown, Content>,
+) => Promise<readonly { readonly author: MemberDevice; readonly content: Content }[]>;
+
 /** Resolves with the note's id once it is durable here, or with null. */
-export async function writeNote(
-  { notes }: Pick<Peer, 'notes'>,
+export function writeNote(
+  peer: Pick<Peer, 'notes'>,
   channel: NoteChannel,
   content: object,
   devices: readonly PeerKey[],
 ): Promise<MessageId | null> {
-  const to = devices.slice(0, NOTE_RECIPIENTS_MAX);
-  const written = await notes.write(channel, encodeNote(content), { to });
+  return writeNoteFor(peer, channel, content, { devices, boxes: [] });
+}
+
+/** Like {@link writeNote}, also for the recovery files whose keys are `boxes`. */
+export async function writeNoteFor(
+  { notes }: Pick<Peer, 'notes'>,
+  channel: NoteChannel,
+  content: object,
+  { boxes, devices }: { readonly devices: readonly PeerKey[]; readonly boxes: readonly string[] },
+): Promise<MessageId | null> {
+  const to = devices.slice(0, NOTE_RECIPIENTS_MAX - boxes.length);
+  const written = await notes.write(channel, encodeNote(content), { to, boxes });
   return written.ok ? written.value : null;
 }

@@ -9,19 +9,22 @@ import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { revokeDeviceInvites } from '../common/active-membership.ts';
-import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
+import { type GroupOffer, OFFERED_BY_MAX, onlyTheNo } from './device-note.ts';
 import type { SyncedGroup } from './synced-groups.ts';
 
 const VALID_MS = 3_600_000;
 /** Matches the link's `via` parameter, which holds `GroupOffer.offeredBy`. */
 const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
+/** Matches the link's `out` parameter: when the user chose to stay out. */
+const STAYED_OUT_AT = /&out=([1-9]\d{0,13})/;
 
 /**
  * Makes a device link and revokes this device's earlier copied ones, so that no forgotten link stays valid. Null if the
  * group refuses.
  */
 export async function makeCopiedLink(membership: SyncedGroup): Promise<string | null> {
-  const { peer, syncState, status } = membership;
+  const { peer, settings, syncState, status } = membership;
   await revokeDeviceInvites(membership, (invite) => {
     const isCopied = invite.device === 'link' && invite.until > 0;
     return isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow());
@@ -30,7 +33,9 @@ export async function makeCopiedLink(membership: SyncedGroup): Promise<string | 
   const made = await peer.devices.makeInvite({ kind: 'link', until, uses: 1 });
   if (!made.ok) return null;
   const via = syncState.offeredBy.length === 0 ? '' : `&via=${syncState.offeredBy.join()}`;
-  return made.value.link.replace('&group=', `${via}&group=`);
+  const stayedOutAt = stayedOutAtOf(settings);
+  const out = stayedOutAt === undefined ? '' : `&out=${stayedOutAt}`;
+  return made.value.link.replace('&group=', `${via}${out}&group=`);
 }
 
 export function copiedLinksIn(pasted: string): readonly string[] {
@@ -48,11 +53,13 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
     const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
       -OFFERED_BY_MAX,
     );
+    const out = STAYED_OUT_AT.exec(text)?.[1];
     return {
       group: hexOf(groupId),
       invite: formatInvite(parsed.value),
       name: inviterName,
       offeredBy,
+      ...onlyTheNo(out === undefined ? undefined : Number(out)),
     };
   });
 }

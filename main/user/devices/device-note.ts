@@ -4,7 +4,7 @@ import { integer, key, shortString, link, message, topic } from '../../../shared
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { groupSchema } from '../../groups/settings/settings-schema.ts';
 import { encodeNote } from '../common/note-format.ts';
-import { syncedMutesSchema } from './synced-mutes.ts';
+import { NO_MUTES, syncedMutesSchema } from './synced-mutes.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
@@ -109,14 +109,20 @@ export const deviceNote = v.variant('kind', [
 
 export type DeviceNote = Inferred<typeof deviceNote>;
 
-/** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings. */
+/** The `choices` of an offer that says only whether the user stays out. */
+export function onlyTheNo(stayedOutAt: number | undefined): Pick<GroupOffer, 'choices'> {
+  return stayedOutAt === undefined ? {} : { choices: { ...NO_MUTES, stayedOutAt } };
+}
+
+/** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings, but never its no. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
   const fitsInOneNote = (groups: GroupOffer[]): boolean =>
     encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
   const parts: GroupOffer[][] = [];
   for (const fullOffer of offers) {
     const { group, invite, name, offeredBy } = fullOffer;
-    const offer = fitsInOneNote([fullOffer]) ? fullOffer : { group, invite, name, offeredBy };
+    const bare = { group, invite, name, offeredBy, ...onlyTheNo(fullOffer.choices?.stayedOutAt) };
+    const offer = fitsInOneNote([fullOffer]) ? fullOffer : bare;
     const last = parts.at(-1);
     if (last !== undefined && fitsInOneNote([...last, offer])) last.push(offer);
     else parts.push([offer]);

@@ -28,4 +28,6 @@ export interface DeviceServiceDeps extends ServiceDeps {
     readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
   readonly windows: OpenWindows;
+  /** The public keys of the recovery files that open this group. What the user's other devices are told is sealed for them too. */
+  readonly recoveryBoxesOf: (ref: GroupRef) => readonly string[];
 }

@@ -14,8 +14,10 @@ import { ok } from '../../../shared/util/result.ts';
 import { ALL_INTERFACES } from '../../groups/opener/onboarding-defaults.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
+import type { ActiveMembership } from '../common/active-membership.ts';
+import type { ReadRecovered } from '../common/note-bus.ts';
 import { listDevices } from './device-list.ts';
-import { type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
+import { deviceNote, type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
@@ -30,6 +32,7 @@ import {
 } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
+import { adoptMarksAndMutes } from './state-notes.ts';
 import { DeviceRetirer } from './device-retirer.ts';
 
 type TargetDevice = Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>;
@@ -113,6 +116,16 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     addOffers(this.#deps, offers);
     this.sync.scheduleReconcile(0);
     return this.#deviceStore.save();
+  }
+
+  /** Takes over the mutes and the no during a restore. */
+  async applyRecovered({ session }: ActiveMembership, read: ReadRecovered): Promise<void> {
+    for (const { content: note } of await read('devices', deviceNote)) {
+      const membership = this.#deps.syncedGroups.get(session.ref);
+      if (membership === null || note.kind !== 'state') continue;
+      adoptMarksAndMutes(this.#deps, membership, { choices: note.choices });
+      this.#saveAndNotify();
+    }
   }
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */

@@ -43,6 +43,8 @@ const groupStateSchema = v.object({
     /** The group's `activeAt` when the other devices last had all read marks. */
     activeAt: v.number(),
   }),
+  /** The choices that were last sealed for recovery files, and those files' keys. */
+  toldFiles: v.optional(v.object({ boxes: v.array(v.string()), choices: syncedMutesSchema })),
 });
 
 const stateSchema = v.object({

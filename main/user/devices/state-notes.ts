@@ -6,11 +6,12 @@ import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../../groups/reading/read-state.ts';
-import { type ParsedNote, writeNote } from '../common/note-bus.ts';
+import { type ParsedNote, writeNoteFor } from '../common/note-bus.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
 import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
 import type { DeviceProof, DeviceNote, GroupOffer } from './device-note.ts';
 import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
-import { type SyncedMutes, mergeMutes, withLocalMutes } from './synced-mutes.ts';
+import { type SyncedMutes, mergeMutes, NO_MUTES, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -37,7 +38,8 @@ export function marksAndMutesIn({ session, settings: stored, syncState }: Synced
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
     ...(readPending && { readPending }),
   };
-  return { marks, choices: syncState.choices };
+  const stayedOutAt = stayedOutAtOf(settings);
+  return { marks, choices: { ...syncState.choices, ...(stayedOutAt && { stayedOutAt }) } };
 }
 
 /**
@@ -57,31 +59,37 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
 
 /**
  * Writes a state note if there is a new device, or the mutes or this device's name have changed. With `includesReadMarks`, unsent read
- * marks also trigger a note. Resolves with whether a note was written.
+ * marks also trigger a note. Recovery files get one only for the mutes and the no. Resolves with whether a note was written.
  */
 export async function sendStateIfDue(
   deps: DeviceContext,
   membership: SyncedGroup,
   includesReadMarks: boolean,
 ): Promise<boolean> {
-  const { session, peer, settings, siblings, syncState } = membership;
-  if (siblings.length === 0) return false;
+  const { session, peer, ref, settings, siblings, syncState } = membership;
+  const files = deps.recoveryBoxesOf(ref);
+  if (siblings.length + files.length === 0) return false;
   const device = deps.deviceStore.data.self;
   const { version = 0 } = device;
   const { choices, marks } = marksAndMutesIn(membership);
-  const { told } = syncState;
+  const { told, toldFiles } = syncState;
   const isDue =
     siblings.some(({ key }) => !told.keys.includes(key)) ||
     version !== told.version ||
     !isDeepEqual(choices, told.choices) ||
     (includesReadMarks && hasUnsentReadMarks(membership));
-  if (!isDue) return false;
+  const keys = isDue ? siblings.map(({ key }) => key) : [];
+  const informed = isDeepEqual(choices, toldFiles?.choices) ? (toldFiles?.boxes ?? []) : [];
+  const boxes = isDeepEqual(choices, NO_MUTES)
+    ? []
+    : files.filter((box) => !informed.includes(box));
+  if (keys.length + boxes.length === 0) return false;
   const activeAt = session.isAllRead ? settings.activeAt : told.activeAt;
   const { proof } = ownDeviceProofIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
-  const keys = siblings.map(({ key }) => key);
-  if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
-  syncState.told = { keys, version, choices, marks, activeAt };
+  if ((await writeNoteFor(peer, 'devices', note, { devices: keys, boxes })) === null) return false;
+  if (keys.length > 0) syncState.told = { keys, version, choices, marks, activeAt };
+  if (boxes.length > 0) syncState.toldFiles = { boxes: [...files], choices };
   deps.deviceStore.save();
   return true;
 }
@@ -129,7 +137,8 @@ export function adoptMarksAndMutes(
   const { settingsStore } = deps;
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
-  const before = marksAndMutesIn(membership).choices;
+  marksAndMutesIn(membership);
+  const before = syncState.choices;
   syncState.choices = mergeMutes(before, choices);
   syncState.told = { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) };
   if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);

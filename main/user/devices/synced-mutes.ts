@@ -16,7 +16,7 @@ export const syncedMutesSchema = v.object({
     v.object({ announced: v.nullable(notificationLevel), mutedUntil: v.optional(time), at: time }),
   ),
   topics: v.record(topic, v.object({ isMuted: v.boolean(), at: time })),
-  /** Present while the sender stays out: see `ReachSetup.adoptStayingOut`. */
+  /** Only in what is sent, while the sender stays out: see `ReachSetup.adoptStayingOut`. */
   stayedOutAt: v.optional(time),
 });
 
@@ -27,28 +27,24 @@ export const NO_MUTES: SyncedMutes = { topics: {} };
 /** Returns `known` updated with the local settings in `stored`. Each choice that differs gets a new timestamp. */
 export function withLocalMutes(
   known: SyncedMutes,
-  stored: Pick<
-    GroupSettings,
-    'notificationLevel' | 'mutedUntil' | 'muted' | 'stayedOutAt' | 'staysOut'
-  >,
+  stored: Pick<GroupSettings, 'notificationLevel' | 'mutedUntil' | 'muted'>,
   now: number,
 ): SyncedMutes {
   const { notificationLevel: announced, mutedUntil, muted = [] } = stored;
   const topics = { ...known.topics };
   const { mute } = known;
-  const out = stored.staysOut === true && { stayedOutAt: stored.stayedOutAt };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
     const isMuted = muted.includes(id);
     if (isMuted !== topics[id]?.isMuted)
       topics[id] = { isMuted, at: timestampAfter(topics[id], now) };
   }
   if (announced === (known.mute?.announced ?? null) && mutedUntil === known.mute?.mutedUntil)
-    return { ...(mute && { mute }), topics, ...out };
+    return { ...(mute && { mute }), topics };
   const until = mutedUntil !== undefined && { mutedUntil };
-  return { mute: { announced, ...until, at: timestampAfter(known.mute, now) }, topics, ...out };
+  return { mute: { announced, ...until, at: timestampAfter(known.mute, now) }, topics };
 }
 
-/** `a` is this device's, and keeps its `stayedOutAt`. */
+/** `a` keeps its `stayedOutAt`. */
 export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {
   const topics = { ...a.topics };
   for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);

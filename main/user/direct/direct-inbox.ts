@@ -9,7 +9,7 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { type BlockChoice, currentIdsOf } from '../common/address-book.ts';
 import { timestampAfter, lastWriteOf } from '../common/last-writer-wins.ts';
-import { type ParsedNote, NoteBus, writeNote } from '../common/note-bus.ts';
+import { type ParsedNote, NoteBus, type ReadRecovered, writeNoteFor } from '../common/note-bus.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
@@ -79,8 +79,8 @@ export class DirectInbox {
     if (applyBlock(inbox, { person: contact.person, ...choice })) inbox.told = [];
   }
 
-  /** Syncs blocks and responses to invitations to those of the user's devices that lack them. */
-  async notifyOwnDevices(carrier: ActiveMembership): Promise<void> {
+  /** Syncs blocks and responses to invitations to those of the user's devices that lack them, and blocks to the recovery `files`. */
+  async notifyOwnDevices(carrier: ActiveMembership, files: readonly string[]): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
     const chatsInState = (state: ChatInvitation['state']): string[] =>
@@ -92,9 +92,21 @@ export class DirectInbox {
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
     const ownDeviceKeys = deviceKeysOf({ carrier, person: personKeyOf(status) });
     const to = ownDeviceKeys.filter((key) => key !== status.key && !inbox.told.includes(key));
-    if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
+    const boxes = blocks.length === 0 ? [] : files.filter((box) => !inbox.told.includes(box));
+    if (to.length + boxes.length === 0 || blocks.length + ignored.length + closed.length === 0)
+      return;
     const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
-    if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
+    if ((await writeNoteFor(peer, 'direct', note, { devices: to, boxes })) !== null)
+      inbox.told.push(...to, ...boxes);
+  }
+
+  /** Resolves with whether a block has changed. */
+  async applyRecovered({ origin }: ActiveMembership, read: ReadRecovered): Promise<boolean> {
+    const notes = await read('direct', directNote);
+    const inbox = this.#directStore.inboxOf(origin);
+    return notes
+      .map(({ content }) => content.kind === 'answers' && applyAnswers(inbox, content))
+      .includes(true);
   }
 
   #onNote(
@@ -107,7 +119,9 @@ export class DirectInbox {
     const isOwn = person === personKeyOf(status);
     const isCurrent = deviceKeysOf({ carrier, person }).includes(author);
     if (note.kind === 'answers') {
-      if (isOwn && isCurrent) applyAnswers(inbox, note);
+      // The recovery files have yet to hear of a block that another device has made.
+      if (isOwn && isCurrent && applyAnswers(inbox, note))
+        inbox.told = inbox.told.filter((key) => status.members.some((one) => one.key === key));
     } else if (note.kind === 'invitation') {
       const chat = provenChatOf(note, origin, author);
       const { aliases, link } = note;
@@ -170,14 +184,16 @@ function applyUpdate(
   else Object.assign(sent, { state: 'closed', isWithdrawn: true });
 }
 
-function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): void {
-  for (const block of note.blocks) applyBlock(inbox, block);
+/** Returns whether a block has changed. */
+function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): boolean {
+  const changed = note.blocks.filter((block) => applyBlock(inbox, block));
   for (const invitation of inbox.invitations) {
     if (note.closed.includes(invitation.chat)) invitation.state = 'closed';
     else if (invitation.state === 'open' && note.ignored.includes(invitation.chat)) {
       invitation.state = 'ignored';
     }
   }
+  return changed.length > 0;
 }
 
 /** False if the inbox has that block, or a later one. */

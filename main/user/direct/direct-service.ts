@@ -23,7 +23,7 @@ import type { Notifier } from '../../groups/notifier.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { writeNote } from '../common/note-bus.ts';
+import { type ReadRecovered, writeNote } from '../common/note-bus.ts';
 import {
   type ActiveMembership,
   activeMembershipOf,
@@ -54,7 +54,7 @@ import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
 
 export interface DirectServiceDeps
-  extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'windows'> {
+  extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'recoveryBoxesOf' | 'windows'> {
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
@@ -145,6 +145,11 @@ export class DirectService {
       this.#inbox.setBlocked(contact, true);
       return ok(null);
     });
+  }
+
+  /** Takes over the blocks during a restore. */
+  async applyRecovered(carrier: ActiveMembership, read: ReadRecovered): Promise<void> {
+    if (await this.#inbox.applyRecovered(carrier, read)) await this.reconciler.command(() => null);
   }
 
   /** See `OwnKnowledge.blocks`. */
@@ -283,7 +288,8 @@ export class DirectService {
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);
     notifyInviters(finder, this.#deps.settingsStore);
-    for (const carrier of finder.groups) await this.#inbox.notifyOwnDevices(carrier);
+    for (const carrier of finder.groups)
+      await this.#inbox.notifyOwnDevices(carrier, this.#deps.recoveryBoxesOf(carrier.session.ref));
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();

@@ -31,7 +31,7 @@ const inbox = v.object({
   fork: v.string(),
   invitations: v.array(invitation),
   blocks: v.array(block),
-  /** The user's other devices that know how the user has answered the chat invitations. */
+  /** The user's other devices, and recovery files, that know how the user has answered the chat invitations. */
   told: v.array(key),
   /** Set if the user's responses and blocks were lost with a damaged file. Invitations reread from the log are then stored as `ignored`. */
   hasLostAnswers: v.optional(v.boolean()),

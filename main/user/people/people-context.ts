@@ -5,13 +5,15 @@ import type { DirectService, DirectServiceDeps } from '../direct/direct-service.
 import type { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { writeNote } from '../common/note-bus.ts';
+import { writeNoteFor } from '../common/note-bus.ts';
 import type { AddressBook } from '../common/address-book.ts';
 import type { PeopleNote } from './people-note.ts';
 import type { PeopleStore } from './people-store.ts';
 
 export interface PeopleServiceDeps
-  extends ServiceDeps, Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'windows'> {
+  extends
+    ServiceDeps,
+    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'recoveryBoxesOf' | 'windows'> {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
   readonly direct: Pick<DirectService, 'block' | 'blocks'>;
@@ -41,8 +43,9 @@ export function sendNote(
   { peer }: ActiveMembership,
   note: PeopleNote,
   devices: readonly PeerKey[],
+  boxes: readonly string[] = [],
 ): Promise<MessageId | null> {
-  return writeNote(peer, 'people', note, devices);
+  return writeNoteFor(peer, 'people', note, { devices, boxes });
 }
 
 /** Whether the user is in the group with this origin, open or not. */

@@ -15,7 +15,7 @@ import {
   afterRestarts,
   allActiveMemberships,
 } from '../common/active-membership.ts';
-import { NoteBus, type ParsedNote } from '../common/note-bus.ts';
+import { NoteBus, type ParsedNote, type ReadRecovered } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { AddressBook, type LinkedContacts, personViewOf } from '../common/address-book.ts';
@@ -224,6 +224,15 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   async dismissLostWarning({ id }: Args<'dismissLostWarning'>): Promise<null> {
     await this.#command((context) => dismissWarning(context, id));
     return null;
+  }
+
+  /** Takes over the profile during a restore. */
+  async applyRecovered(carrier: ActiveMembership, read: ReadRecovered): Promise<void> {
+    for (const { author, content: note } of await read('people', peopleNote)) {
+      if (note.kind !== 'profile' || !carriesProfile(this.#deps, carrier)) continue;
+      this.profile.applyNote(this.#context(), author, note);
+      this.reconciler.reconcile();
+    }
   }
 
   #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {

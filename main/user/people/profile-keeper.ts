@@ -1,6 +1,6 @@
 /**
  * The user's one name and picture, in `profile.json`. Each change is copied once into every group and chat, as ordinary records, and sent to
- * the user's other devices. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
+ * the user's other devices and recovery files. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
  * and stays.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
@@ -38,7 +38,7 @@ const AHEAD_MAX_MS = 366 * DAY_MS;
 
 const FORMER_NAMES_MAX = 16;
 
-/** The time of a picture that was taken over from a group. Any choice of the user's is later. */
+/** The time of a name or picture that was taken over from a group. Any choice of the user's is later. */
 const ADOPTED_AT = 1;
 
 const schema = v.object({
@@ -49,7 +49,7 @@ const schema = v.object({
   copied: v.record(v.string(), v.object({ name: v.number(), picture: v.number() })),
   /** The profile's earlier names, oldest first. Absent until the first change under this version. */
   formerNames: v.optional(v.array(v.string())),
-  /** The user's other devices that have this profile, by id or key. */
+  /** The user's other devices that have this profile, by id or key, and each recovery file with each group that holds it for the file. */
   told: v.array(v.string()),
 });
 
@@ -192,7 +192,7 @@ export class ProfileKeeper {
       this.#document.data.copied[ref] ??= { name: 0, picture: 0 };
   }
 
-  /** Takes a note that a current device of the user has written in `carrier`. */
+  /** Takes a note that a device of the user has written. */
   applyNote(context: PeopleContext, author: MemberDevice, note: NoteOfKind<'profile'>): void {
     const { name, ownNames, picture } = note.profile;
     if (
@@ -226,12 +226,30 @@ export class ProfileKeeper {
   }
 
   async reconcile(context: PeopleContext): Promise<void> {
+    this.#adoptName(context);
     await this.#adoptPicture(context);
     const { name, ownNames, picture } = this.#profile;
     if (name === undefined && picture === undefined && Object.keys(ownNames).length === 0) return;
     await this.#fetchPicture(context);
     await this.#copyToGroups(context);
     await this.#tellOwnDevices(context);
+  }
+
+  /** A restored device joins all groups at once, so it can't tell the name from a nickname by the oldest group. The file is told which it is. */
+  #adoptName(context: PeopleContext): void {
+    const { book, manager } = context;
+    if (this.#profile.name !== undefined) return;
+    if (!book.groups.some((group) => filesIn(context, group).length > 0)) return;
+    if (manager.list().some(({ phase }) => phase.kind === 'opening')) return;
+    const value = this.shownName(context);
+    const isOnlyName = book.groups.every((group) => ownNameIn(group) === value);
+    if (isOnlyName || memberNameError(value) !== null) return;
+    const { data } = this.#document;
+    this.#rememberName(context);
+    this.#trackGroups(context);
+    data.profile.name = { value, at: ADOPTED_AT };
+    data.told = [];
+    this.#document.save();
   }
 
   /** An earlier version kept the picture in each group alone. The one that the settings show goes to the groups that are joined from now on. An inherited one stays in its group. */
@@ -279,7 +297,10 @@ export class ProfileKeeper {
     const { bytes, formerNames, profile } = this.#document.data;
     const { name, picture } = profile;
     const copied = (this.#document.data.copied[session.ref] ??= this.#onJoined(group));
-    if (name !== undefined && copied.name < name.at) {
+    // A further device has the user's name in the group only with the history.
+    const isNameKnown =
+      status.person === undefined || (status.commit > 0 && status.progress === null);
+    if (name !== undefined && copied.name < name.at && isNameKnown) {
       // A change under an earlier version has left no former name.
       if (formerNames !== undefined && !this.#follows(group, name.value))
         this.#setKeepsName(group, true);
@@ -322,13 +343,22 @@ export class ProfileKeeper {
       const untold = currentDevicesOf(personKeyOf(status), status).filter(
         (device) => device.key !== status.key && !told.includes(labelOf(device)),
       );
-      if (untold.length === 0 || !carriesProfile(context, carrier)) continue;
+      // Every group holds it for a file, since the user may leave any of them.
+      const labelIn = (box: string): string => `${box} ${carrier.origin}`;
+      const boxes = filesIn(context, carrier).filter((box) => !told.includes(labelIn(box)));
+      if (untold.length + boxes.length === 0 || !carriesProfile(context, carrier)) continue;
       const keys = untold.map(({ key }) => key);
-      if ((await sendNote(carrier, note, keys)) === null) continue;
-      told.push(...untold.map(labelOf));
+      if ((await sendNote(carrier, note, keys, boxes)) === null) continue;
+      told.push(...untold.map(labelOf), ...boxes.map(labelIn));
       this.#document.save();
     }
   }
+}
+
+/** The keys of the recovery files that get the profile through this group. */
+function filesIn(context: PeopleContext, group: ActiveMembership): readonly string[] {
+  const boxes = context.recoveryBoxesOf(group.session.ref);
+  return boxes.length > 0 && carriesProfile(context, group) ? boxes : [];
 }
 
 function mergeProfiles(known: Profile, other: Profile): Profile {

@@ -2,6 +2,7 @@
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type ActiveMembership, revokeDeviceInvites } from '../common/active-membership.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
 import type { KnownRecoveryFile } from './recovery-file-store.ts';
 
 /** Whether a recovery file could restore this group. A restored device needs another device to admit it and send it the history. */
@@ -43,6 +44,22 @@ export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: 
 export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: ActiveMembership): boolean {
   const newest = file.groups[origin]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
+}
+
+/** Whether the file's newest invite admits a device of the user. One from before they left and joined again doesn't. */
+export function admitsTo(file: KnownRecoveryFile, { origin, peer }: ActiveMembership): boolean {
+  const newest = file.groups[origin]?.invites.at(-1);
+  return peer.devices.invites().some(({ isRevoked, key }) => !isRevoked && key === newest);
+}
+
+/** Whether the user has chosen to stay out of a later group since the note about it was written. */
+export function lacksTheNo(
+  file: KnownRecoveryFile,
+  { origin, session }: ActiveMembership,
+): boolean {
+  const { carriers = [], stayedOutAt } = file.groups[origin] ?? {};
+  const isOut = stayedOutAtOf(session.settings) !== undefined;
+  return carriers.length > 0 && isOut && stayedOutAt === undefined;
 }
 
 /**

@@ -3,10 +3,9 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { parseDeviceLink } from '../../peer/keys/invite.ts';
-import { hasDhtAddress } from '../../util/addresses.ts';
 import { notReady } from '../../groups/error-text.ts';
 import {
+  leadsToInternet,
   openRecoveryFile,
   readRecoveryFile,
   type RecoveryContent,
@@ -40,11 +39,6 @@ export async function previewRecoveryFile(
   const content = await unlockRecoveryFile(file, words);
   if (!content.ok) return content;
   const { groups, madeAt } = content.value;
-  const usesInternet = groups.some(({ link }) => {
-    const parsed = parseDeviceLink(link);
-    return (
-      parsed.ok && (parsed.value.relays !== undefined || parsed.value.seeds.some(hasDhtAddress))
-    );
-  });
+  const usesInternet = groups.some(leadsToInternet);
   return ok({ madeAt, opens: groups.map(({ title }) => title), usesInternet });
 }

@@ -12,6 +12,7 @@ import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../../groups/error-text.ts';
 import { groupTitleOf } from '../../groups/group-title.ts';
 import { rankedForDelivery, type ActiveMembership } from '../common/active-membership.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
 import { holdsInvite, isCoverable, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
@@ -19,24 +20,25 @@ import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.t
 
 /** The recovery note for a group that is newer than the file is written to at most this many other groups. */
 const CARRIERS_MAX = 3;
+/** Older unconfirmed files stay valid, but are no longer kept up to date. */
+const UNCONFIRMED_MAX = 4;
 
 export class RecoveryFileMaker {
   readonly #deps: RecoveryContext;
-  /** The file that was made, until the user saves or discards it. */
+  /** The file that was made last, until the user confirms or discards it. */
   #draft: KnownRecoveryFile | null = null;
 
   constructor(deps: RecoveryContext) {
     this.#deps = deps;
   }
 
-  /** Makes a file. Earlier files stay valid until {@link confirmSaved} is called. */
+  /** Makes a file, which is valid from now on. Earlier files stay valid until {@link confirmSaved} is called. */
   async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
-    await this.discard(all);
+    const { recoveryStore } = this.#deps;
     const secret = secureRandomBytes(KEY_BYTES);
     const madeAt = wallNow();
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
-    this.#draft = draft;
     for (const group of all.filter(isCoverable)) {
       const made =
         groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#deps) : null;
@@ -48,6 +50,10 @@ export class RecoveryFileMaker {
     const words = createRecoveryWords();
     const content = { madeAt, secret: hexOf(secret), groups };
     const text = await sealRecoveryFile(content, words, t.recovery.heading);
+    const { data } = recoveryStore;
+    data.unconfirmed = [...(data.unconfirmed ?? []), draft].slice(-UNCONFIRMED_MAX);
+    this.#draft = draft;
+    await recoveryStore.saveDurably();
     return ok({ text, words, opens: groups.map(({ title }) => title) });
   }
 
@@ -55,16 +61,19 @@ export class RecoveryFileMaker {
   async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
-    this.#deps.recoveryStore.data.file = draft;
+    Object.assign(this.#deps.recoveryStore.data, { file: draft, unconfirmed: [] });
     this.#draft = null;
     this.#deps.recoveryStore.save();
     for (const group of all)
       await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
   }
 
+  /** Revokes the new file. Call it only if that can't have left the app. */
   async discard(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
+    const { data } = this.#deps.recoveryStore;
+    data.unconfirmed = data.unconfirmed?.filter((file) => file !== draft);
     this.#draft = null;
     for (const group of all)
       await revokeRecoveryInvites(group, (key) => holdsInvite(draft, group.origin, key));
@@ -91,7 +100,7 @@ export class RecoveryFileMaker {
     }
     if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
     const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
-    file.groups[newer.origin] = { invites, carriers: stored };
+    file.groups[newer.origin] = { invites, carriers: stored, stayedOutAt: made.entry.stayedOutAt };
     this.#deps.recoveryStore.save();
   }
 }
@@ -106,5 +115,6 @@ async function makeRecoveryEntry(
   const name = selfMemberOf(status)?.name ?? '';
   const { key, link } = made.value;
   const offeredBy = [...(devices.loaded?.offeredBy(session.ref) ?? [])];
-  return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
+  const stayedOutAt = stayedOutAtOf(session.settings);
+  return { invite: key, entry: { group: origin, title, name, link, offeredBy, stayedOutAt } };
 }

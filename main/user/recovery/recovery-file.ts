@@ -9,7 +9,7 @@
  */
 import { crypto } from '#platform/crypto';
 import { RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
-import { key } from '../../../shared/ipc/schemas.ts';
+import { integer, key } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -17,8 +17,10 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { base64Of, bytesOfBase64, latin1Of } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
+import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { SCRYPT_EFFORT } from '../../peer/keys/join-code.ts';
 import { openWithKey, sealWithKey } from '../../peer/sealing/envelope.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { decodeNote } from '../common/note-format.ts';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
@@ -43,6 +45,8 @@ export const recoveryEntry = v.object({
   link: v.string(),
   /** See `GroupOffer.offeredBy`. */
   offeredBy: v.optional(v.array(key)),
+  /** When the user chose to stay out, if they did so when the entry was made. */
+  stayedOutAt: v.optional(integer(1, TIME_MAX)),
 });
 
 const contentSchema = v.object({
@@ -62,6 +66,13 @@ export type RecoveryProblem =
 export type WordsProblem =
   | { readonly kind: 'word-count'; readonly count: number }
   | { readonly kind: 'unknown-word'; readonly word: string };
+
+/** Whether the group worked from anywhere when the entry was made, and the user took part in that. */
+export function leadsToInternet({ link, stayedOutAt }: RecoveryEntry): boolean {
+  const parsed = parseDeviceLink(link);
+  if (!parsed.ok || stayedOutAt !== undefined) return false;
+  return parsed.value.relays !== undefined || parsed.value.seeds.some(hasDhtAddress);
+}
 
 export function createRecoveryWords(): readonly string[] {
   const draw = (): string => wordlist[crypto.randomInt(0, wordlist.length)] as string;

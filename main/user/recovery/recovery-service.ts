@@ -1,5 +1,6 @@
 /** Answers the requests about the recovery file, and reconciles after each change in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
 import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
@@ -9,15 +10,21 @@ import { notReady } from '../../groups/error-text.ts';
 import { allActiveMemberships, type ActiveMembership } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import {
+  admitsTo,
   holdsInvite,
   isRevokedIn,
   isCoverable,
+  lacksTheNo,
   recoveryInvitesIn,
   restorableGroups,
   revokeRecoveryInvites,
 } from './coverage.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
-import { type RecoveryContext, RecoveryFileStore } from './recovery-file-store.ts';
+import {
+  type KnownRecoveryFile,
+  type RecoveryContext,
+  RecoveryFileStore,
+} from './recovery-file-store.ts';
 
 export class RecoveryService {
   readonly reconciler: Reconciler;
@@ -25,8 +32,7 @@ export class RecoveryService {
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
   #view: RecoveryView | null = null;
-  /** True while a new recovery file is unsaved. A restore pauses meanwhile, because it would revoke the file's invites as a thief's. */
-  #isMaking = false;
+  #boxes: Readonly<Record<GroupRef, readonly string[]>> = {};
 
   constructor(deps: Omit<RecoveryContext, 'recoveryStore'>) {
     const store = new RecoveryFileStore(deps);
@@ -53,6 +59,11 @@ export class RecoveryService {
     return this.#deps.recoveryStore.data.restoring !== null;
   }
 
+  /** See `DeviceServiceDeps.recoveryBoxesOf`. */
+  boxesOf(ref: GroupRef): readonly string[] {
+    return this.#boxes[ref] ?? [];
+  }
+
   checkRecovery(): null {
     this.reconciler.reconcile();
     return null;
@@ -66,11 +77,7 @@ export class RecoveryService {
   }
 
   makeRecoveryFile(): Promise<ResponseTo<'makeRecoveryFile'>> {
-    return this.reconciler.command(async () => {
-      const made = await (await this.#maker()).make(this.#joinedGroups());
-      this.#isMaking = made.ok;
-      return made;
-    });
+    return this.reconciler.command(async () => (await this.#maker()).make(this.#joinedGroups()));
   }
 
   async finishRecoveryFile({ wasSaved }: Args<'finishRecoveryFile'>): Promise<null> {
@@ -79,7 +86,6 @@ export class RecoveryService {
       await (wasSaved
         ? maker.confirmSaved(this.#joinedGroups())
         : maker.discard(this.#joinedGroups()));
-      this.#isMaking = false;
     });
     return null;
   }
@@ -88,6 +94,7 @@ export class RecoveryService {
     await this.reconciler.command(async () => {
       const { data } = this.#deps.recoveryStore;
       if (!keepsOwn) data.file = null;
+      data.unconfirmed = [];
       for (const group of this.#joinedGroups()) {
         await revokeRecoveryInvites(group, (key) => !holdsInvite(data.file, group.origin, key));
       }
@@ -115,7 +122,7 @@ export class RecoveryService {
   }
 
   async restoreFromFile(args: Args<'restoreFromFile'>): Promise<ResponseTo<'restoreFromFile'>> {
-    const { file, retiresOthers, words } = args;
+    const { beginsLocally = false, file, retiresOthers, words } = args;
     const { unlockRecoveryFile } = await import('./file-preview.ts');
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
@@ -131,7 +138,8 @@ export class RecoveryService {
       const withheld = isOwn
         ? ((recoveryStore.data.file ?? recoveryStore.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
-      const isStored = await beginRestore(this.#deps, content.value, retiresOthers, withheld);
+      const choices = { beginsLocally, retires: retiresOthers };
+      const isStored = await beginRestore(this.#deps, content.value, choices, withheld);
       return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
     });
   }
@@ -159,40 +167,69 @@ export class RecoveryService {
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #restorableIds(all: readonly ActiveMembership[]): ReadonlySet<string> {
-    const { file } = this.#deps.recoveryStore.data;
+  #restorableIds(
+    file: KnownRecoveryFile | null,
+    all: readonly ActiveMembership[],
+  ): ReadonlySet<string> {
     if (file === null) return new Set();
     return restorableGroups(
       file,
       (origin) =>
         this.#deps.manager.membershipsIn(origin).length > 0 &&
-        !all.some((group) => group.origin === origin && isRevokedIn(file, group)),
+        !all.some((group) => group.origin === origin && !admitsTo(file, group)),
     );
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.needsReconcile && !this.#isMaking)
+    if (this.needsReconcile)
       await (await import('./restorer.ts')).advanceRestore(this.#deps, this.#joinedGroups());
-    const { file, restoring } = this.#deps.recoveryStore.data;
-    if (file === null) return;
+    for (const file of this.#deps.recoveryStore.files) await this.#addNewerGroups(file);
+    await this.#updateBoxes();
+  }
+
+  /** Has the other services write their notes for a file that is new to a group. A restored device first reads those that are there. */
+  async #updateBoxes(): Promise<void> {
+    const { devices, noteServices, recoveryStore } = this.#deps;
+    const { files, data } = recoveryStore;
+    const entries = (files.length === 0 ? [] : this.#joinedGroups()).flatMap((group) => {
+      const progress = data.restoring?.groups[group.origin];
+      if (progress?.isDone === false && progress.isRead !== true) return [];
+      const { ref } = group.session;
+      const opening = files.filter(
+        (file) => !file.withheld?.includes(ref) && admitsTo(file, group),
+      );
+      return [[ref, opening.map(({ box }) => box)] as const];
+    });
+    const boxes = Object.fromEntries(entries);
+    if (isDeepEqual(boxes, this.#boxes)) return;
+    this.#boxes = boxes;
+    for (const { reconciler } of noteServices) reconciler.reconcile();
+    (await devices.tryLoad())?.sync.scheduleReconcile(0);
+  }
+
+  async #addNewerGroups(file: KnownRecoveryFile): Promise<void> {
+    const { restoring } = this.#deps.recoveryStore.data;
     const all = this.#joinedGroups();
-    const restorable = this.#restorableIds(all);
+    const restorable = this.#restorableIds(file, all);
     const covered = all.filter((group) => restorable.has(group.origin) && isCoverable(group));
     for (const group of all) {
       // During a restore, a missing carrier group may still arrive.
       const isCovered = restorable.has(group.origin) || group.origin in (restoring?.groups ?? {});
-      if (isCovered || isRevokedIn(file, group) || !isCoverable(group)) continue;
+      if (isCovered && !lacksTheNo(file, group)) continue;
+      if (isRevokedIn(file, group) || !isCoverable(group)) continue;
       if (file.withheld?.includes(group.session.ref) === true) continue;
-      if (covered.length > 0) await (await this.#maker()).addGroup(file, group, covered);
+      const carriers = covered.filter((other) => other !== group);
+      if (carriers.length > 0) await (await this.#maker()).addGroup(file, group, carriers);
     }
   }
 
   #updateView(): void {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
-    const { file, isOfferDismissed, refused } = this.#deps.recoveryStore.data;
+    const { data, files } = this.#deps.recoveryStore;
+    const { file, isOfferDismissed, refused, unconfirmed = [] } = data;
     const all = this.#joinedGroups();
-    const restorable = this.#restorableIds(all);
+    const restorable = this.#restorableIds(file, all);
     const namesOf = (groups: readonly ActiveMembership[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
@@ -201,8 +238,11 @@ export class RecoveryService {
       coverable: namesOf(all.filter(isCoverable)),
       uncovered: namesOf(all.filter((group) => !isCoverable(group))),
       hasOtherFiles: all.some((group) =>
-        recoveryInvitesIn(group).some(({ key }) => !holdsInvite(file, group.origin, key)),
+        recoveryInvitesIn(group).some(
+          ({ key }) => !files.some((known) => holdsInvite(known, group.origin, key)),
+        ),
       ),
+      hasUnconfirmedFile: unconfirmed.some((one) => this.#restorableIds(one, all).size > 0),
       isOfferDismissed,
       staysSoleAdmin: this.#deps.recoveryStore.data.staysSoleAdmin ?? [],
       refused: [...refused],

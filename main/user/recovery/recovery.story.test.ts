@@ -5,8 +5,10 @@ import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
 import { finalAt, SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
-import { TestApp } from '../devices/testing/apps.ts';
-import { meet, peerIn } from '../direct/testing/chats.ts';
+import { sleep } from '../../util/clock.ts';
+import { linkedApp, TestApp } from '../devices/testing/apps.ts';
+import { answer, invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';
+import { keyIn, linkTo } from '../people/testing/people.ts';
 import { cpSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -177,10 +179,132 @@ test('a file that is not saved changes nothing, and one does not bring back a gr
 
   const fresh = await restored('second', saved);
   await untilOnlyDevice(ben, fresh, 'Choir');
-  await until(() =>
-    expect(ben.status('Chess').members.filter(({ departed }) => departed)).toHaveLength(2),
-  );
-  expect(fresh.groupNames).toEqual(['Choir']);
+  await until(() => expect(fresh.recovery.view()?.refused).toEqual(['Chess']));
+  expect([fresh.store.refs().length, ben.status('Chess').members.length]).toEqual([1, 2]);
+});
+
+test.each([
+  ['by an earlier version, which revoked nothing', 'depart', false],
+  ['while another device was lost', 'depart-as-person', true],
+] as const)('a group that was left %s refuses the file', async (_, mode, hasLostDevice) => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Chess', ben, ada, cleo);
+  if (hasLostDevice) await (await linkedApp('lost', ada)).quit();
+  const saved = await makeFile(ada);
+  await ada.user.leaving.leave(ada.group('Chess'), { mode });
+  await until(() => expect(ben.status('Chess').members.some((one) => one.departed)).toBe(true));
+  const { length } = ben.status('Chess').members;
+
+  const fresh = await restored('second', saved);
+  await until(() => expect(fresh.recovery.view()?.refused).toEqual(['Chess']));
+  expect([fresh.store.refs(), ben.status('Chess').members.length]).toEqual([[], length]);
+});
+
+test('a group that the user has left and joined again comes back', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  await meet('Chess', ben, ada);
+  const saved = await makeFile(ada);
+  await ada.user.leaveGroup({ group: ada.group('Chess').ref });
+  await until(() => expect(ada.store.refs()).toHaveLength(1));
+  await ada.join(await linkTo(ben, 'Chess'), 'Chess');
+  await until(() => expect(peerIn(ada, 'Chess').devices.invites()).toHaveLength(1));
+  await until(() => expect(ada.recovery.view()?.file?.opens).toEqual(['Chess', 'Choir']));
+  await ada.untilSettled('Chess', 'Choir');
+  await ada.kill();
+
+  const fresh = await restored('second', saved);
+  await untilOnlyDevice(ben, fresh, 'Chess');
+  expect(fresh.recovery.view()?.refused).toEqual([]);
+});
+
+test('a file works although its saving is never confirmed, and so does the earlier one, until a confirmation', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  const earlier = await makeFile(ada);
+  const { text, words } = valueOf(await ada.recovery.makeRecoveryFile());
+  const unconfirmed = { file: Buffer.from(text), words: words.join(' ') };
+  valueOf(await ada.recovery.makeRecoveryFile());
+  await ada.recovery.finishRecoveryFile({ wasSaved: false });
+  await ada.quit();
+  await ada.start();
+  await meet('Chess', ben, ada);
+  await until(() => expect(peerIn(ada, 'Chess').devices.invites()).toHaveLength(2));
+  expect(ada.recovery.view()).toMatchObject({ hasUnconfirmedFile: true, hasOtherFiles: false });
+
+  for (const [name, saved] of Object.entries({ earlier, unconfirmed })) {
+    const app = await TestApp.open(name);
+    valueOf(await app.recovery.restoreFromFile({ ...saved, retiresOthers: false }));
+    await app.untilSettled('Choir', 'Chess');
+  }
+  await makeFile(ada);
+  const late = await restored('late', unconfirmed);
+  await until(() => expect(late.recovery.view()?.refused).toEqual(['Choir']));
+});
+
+test.each(['before', 'after'])(
+  'name, nickname, block and mutes come back, if they were chosen %s the file was made',
+  async (when) => {
+    const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+    await meet('Choir', ben, ada);
+    await meet('Chess', cleo, ada);
+    const early = when === 'after' ? await makeFile(ada) : null;
+    const { people } = ada.user;
+    valueOf(await people.setProfileName({ name: 'Ada L.' }));
+    valueOf(await people.setNameInGroup({ group: ada.group('Chess').ref, name: 'Rook' }));
+    ada.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
+    await until(async () => valueOf(await writeTo(ben, 'Choir', 'Ada L.')));
+    await until(() => expect(invitersAt(ada)).toEqual(['Ben']));
+    valueOf(await answer(ada, 'block'));
+    const saved = early ?? (await makeFile(ada));
+    await sleep(2_000);
+    await ada.kill();
+
+    const fresh = await restored('second', saved);
+    await until(async () => {
+      expect(await fresh.user.people.getProfile()).toMatchObject({
+        name: 'Ada L.',
+        otherNames: [{ name: 'Rook', isKept: true }],
+      });
+      expect(fresh.direct.view()?.blocked).toMatchObject([{ person: keyIn(ben, 'Choir') }]);
+      const levels = ['Choir', 'Chess'].map((one) => fresh.group(one).settings?.notificationLevel);
+      expect(levels).toEqual(['off', null]);
+    });
+  },
+);
+
+test('a mute comes back from a note that has no number yet', async () => {
+  const [ada, ben, ...away] = await openApps('Ada', 'Ben', 'Cleo', 'Dan');
+  await meet('Choir', ben, ada, ...away);
+  const saved = await makeFile(ada);
+  await Promise.all(away.map((app) => app.kill()));
+  ada.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
+  await until(() => expect(ada.status('Choir').pendingCount).toBe(1));
+  await sleep(1_000);
+  await ada.kill();
+
+  const fresh = await restored('second', saved);
+  await until(() => expect(fresh.group('Choir').settings?.notificationLevel).toBe('off'));
+  await until(() => expect(fresh.status('Choir').staysOut).toBeUndefined());
+});
+
+test('the name of a later group stays a nickname, also if that group comes back first', async () => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Choir', ben, ada);
+  await meet('Chess', cleo);
+  await ada.join(await linkTo(cleo, 'Chess'), 'Chess', 'Rook');
+  const saved = await makeFile(ada);
+  await sleep(2_000);
+  await Promise.all([ada.kill(), ben.quit()]);
+
+  const fresh = await restored('second', saved);
+  await untilOnlyDevice(cleo, fresh, 'Chess');
+  await ben.start();
+  await untilOnlyDevice(ben, fresh, 'Choir');
+  expect((await fresh.user.people.getProfile()).name).toBe('Ada');
+  valueOf(await fresh.user.people.setProfileName({ name: 'Ada L.' }));
+  await until(() => expect(ben.people('Choir')).toEqual(['Ada L.', 'Ben']));
+  expect(fresh.people('Chess')).toEqual(['Cleo', 'Rook']);
 });
 
 test('a copy of the folder that meets its original goes on as another device of the same person', async () => {

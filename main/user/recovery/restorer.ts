@@ -1,6 +1,6 @@
 /**
  * Restores from a recovery file. This device joins each group as a new device with fresh keys, discovers groups that are newer than the
- * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
+ * file from recovery notes, takes over the user's choices from the other notes, and retires the user's earlier devices, which thereby stop being voters.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
@@ -9,12 +9,15 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
+import { inviteKeyOf, onlyTheNo, withProvenance } from '../devices/device-note.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
-import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
+import { UNKNOWN_CHOICE_AT } from '../common/staying-out.ts';
+import { holdsInvite, recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
+import { applyRecoveredNotes } from './recovered-notes.ts';
+import { leadsToInternet, type RecoveryContent, type RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
 import type {
+  GroupProgress,
   RecoveryContext,
   RecoveryFileStore,
   RestoreInProgress,
@@ -27,12 +30,19 @@ const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 export async function beginRestore(
   deps: RecoveryContext,
   { groups, madeAt, secret }: RecoveryContent,
-  retires: boolean,
+  choices: Pick<RestoreInProgress, 'beginsLocally' | 'retires'>,
   withheld: GroupRef[],
 ): Promise<boolean> {
-  const { data } = deps.recoveryStore;
+  const { manager, recoveryStore, settingsStore } = deps;
+  const { data } = recoveryStore;
+  // An earlier attempt that has found nobody in the local network must not stand in the way.
+  for (const { inviteLink, ref, stayedOutAt } of settingsStore.joins()) {
+    const session = stayedOutAt === UNKNOWN_CHOICE_AT ? manager.get(ref) : null;
+    if (session !== null && groups.some(({ link }) => link === inviteLink))
+      await manager.removeAndStop(session);
+  }
   data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
-  data.restoring = { since: wallNow(), secret, retires, groups: {} };
+  data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
   data.refused = [];
   return joinGroups(deps, groups, []);
 }
@@ -51,10 +61,11 @@ export async function advanceRestore(
   const { data } = deps.recoveryStore;
   const { restoring } = data;
   if (restoring === null) return;
+  await endJoinsRefusedByMail(deps, restoring);
   for (const group of all) {
     const progress = restoring.groups[group.origin];
     if (progress?.isDone === false)
-      progress.isDone = await tryFinishIn(deps, group, progress.invite, restoring);
+      progress.isDone = await tryFinishIn(deps, group, progress, restoring);
   }
   const hasTimedOut = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
   if (hasTimedOut || Object.values(restoring.groups).every(({ isDone }) => isDone))
@@ -70,8 +81,27 @@ export function markRefused({ data }: RecoveryFileStore, link: string): void {
   }
 }
 
+/** Other joins outlast such a refusal, because anybody who has their link can post it. */
+async function endJoinsRefusedByMail(
+  { manager, recoveryStore, settingsStore }: RecoveryContext,
+  restoring: RestoreInProgress,
+): Promise<void> {
+  const invites = Object.values(restoring.groups).flatMap(invitesOf);
+  for (const { inviteLink, ref } of settingsStore.joins()) {
+    const session = manager.get(ref);
+    if (session?.phase.kind !== 'joining' || session.phase.mail !== 'refused') continue;
+    if (inviteLink === null || !invites.includes(inviteKeyOf(inviteLink) ?? '')) continue;
+    markRefused(recoveryStore, inviteLink);
+    await manager.removeAndStop(session);
+  }
+}
+
+function invitesOf({ earlierInvites = [], invite }: GroupProgress): string[] {
+  return [...earlierInvites, invite];
+}
+
 async function joinGroups(
-  { devices, recoveryStore }: RecoveryContext,
+  { devices, manager, recoveryStore }: RecoveryContext,
   entries: readonly RecoveryEntry[],
   carriers: readonly string[],
 ): Promise<boolean> {
@@ -80,25 +110,39 @@ async function joinGroups(
   // Keep only the last entry for each group, because it has the newest addresses.
   const newest = new Map(entries.map((entry) => [entry.group, entry]));
   const offers = [];
-  for (const { group, link, name, offeredBy, title } of newest.values()) {
-    const invite = group in restoring.groups ? null : inviteKeyOf(link);
-    if (invite === null) continue;
-    restoring.groups[group] = { title, invite, isDone: false };
+  for (const entry of newest.values()) {
+    const { group, link, name, offeredBy, title } = entry;
+    const [invite, known] = [inviteKeyOf(link), restoring.groups[group]];
+    const earlierInvites = known === undefined ? [] : invitesOf(known);
+    if (invite === null || earlierInvites.includes(invite)) continue;
+    const isJoined = known !== undefined && manager.membershipsIn(group).length > 0;
+    restoring.groups[group] = isJoined
+      ? Object.assign(known, { invite, earlierInvites })
+      : { title, invite, earlierInvites, isDone: false };
+    recoveryStore.data.refused = recoveryStore.data.refused.filter((one) => one !== known?.title);
     // The user may have made another file meanwhile.
     const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
-    if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
-    offers.push({ group, invite: link, name, offeredBy });
+    if (isSameFile)
+      file.groups[group] = {
+        invites: [...earlierInvites, invite],
+        carriers: [...carriers],
+        stayedOutAt: entry.stayedOutAt,
+      };
+    // A group that worked in one network may work from anywhere by now, and the user may have said no to that.
+    const mayGoOut = leadsToInternet(entry) && (carriers.length > 0 || !restoring.beginsLocally);
+    const stayedOutAt = entry.stayedOutAt ?? (mayGoOut ? undefined : UNKNOWN_CHOICE_AT);
+    offers.push({ group, invite: link, name, offeredBy, ...onlyTheNo(stayedOutAt) });
   }
   // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
   if (carriers.length === 0 && !recoveryStore.save()) return false;
   return offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save());
 }
 
-/** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */
+/** Resolves with true once this group is restored. */
 async function tryFinishIn(
   deps: RecoveryContext,
   group: ActiveMembership,
-  restoreInvite: string,
+  progress: GroupProgress,
   restoring: RestoreInProgress,
 ): Promise<boolean> {
   const { session, origin, peer, status } = group;
@@ -106,36 +150,41 @@ async function tryFinishIn(
   if (self === null || status.commit === 0 || status.progress !== null) return false;
   // The checkpoints of a retired voter count for nothing, so its history must be here first.
   if (status.mailbox?.historyFraction !== undefined) return false;
+  const isRestored = invitesOf(progress).includes(self.invitedWith ?? '');
   const livePeers = status.peers.filter(isLive);
   // A peer's commit index is 0 until it has reported one.
   const hasReachedPeersCommit =
     livePeers.length > 0 && livePeers.every(({ commit }) => commit > 0 && commit <= status.commit);
   // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
   const isCaughtUp = hasReachedPeersCommit && status.established;
-  await joinGroups(deps, await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
-  // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
-  // Finish only once it is caught up and a voter.
-  if (self.invitedWith !== restoreInvite)
-    return isCaughtUp && status.voterSets.flat().includes(status.id);
   const earlier = devicesOf(personKeyOf(status), status.members).filter(
     ({ key }) => key !== self.key,
   );
   const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
-  if (hasReachedPeersCommit && haveAllLeft) {
-    // The user has left the group since the file was made.
+  await joinGroups(deps, await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
+  if (isRestored && haveAllLeft) {
+    // The member who has admitted this device had not heard yet that the user has left.
     await deps.leaving.leave(session);
     return true;
   }
+  await applyRecoveredNotes(deps, group, restoring);
+  if (peer.notes.isClosed) return false;
+  if (hasReachedPeersCommit || livePeers.length === 0) progress.isRead = true;
+  const { staysOut, stayedOutAt } = session.settings ?? {};
+  const takesPart = hasReachedPeersCommit && staysOut === true && stayedOutAt === UNKNOWN_CHOICE_AT;
+  if (takesPart && !(await session.reach.setStaysOut({ isOut: false })).ok) return false;
+  // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
+  // Finish only once it is caught up and a voter.
+  if (!isRestored) return isCaughtUp && status.voterSets.flat().includes(status.id);
   if (!restoring.retires) return isCaughtUp;
   for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
     await peer.devices.retire({ device: key, force: true });
   }
   // Revoke the invites of all other recovery files, because a thief may have made a file too.
-  const ownInviteKeys = [
-    restoreInvite,
-    ...(deps.recoveryStore.data.file?.groups[origin]?.invites ?? []),
-  ];
-  await revokeRecoveryInvites(group, (key) => !ownInviteKeys.includes(key));
+  const isOwn = (key: string): boolean =>
+    invitesOf(progress).includes(key) ||
+    deps.recoveryStore.files.some((file) => holdsInvite(file, origin, key));
+  await revokeRecoveryInvites(group, (key) => !isOwn(key));
   return isCaughtUp;
 }
 

@@ -1,5 +1,5 @@
 /** Creates a recovery file: lists the groups that it covers, shows its passphrase, and saves it. */
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -16,13 +16,24 @@ export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => vo
   const recovery = useChat(({ app }) => app.recovery);
   const [newFile, setNewFile] = useState<NewRecoveryFile | null>(null);
   const { isBusy, problem, run } = useCommand();
-  // Discard an unsaved recovery file when the dialog unmounts.
-  useEffect(() => () => void finishRecoveryFile({ wasSaved: false }), [finishRecoveryFile]);
-  if (newFile !== null) return <PassphraseDialog file={newFile} onClose={onClose} />;
+  const mayHaveLeft = useRef(false);
+  // A download may have succeeded whatever the user answers, so only a file that was never offered for saving is discarded.
+  useEffect(() => {
+    if (newFile === null) return undefined;
+    return () => void (mayHaveLeft.current || finishRecoveryFile({ wasSaved: false }));
+  }, [finishRecoveryFile, newFile]);
+  if (newFile !== null)
+    return (
+      <PassphraseDialog
+        file={newFile}
+        onSave={() => (mayHaveLeft.current = true)}
+        onClose={onClose}
+      />
+    );
   if (recovery === undefined) return null;
 
   const texts = t.recovery;
-  const { coverable, file, hasOtherFiles, uncovered } = recovery;
+  const { coverable, file, hasOtherFiles, hasUnconfirmedFile, uncovered } = recovery;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p>{texts.explained}</p>
@@ -31,7 +42,9 @@ export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => vo
       </p>
       <UncoveredGroups groups={uncovered} />
       <p className="field-hint">{texts.coversLater}</p>
-      {(file !== null || hasOtherFiles) && <p className="dialog-note">{texts.replaces}</p>}
+      {(file !== null || hasOtherFiles || hasUnconfirmedFile) && (
+        <p className="dialog-note">{texts.replaces}</p>
+      )}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <Button
@@ -49,8 +62,10 @@ export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => vo
 function PassphraseDialog({
   file,
   onClose,
+  onSave,
 }: {
   readonly file: NewRecoveryFile;
+  readonly onSave: () => void;
   readonly onClose: () => void;
 }) {
   const { finishRecoveryFile, saveRecoveryFile } = useActions();
@@ -59,6 +74,7 @@ function PassphraseDialog({
   const [problem, setProblem] = useState<string | null>(null);
 
   async function save(): Promise<void> {
+    onSave();
     const saved = await saveRecoveryFile({ text: file.text });
     setProblem(saved.ok ? null : saved.error.message);
     if (!saved.ok || !saved.value) return;

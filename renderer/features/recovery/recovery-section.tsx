@@ -14,7 +14,7 @@ export function RecoverySection() {
   // Check on mount, because no event reports that another device has created or revoked a recovery file.
   useEffect(() => void checkRecovery(), [checkRecovery]);
   if (recovery === undefined) return null;
-  const { coverable, file, hasOtherFiles, uncovered } = recovery;
+  const { coverable, file, hasOtherFiles, hasUnconfirmedFile, uncovered } = recovery;
   const texts = t.recovery;
   return (
     <section className="recovery" aria-labelledby={title}>
@@ -39,9 +39,10 @@ export function RecoverySection() {
           </Button>
         )}
       </div>
-      {hasOtherFiles && (
+      {(hasOtherFiles || hasUnconfirmedFile) && (
         <div className="dialog-note">
-          <p>{texts.others}</p>
+          {hasOtherFiles && <p>{texts.others}</p>}
+          {hasUnconfirmedFile && <p>{texts.unconfirmed}</p>}
           <Button onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}>
             {texts.endOthers}
           </Button>

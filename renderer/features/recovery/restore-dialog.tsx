@@ -3,6 +3,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatDateTime } from '../../text/dates.ts';
@@ -119,11 +120,13 @@ function Confirmation({
   words,
 }: UnlockedFile & { readonly onClose: () => void }) {
   const { restoreFromFile } = useActions();
+  const { listens } = useCapabilities();
   const [retiresOthers, setRetires] = useState(true);
   const { problem, run } = useCommand();
-  const restore = (): void =>
-    void run(() => restoreFromFile({ file, words, retiresOthers }), onClose);
+  const restore = (beginsLocally: boolean): void =>
+    void run(() => restoreFromFile({ file, words, retiresOthers, beginsLocally }), onClose);
   const texts = t.recovery.restore;
+  const asksWhere = preview.usesInternet && listens;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p className="recovery">
@@ -139,9 +142,11 @@ function Confirmation({
       <p className="field-hint">
         {texts.needsMember} {preview.usesInternet && texts.internet}
       </p>
+      {asksWhere && <p>{texts.saidNoSince}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        <Button look="primary" onClick={restore}>
+        {asksWhere && <Button onClick={() => restore(true)}>{texts.beginLocally}</Button>}
+        <Button look="primary" onClick={() => restore(false)}>
           {texts.go}
         </Button>
       </div>

@@ -96,6 +96,8 @@ export const recovery = {
     nothingToOpen: 'Eine Rettungsdatei braucht eine Gruppe, von der noch jemand eine Kopie hat.',
     end: 'Ungültig machen',
     others: 'Eine Datei, die nicht von diesem Gerät stammt, öffnet einige deiner Gruppen.',
+    unconfirmed:
+      'Du hast eine Datei erstellt, aber nicht bestätigt, dass sie gespeichert ist. Wenn du sie hast, gilt sie.',
     endOthers: 'Diese Datei ungültig machen',
     words: {
       title: 'Deine sechs Wörter',
@@ -120,11 +122,14 @@ export const recovery = {
       retiresHint: 'Sie werden in allen Gruppen gesperrt und können nichts Neues mehr lesen.',
       needsMember: 'Jede Gruppe öffnet sich, sobald eines ihrer Mitglieder online ist.',
       internet: 'Um sie zu finden, nutzt Lockstep die Dienste dieser Gruppen.',
+      saidNoSince:
+        'Hast du „Nicht mitmachen“ gewählt, seit du die Datei erstellt hast, dann beginne in einem Netz, in dem ein Mitglied ist.',
+      beginLocally: 'In diesem Netz beginnen',
       go: 'Meine Gruppen zurückholen',
       isIn: 'Dieses Gerät ist schon in den Gruppen dieser Datei.',
       notSaved: 'Das ließ sich auf diesem Gerät nicht speichern. Ist sein Speicher voll?',
       refused: (groups: readonly string[]) =>
-        `Die Rettungsdatei öffnet ${and(groups)} nicht mehr. Vielleicht hat eine neuere Datei sie ersetzt. Sonst bitte ein Mitglied um eine Einladung.`,
+        `Die Rettungsdatei öffnet ${and(groups)} nicht mehr. Vielleicht bist du ausgetreten oder hast eine neuere Datei erstellt. Ein Mitglied kann dich wieder einladen.`,
     },
     problems: {
       'no-file': 'Das ist keine Rettungsdatei von Lockstep.',

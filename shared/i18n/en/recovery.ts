@@ -89,6 +89,8 @@ export const recovery = {
     nothingToOpen: 'A recovery file needs a group in which somebody else has a copy.',
     end: 'Make it invalid',
     others: 'A file that was not made on this device opens some of your groups.',
+    unconfirmed:
+      'You have made a file, and not confirmed that it is saved. If you have it, it works.',
     endOthers: 'Make that one invalid',
     words: {
       title: 'Your six words',
@@ -113,11 +115,14 @@ export const recovery = {
       retiresHint: 'They are locked out of all groups, and can read nothing new.',
       needsMember: 'Each group opens as soon as one of its members is online.',
       internet: 'To find them, Lockstep contacts the services that these groups use.',
+      saidNoSince:
+        'If you have chosen “Stay out” since you made the file, begin in a network that a member is in.',
+      beginLocally: 'Begin in this network',
       go: 'Bring back my groups',
       isIn: 'This device is already in the groups of this file.',
       notSaved: 'This could not be saved on this device. Is its storage full?',
       refused: (groups: readonly string[]) =>
-        `The recovery file no longer opens ${and(groups)}. A newer file may have replaced it. Otherwise ask a member for an invitation.`,
+        `The recovery file no longer opens ${and(groups)}. You may have left, or made a newer file. A member can invite you again.`,
     },
     problems: {
       'no-file': 'This is not a recovery file of Lockstep.',
