@@ -30,6 +30,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0010-schedules.ts': 'c018e21120e14d32cfd7ceeff4482a41f97c88a7f61fe90b63b35fb25d739b6e',
   '0011-recovery.ts': 'f8cb4f69a833e546ef97ffa666f377174658f3c12cf785ce3d2794847872db5c',
   '0012-whole-names.ts': '5be3af87ce32eff4f8e957773b8427235bcf433ff0e52e60dd6a2ab87de429f0',
+  '0013-taps.ts': '2c1eb6338e7feb0480aa4648233350f509e5719b5d870391ea37d7a3bf558464',
 };
 
 const files = repositoryFiles();

@@ -121,21 +121,25 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
           runner.queue({ kind: 'activity', from });
       }
     },
+    takeTapReceipts: () => outbox.takeTapReceipts(),
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
     onDurableAfterStop: (message) => outbox.markDurable(message),
     onDroppedAfterStop: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
-  const outbox: Outbox = new Outbox({
-    rejectsCommands: () => lifecycle.rejectsCommands || ownExclusion.isAsking,
-    onQueued: () => runner.schedule(),
-    personOf: (device) => group.personOf(device),
-    submit: (submission) => {
-      applier.applySubmitted(submission);
-      runner.queue(submission);
+  const outbox: Outbox = new Outbox(
+    {
+      rejectsCommands: () => lifecycle.rejectsCommands || ownExclusion.isAsking,
+      onQueued: () => runner.schedule(),
+      personOf: (device) => group.personOf(device),
+      submit: (submission) => {
+        applier.applySubmitted(submission);
+        runner.queue(submission);
+      },
+      onDurable: (message) => lifecycle.emit({ kind: 'durable', message }),
     },
-    onDurable: (message) => lifecycle.emit({ kind: 'durable', message }),
-  });
+    store.stored.taps,
+  );
   const runtimeParts: RuntimeParts = {
     checkedOptions,
     guard,

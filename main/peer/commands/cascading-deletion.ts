@@ -21,6 +21,7 @@ import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
+import type { TapId } from '../../../shared/taps.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
@@ -60,18 +61,19 @@ export class CascadingDeletion implements MessageListener {
     return this.#deleted.has(messageId);
   }
 
-  deleteWithAdditions(messageId: MessageId): Promise<SendOutcome> {
+  deleteWithAdditions(messageId: MessageId, tap?: TapId): Promise<SendOutcome> {
     const { group } = this.#deps;
     const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
     return otherDevices.length === 0
-      ? this.#delete(messageId, ownDeletionOf(messageId))
-      : this.#deleteAcrossDevices(otherDevices, messageId);
+      ? this.#delete(messageId, ownDeletionOf(messageId), tap)
+      : this.#deleteAcrossDevices(otherDevices, messageId, tap);
   }
 
   /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
   async #deleteAcrossDevices(
     otherDevices: readonly PeerKey[],
     messageId: MessageId,
+    tap: TapId | undefined,
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
     const author = (await history.find(messageId))?.author ?? '';
@@ -95,7 +97,7 @@ export class CascadingDeletion implements MessageListener {
         }
       }
     }
-    const deletionSent = this.#delete(messageId, deletion.value);
+    const deletionSent = this.#delete(messageId, deletion.value, tap);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
       if (record.ok) void outbox.sendWithoutEvent(record.value.type, record.value.content);
@@ -121,12 +123,16 @@ export class CascadingDeletion implements MessageListener {
     });
   }
 
-  #delete(messageId: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
+  #delete(
+    messageId: MessageId,
+    { content, type }: DeletionRecord,
+    tap: TapId | undefined,
+  ): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // Flush first, because a queued edit has no id yet and could not be deleted.
     outbox.flush();
     this.#deleted.add(messageId);
-    const deleted = outbox.send(type, content);
+    const deleted = outbox.send(type, content, tap);
     for (const addition of this.#takeUndeletedAdditions(messageId))
       void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;

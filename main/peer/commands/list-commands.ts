@@ -29,6 +29,7 @@ import {
   type Schedule,
   scheduleProblem,
 } from '../../../shared/record/schedule.ts';
+import type { Tapped } from '../../../shared/taps.ts';
 import { badCommand } from '../command-errors.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -67,8 +68,9 @@ export class ListCommands {
   }
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the rejection. */
-  pick(pick: OptionPick): Promise<SendOutcome> {
-    return this.#deps.outbox.send(LIST_PICK, encodePick(pick));
+  pick({ tap, ...pick }: OptionPick & Tapped): Promise<SendOutcome> {
+    const { outbox } = this.#deps;
+    return outbox.once(tap, () => outbox.send(LIST_PICK, encodePick(pick), tap));
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. */

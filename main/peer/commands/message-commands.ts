@@ -54,6 +54,7 @@ import {
   type Schedule,
   scheduleProblem,
 } from '../../../shared/record/schedule.ts';
+import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
@@ -89,7 +90,7 @@ interface NewListMessage extends NewList, Omit<NewText, 'replyTo'> {
   readonly schedule?: Schedule | undefined;
 }
 
-interface FileCaption extends NewText {
+interface FileCaption extends NewText, Tapped {
   readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reducedPicture?: Uint8Array | undefined;
@@ -112,9 +113,13 @@ export class MessageCommands {
   }
 
   /** `@name` mentions are resolved against the current names. */
-  sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
-    return new Promise((settle) =>
-      this.#enqueue(this.#encodeText(text, replyTo), topic, { settle }),
+  sendText({ replyTo, tap, text, topic }: NewText & Tapped): Promise<SendOutcome> {
+    return this.#deps.outbox.once(
+      tap,
+      () =>
+        new Promise((settle) =>
+          this.#enqueue(this.#encodeText(text, replyTo), topic, { settle, tap }),
+        ),
     );
   }
 
@@ -153,7 +158,11 @@ export class MessageCommands {
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
-  async sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
+  sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
+    return this.#deps.outbox.once(caption.tap, () => this.#sendFile(file, caption));
+  }
+
+  async #sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
     const { files, outbox, topics } = this.#deps;
     const reject = (rejection: SendOutcome): Promise<SendOutcome> =>
       files.dropUnsent(file.digest).then(() => rejection);
@@ -161,7 +170,7 @@ export class MessageCommands {
     if (!encoded.ok) return reject(encoded);
     const assigned = topics.enqueueTopicAssignment(caption.topic);
     if (!assigned.ok) return reject(assigned);
-    const sent = await outbox.send(encoded.value.type, encoded.value.content);
+    const sent = await outbox.send(encoded.value.type, encoded.value.content, caption.tap);
     if (sent.ok && caption.reducedPicture !== undefined)
       await this.#deps.reducedPictures.sendIfNeeded({
         message: sent.value,
@@ -193,6 +202,12 @@ export class MessageCommands {
     return withinSizeLimit(FILE, content, 'a file');
   }
 
+  /** The message that a tap has written; null if there is none. */
+  async messageOf(tap: TapId): Promise<MessageId | null> {
+    const sent = await this.#deps.outbox.outcomeOf(tap);
+    return sent?.ok === true ? sent.value : null;
+  }
+
   /** Sends a text from another group, without mentions. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
@@ -200,7 +215,15 @@ export class MessageCommands {
   }
 
   /** Edits one of the user's messages. */
-  async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
+  editMessage(edit: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
+    return this.#deps.outbox.once(edit.tap, () => this.#editMessage(edit));
+  }
+
+  async #editMessage({
+    message,
+    tap,
+    text,
+  }: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const listState = await this.#deps.listIndex.resultSoFar(message);
@@ -210,7 +233,7 @@ export class MessageCommands {
     if (dated === null) return LONG_TITLE_REJECTION;
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated }));
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated }), tap);
     this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }
@@ -224,20 +247,25 @@ export class MessageCommands {
   }
 
   /** Adds or removes a reaction. */
-  async react(reaction: Reaction): Promise<SendOutcome> {
+  async react({ tap, ...reaction }: Reaction & Tapped): Promise<SendOutcome> {
     // Allow several emoji when removing a reaction, because an old log may hold such a reaction.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji))
       return badCommand('invalid-argument', 'a reaction is one emoji');
-    return this.#deps.outbox.send(REACTION, encodeReaction(reaction));
+    const { outbox } = this.#deps;
+    return outbox.once(tap, () => outbox.send(REACTION, encodeReaction(reaction), tap));
   }
 
   /**
    * Deletes one of the user's messages with its edits, link previews and added options. Each member erases them on storing the
    * deletion, even before it is final.
    */
-  deleteMessage({ message: id }: { readonly message: MessageId }): Promise<SendOutcome> {
-    return this.#deps.cascadingDeletion.deleteWithAdditions(id);
+  deleteMessage({
+    message: id,
+    tap,
+  }: { readonly message: MessageId } & Tapped): Promise<SendOutcome> {
+    const { cascadingDeletion, outbox } = this.#deps;
+    return outbox.once(tap, () => cascadingDeletion.deleteWithAdditions(id, tap));
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */

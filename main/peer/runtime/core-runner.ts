@@ -12,13 +12,15 @@ import { type Epoch, EPOCH_ZERO, type Message } from '../../../shared/protocol/t
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
-import type { LogStore } from '../storage/log-store.ts';
+import type { LogStore, TapReceipt } from '../storage/log-store.ts';
 import type { Tracer } from './tracer.ts';
 
 export interface CoreRunnerOwner {
   readonly guard: Guard;
   /** Runs first in a turn; inputs that it queues are part of that turn. */
   readonly beforeTurn: () => void;
+  /** The receipts of the messages that this turn has submitted. */
+  readonly takeTapReceipts: () => readonly TapReceipt[];
   /** Sends the frames of a `Ready` whose write has been queued. */
   readonly send: (ready: Ready) => void;
   /** Applies the committed entries and the events of a `Ready`. */
@@ -161,7 +163,10 @@ export class CoreRunner {
   #persist({ status, write }: Ready): void {
     if (write !== null) {
       for (const op of write.ops) if (op.kind === 'known-peer') this.#trackPeer(op.peer);
-      this.#store.write(write);
+      const taps = this.#owner
+        .takeTapReceipts()
+        .map((receipt) => ({ kind: 'tap', receipt }) as const);
+      this.#store.write(taps.length === 0 ? write : { ...write, ops: [...write.ops, ...taps] });
       this.#lastWrite = write.number;
       if (write.urgent) this.#lastUrgentWrite = write.number;
     }

@@ -1,6 +1,6 @@
 /**
  * The outbox: the user's messages from the request until they are durable. It queues them until the group is known,
- * then signs them and submits them to the replica in order. Every request gets exactly one answer.
+ * then signs them and submits them to the replica in order. Every request gets exactly one answer, and every tap at most one message.
  */
 import type {
   MessageId,
@@ -13,14 +13,18 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import { hasTrait } from '../../../shared/record/record-types.ts';
+import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
+import type { TapReceipt } from '../storage/log-store.ts';
 
 export interface SendCompletion {
   /** Receives the outcome, before the `durable` event. */
   readonly settle: (outcome: SendOutcome) => void;
+  /** The tap whose receipt is stored with the record: see {@link Outbox.once}. */
+  readonly tap?: TapId | undefined;
   /** No `durable` event is emitted for the record. */
   readonly omitsEvent?: true;
   /** Records that need this one's id. The same flush submits them, so all are stored in one transaction. */
@@ -44,9 +48,40 @@ export class Outbox {
   #queue: { readonly record: RecordRequest; readonly completion: SendCompletion }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   readonly #onDrained: (() => void)[] = [];
+  /** The latest taps that are under way or durable, oldest first. */
+  readonly #taps = new Map<TapId, Promise<SendOutcome>>();
+  readonly #unwrittenReceipts: TapReceipt[] = [];
 
-  constructor(owner: OutboxOwner) {
+  constructor(owner: OutboxOwner, receipts: readonly TapReceipt[] = []) {
     this.#owner = owner;
+    for (const { message, tap } of receipts) this.#taps.set(tap, Promise.resolve(ok(message)));
+  }
+
+  /**
+   * Runs a command, which must pass `tap` on with its record. A repeated tap gets the first one's message without any check, since a
+   * check may fail by now.
+   */
+  once(tap: TapId | undefined, command: () => Promise<SendOutcome>): Promise<SendOutcome> {
+    if (tap === undefined) return command();
+    const known = this.#taps.get(tap);
+    if (known !== undefined) return known;
+    const outcome = command();
+    const forget = (): boolean => this.#taps.delete(tap);
+    outcome.then((sent) => sent.ok || forget(), forget);
+    this.#taps.set(tap, outcome);
+    const [oldest = tap] = this.#taps.keys();
+    if (this.#taps.size > TAPS_REMEMBERED) this.#taps.delete(oldest);
+    return outcome;
+  }
+
+  /** Undefined unless the tap is under way or durable. */
+  outcomeOf(tap: TapId): Promise<SendOutcome> | undefined {
+    return this.#taps.get(tap);
+  }
+
+  /** The receipts of the messages submitted since the last call. They belong into the write of those messages. */
+  takeTapReceipts(): readonly TapReceipt[] {
+    return this.#unwrittenReceipts.splice(0);
   }
 
   /** Requests that are not durable yet. */
@@ -76,9 +111,9 @@ export class Outbox {
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
-  send(type: number, content: Uint8Array): Promise<SendOutcome> {
+  send(type: number, content: Uint8Array, tap?: TapId): Promise<SendOutcome> {
     return new Promise((settle) => {
-      this.enqueue({ type, content }, { settle });
+      this.enqueue({ type, content }, { settle, tap });
     });
   }
 
@@ -116,6 +151,8 @@ export class Outbox {
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const completion = queued[i]?.completion;
       if (completion !== undefined) this.#submitted.set(submission.id, completion);
+      if (completion?.tap !== undefined)
+        this.#unwrittenReceipts.push({ tap: completion.tap, message: submission.id });
       this.#owner.submit(submission);
       if (completion?.followUps === undefined) continue;
       for (const unsigned of completion.followUps(submission.id)) {

@@ -47,6 +47,7 @@ import {
   readKnownPeer,
   readMessageSpan,
   readSpans,
+  readTapReceipt,
   RESTORE,
   unpackMessage,
 } from './write-codec.ts';
@@ -252,6 +253,11 @@ export class LogDatabase {
         return r.skip(UUID_BYTES);
       case OP['known-peer']:
         return this.#saveKnownPeer(readKnownPeer(r));
+      case OP.tap: {
+        const { message, tap } = readTapReceipt(r);
+        this.#statements.saveTap.run(tap, message);
+        return void this.#statements.forgetOldTaps.run();
+      }
       default:
         return r.fail('unknown operation');
     }

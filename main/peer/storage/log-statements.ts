@@ -1,5 +1,6 @@
 /** The prepared statements of `LogDatabase`. */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
+import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { LOG_COLUMNS, storedId } from './log-row.ts';
 import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
@@ -44,6 +45,10 @@ export function prepareLogStatements(db: SqlDatabase) {
          promised_number = excluded.promised_number,
          promised_leader = excluded.promised_leader, nonce = excluded.nonce,
          crc = excluded.crc`,
+    ),
+    saveTap: db.prepare('INSERT INTO taps (tap, message) VALUES (?, ?)'),
+    forgetOldTaps: db.prepare(
+      `DELETE FROM taps WHERE ord <= (SELECT max(ord) FROM taps) - ${TAPS_REMEMBERED}`,
     ),
     hasId: db.prepare('SELECT 1 FROM log WHERE id = ?').pluck(),
     readOne: select('id = ? AND kind = 0'),

@@ -7,6 +7,7 @@ import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import type { Recovery } from '../../../shared/recovery/recovery.ts';
+import type { TapId } from '../../../shared/taps.ts';
 import type { Result } from '../../../shared/util/result.ts';
 
 export interface StoredGroup {
@@ -45,6 +46,20 @@ export interface FolderMetadata {
   readonly stale?: Staleness | null;
 }
 
+/**
+ * The message that a tap has written. It is stored in that message's transaction. The message's id can't stand for the tap, since it is
+ * a digest of the signed record; nor can its salt, which an erasure removes.
+ */
+export interface TapReceipt {
+  readonly tap: TapId;
+  readonly message: MessageId;
+}
+
+/** An operation of the core, or the receipt that the peer adds to the core's write. */
+export type StoreOp = WriteOp | { readonly kind: 'tap'; readonly receipt: TapReceipt };
+
+export type StoreWrite = Omit<Write, 'ops'> & { readonly ops: readonly StoreOp[] };
+
 /** Everything that a data folder held when it was opened. */
 export interface StoredState {
   /** Null in a fresh folder. */
@@ -54,6 +69,8 @@ export interface StoredState {
   /** Null as long as `group` is. */
   readonly durable: DurableState | null;
   readonly recovery: Recovery;
+  /** The latest receipts, oldest first; absent if there are none. */
+  readonly taps?: readonly TapReceipt[];
 }
 
 /** How much of the log's tail is loaded at opening. */
@@ -122,13 +139,13 @@ export interface LogStore {
   readonly saveFork: (
     group: StoredGroup,
     keep: Seq,
-    ops: readonly WriteOp[],
+    ops: readonly StoreOp[],
     recovery?: Recovery,
   ) => Promise<void>;
   /** Resolves when it is durable. */
   readonly saveRecovery: (recovery: Recovery) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
-  readonly write: (write: Write) => void;
+  readonly write: (write: StoreWrite) => void;
   /**
    * Queues the erasure of a deletion's target, without storing the deletion itself. Used for a deletion whose predecessor records are
    * still missing (detached), or that another device of the target's author has written.

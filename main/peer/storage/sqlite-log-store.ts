@@ -4,7 +4,7 @@
  */
 import { type StoragePort, workers } from '#platform/workers';
 import type { PeerError, Seq } from '../../../shared/model.ts';
-import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
+import type { WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -21,6 +21,8 @@ import type {
   StoredGroup,
   LogStoreHandlers,
   LogStoreOptions,
+  StoreOp,
+  StoreWrite,
 } from './log-store.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
@@ -111,7 +113,7 @@ class SqliteLogStore implements LogStore {
   async saveFork(
     group: StoredGroup,
     keep: Seq | null,
-    changes: readonly WriteOp[],
+    changes: readonly StoreOp[],
     recovery?: Recovery,
   ): Promise<void> {
     const ops = packOps(changes);
@@ -122,7 +124,7 @@ class SqliteLogStore implements LogStore {
     await this.#request((token) => ({ kind: 'save-recovery', token, recovery }));
   }
 
-  write({ number, ops, urgent }: Write): void {
+  write({ number, ops, urgent }: StoreWrite): void {
     if (!this.#isOpen) return;
     for (const op of ops) packOp(this.#packer, op);
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);

@@ -19,7 +19,13 @@ import { must } from '../../../shared/util/assert.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { LOG_COLUMNS, type LogRow, unreadable, validLogRow } from './log-row.ts';
-import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
+import type {
+  FolderMetadata,
+  StoredState,
+  StoredGroup,
+  TailLimits,
+  TapReceipt,
+} from './log-store.ts';
 import { type StateRow, STORED_NAT_TRAVERSAL } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 
@@ -41,10 +47,12 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   if (group === null) return { metadata, group, durable: null, recovery };
   const first = firstOfTail(db, state.mark, limits);
   const tailPrev = must(loadChainPoint(db, first - 1), 'the entry before the tail is stored');
+  const taps = db.prepare('SELECT tap, message FROM taps ORDER BY ord').all() as TapReceipt[];
   return {
     metadata,
     group,
     recovery,
+    ...(taps.length > 0 && { taps }),
     durable: {
       promised: { number: state.promised_number, leader: state.promised_leader },
       commitIndex: state.mark,

@@ -6,7 +6,7 @@
  * The legacy journal (legacy-journal.ts) contains packed writes, so the encoding of these operations must not change.
  */
 import { runtime } from '#platform/runtime';
-import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
+import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -16,6 +16,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { ENTRY_KINDS, withoutSeqSuffix, type LogRow } from './log-row.ts';
+import type { StoreOp, TapReceipt } from './log-store.ts';
 
 export const OP = {
   cut: 1,
@@ -25,7 +26,8 @@ export const OP = {
   commit: 5,
   'last-own': 6,
   'known-peer': 7,
-} as const satisfies Record<WriteOp['kind'], number>;
+  tap: 10,
+} as const satisfies Record<StoreOp['kind'], number>;
 /** For `LogStore.erase`, which is no operation of the core. */
 export const ERASE = 8;
 /** For `LogStore.restore`. */
@@ -63,7 +65,7 @@ export function unpackMessage(packed: Uint8Array, span: PackedSpan): Message {
 }
 
 /** Appends one operation to the writer. */
-export function packOp(w: ByteWriter, op: WriteOp): void {
+export function packOp(w: ByteWriter, op: StoreOp): void {
   w.u8(OP[op.kind]);
   switch (op.kind) {
     case 'cut':
@@ -85,7 +87,9 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
     case 'last-own':
       return w.uuid(op.id);
     case 'known-peer':
-      return packKnownPeer(w, op.peer);
+      return packJson(w, op.peer);
+    case 'tap':
+      return packJson(w, op.receipt);
     default:
       assertNever(op, 'write');
   }
@@ -102,7 +106,7 @@ export function packRestoration(w: ByteWriter, message: Message): void {
 }
 
 /** Packs operations into a new buffer. */
-export function packOps(ops: readonly WriteOp[]): Uint8Array {
+export function packOps(ops: readonly StoreOp[]): Uint8Array {
   const w = new ByteWriter();
   for (const op of ops) packOp(w, op);
   return w.take();
@@ -143,15 +147,19 @@ export function crcOfKnown({ member, bound, promised, nonce }: KnownPeer): numbe
   );
 }
 
-/** Known peers are written rarely and are small, so JSON is enough. */
-function packKnownPeer(w: ByteWriter, peer: KnownPeer): void {
-  const text = encodeUtf8(JSON.stringify(peer));
+/** Known peers and receipts are written rarely and are small, so JSON is enough. */
+function packJson(w: ByteWriter, value: KnownPeer | TapReceipt): void {
+  const text = encodeUtf8(JSON.stringify(value));
   w.u32(text.length);
   w.bytes(text);
 }
 
 export function readKnownPeer(r: ByteReader): KnownPeer {
   return JSON.parse(decodeUtf8(r.bytes(r.u32())) ?? '') as KnownPeer;
+}
+
+export function readTapReceipt(r: ByteReader): TapReceipt {
+  return JSON.parse(decodeUtf8(r.bytes(r.u32())) ?? '') as TapReceipt;
 }
 
 /** Reads a count, and locates that many entries or messages without copying them. */

@@ -7,6 +7,7 @@ import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { FILE, TEXT } from '../../../shared/record/record-types.ts';
 import { HEALTHY } from '../../../shared/recovery/recovery.ts';
+import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { crypto } from '../platform/crypto.ts';
 import type { TreeNode } from '../platform/storage/file-tree.ts';
 import { withMembershipBackup } from './membership-store.ts';
@@ -84,6 +85,17 @@ test('restores the key, the promise, own files, and own messages that are not fi
     group: GROUP,
     durable: { commitIndex: 0, promised: epoch, lastOwn: idOf(4), pending: [file, cut, pending] },
   });
+});
+
+test('restores the receipts of the latest taps, whose messages are gone with the log', async () => {
+  const { load, store, write } = await browser();
+  const receipts = Array.from({ length: TAPS_REMEMBERED + 1 }, (_, n) => ({
+    tap: `tap-${n}`,
+    message: idOf(n),
+  }));
+  write(...receipts.map((receipt) => ({ kind: 'tap', receipt })));
+  await store.close();
+  expect((await load()).stored.taps).toEqual(receipts.slice(1));
 });
 
 test('restores the key of a browser that still waits for its admission', async () => {

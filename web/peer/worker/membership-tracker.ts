@@ -1,14 +1,17 @@
 /**
  * The state of a group that a browser must persist even if it cannot persist the log: its key, the epoch that it has promised, the
- * known peers, and each of its own messages until that is final. Everything else can be fetched from the other members.
+ * known peers, the receipts of its taps, and each of its own messages until that is final. Everything else can be fetched from the other
+ * members.
  */
 import type {
   FolderMetadata,
   StoredGroup,
   StoredState,
+  StoreOp,
+  TapReceipt,
 } from '../../../main/peer/storage/log-store.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
+import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import {
   type Epoch,
   EPOCH_ZERO,
@@ -17,6 +20,7 @@ import {
 } from '../../../shared/protocol/types.ts';
 import { FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
+import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
@@ -29,6 +33,7 @@ export interface StoredMembership {
   readonly known: readonly KnownPeer[];
   /** In the order in which they were written. */
   readonly own: readonly Message[];
+  readonly taps?: readonly TapReceipt[];
 }
 
 interface OwnMessage {
@@ -48,6 +53,7 @@ export class MembershipTracker {
   #group: StoredGroup | null;
   #promised: Epoch;
   #lastOwn: MessageId | null;
+  #taps: readonly TapReceipt[];
   readonly #knownPeers = new Map<PeerKey, KnownPeer>();
   readonly #ownMessages = new Map<MessageId, OwnMessage>();
   readonly #pinsFiles: boolean;
@@ -56,10 +62,11 @@ export class MembershipTracker {
    * `pinsFiles`: keeps own messages with a file until they are deleted. A peer that starts with an empty log removes every
    * file that no message names, and this copy may be the only one.
    */
-  constructor({ durable, group, metadata }: StoredState, pinsFiles: boolean) {
+  constructor({ durable, group, metadata, taps = [] }: StoredState, pinsFiles: boolean) {
     this.#pinsFiles = pinsFiles;
     if (metadata !== null) this.setMetadata(metadata);
     this.#group = group;
+    this.#taps = taps;
     this.#promised = durable?.promised ?? EPOCH_ZERO;
     this.#lastOwn = durable?.lastOwn ?? null;
     if (durable === null) return;
@@ -82,7 +89,7 @@ export class MembershipTracker {
     this.hasChanged = true;
   }
 
-  apply(ops: readonly WriteOp[]): void {
+  apply(ops: readonly StoreOp[]): void {
     for (const op of ops) this.#apply(op);
   }
 
@@ -95,10 +102,11 @@ export class MembershipTracker {
       lastOwn: this.#lastOwn,
       known: [...this.#knownPeers.values()],
       own: [...this.#ownMessages.values()].map(({ message }) => message),
+      ...(this.#taps.length > 0 && { taps: this.#taps }),
     };
   }
 
-  #apply(op: WriteOp): void {
+  #apply(op: StoreOp): void {
     switch (op.kind) {
       case 'add-pending':
         for (const message of op.messages) this.#trackOwnMessage(message, null);
@@ -127,6 +135,9 @@ export class MembershipTracker {
       case 'known-peer':
         this.#knownPeers.set(op.peer.member.key, op.peer);
         break;
+      case 'tap':
+        this.#taps = [...this.#taps, op.receipt].slice(-TAPS_REMEMBERED);
+        break;
     }
     this.hasChanged = true;
   }
@@ -147,12 +158,13 @@ export class MembershipTracker {
 }
 
 /** The writes that give an empty log this membership. Its own messages are pending again. */
-export function restoringOps(membership: StoredMembership): readonly WriteOp[] {
-  const { known, lastOwn, own, promised } = membership;
+export function restoringOps(membership: StoredMembership): readonly StoreOp[] {
+  const { known, lastOwn, own, promised, taps = [] } = membership;
   return [
     { kind: 'promise', epoch: promised },
     ...known.map((peer) => ({ kind: 'known-peer', peer }) as const),
     { kind: 'add-pending', messages: own, at: 'back' },
     ...(lastOwn === null ? [] : [{ kind: 'last-own', id: lastOwn } as const]),
+    ...taps.map((receipt) => ({ kind: 'tap', receipt }) as const),
   ];
 }

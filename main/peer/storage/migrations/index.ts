@@ -16,6 +16,7 @@ import { reducedPicturesMigration } from './0009-reduced-pictures.ts';
 import { schedulesMigration } from './0010-schedules.ts';
 import { recoveryMigration } from './0011-recovery.ts';
 import { wholeNamesMigration } from './0012-whole-names.ts';
+import { tapsMigration } from './0013-taps.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -31,6 +32,7 @@ const migrations: readonly string[] = [
   schedulesMigration,
   recoveryMigration,
   wholeNamesMigration,
+  tapsMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
