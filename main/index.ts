@@ -38,7 +38,7 @@ import type { FindFile } from './app/files/file-protocol.ts';
 import { askExportPath, askSavePath } from './app/files/save-dialog.ts';
 import { InspectorWindows } from './app/inspector/inspector-windows.ts';
 import { startLabProcess } from './app/inspector/lab-process.ts';
-import { sendEvent, serveRequests } from './app/ipc-server.ts';
+import { sendEvent, serveRequests, serveTapStorage } from './app/ipc-server.ts';
 import { handleInviteLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
 import { relaunchAfterQuit } from './app/relaunch.ts';
@@ -304,6 +304,7 @@ function boot(
   const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
+  serveTapStorage(root, logger);
   hideOrQuitOnClose(window, { ...services, backups, settingsStore, tray });
   handleInviteLinks(window, controller);
   if (!hidden) return;

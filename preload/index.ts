@@ -1,6 +1,6 @@
 /**
- * The preload script, the only bridge between renderer and main process. `window.lockstep` has one function per request
- * and one to subscribe to events; it has no logic. It must never expose Electron's event object, `ipcRenderer`, or a
+ * The preload script, the only bridge between renderer and main process. `window.lockstep` has one function per request,
+ * one to subscribe to events, and the storage of taps; it has no logic. It must never expose Electron's event object, `ipcRenderer`, or a
  * way to choose a channel.
  */
 import { contextBridge, ipcRenderer } from 'electron';
@@ -12,6 +12,7 @@ import {
   type InspectorView,
 } from '../shared/ipc/inspector.ts';
 import type { MessageId } from '../shared/model.ts';
+import { TAP_CHANNELS, type TapStorage } from '../shared/taps.ts';
 import type { TraceEvent } from '../shared/trace/events.ts';
 
 /** Implements `LockstepBridge`. The main process validates the arguments. */
@@ -25,6 +26,11 @@ const bridge = {
     ipcRenderer.on(EVENTS, forward);
     return () => void ipcRenderer.removeListener(EVENTS, forward);
   },
+  tapStorage: {
+    read: () => ipcRenderer.sendSync(TAP_CHANNELS.read) as string,
+    write: (text) => void ipcRenderer.sendSync(TAP_CHANNELS.write, text),
+    shorten: (text) => ipcRenderer.send(TAP_CHANNELS.write, text),
+  } satisfies TapStorage,
 };
 
 const inspectorBridge: InspectorBridge = {

@@ -126,7 +126,7 @@ test('the renderer has the preload bridge and no other Node or Electron API', as
       (name) => name in window,
     ),
   }));
-  expect(seen.bridge.toSorted()).toEqual([...REQUEST_NAMES, 'subscribe'].toSorted());
+  expect(seen.bridge.toSorted()).toEqual([...REQUEST_NAMES, 'subscribe', 'tapStorage'].toSorted());
   expect(seen.globals).toEqual([]);
 });
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { GroupRef, PeerProfile, RendererEvent } from '../../shared/ipc/contract.ts';
-import type { JoinFailureCause, SendOutcome } from '../../shared/model.ts';
+import type { JoinFailureCause } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
@@ -1008,27 +1008,6 @@ describe('an open group', () => {
     expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, mentions: 3 });
   });
 
-  test('keeps a text in the draft until the peer has accepted it', async () => {
-    let settle: (outcome: SendOutcome) => void = () => undefined;
-    fakePeer.outcome = new Promise((resolve) => {
-      settle = resolve;
-    });
-    const ref = await openGroup();
-    const sending = controller.drafts.sendText({
-      group: ref,
-      text: 'hello',
-      replyTo: null,
-    });
-    controller.drafts.saveDraft({ group: ref, text: '' });
-    settingsStore.flush();
-    expect(openSettingsStore(root, logger).draft(ref)).toBe('hello');
-    expect((await controller.getSnapshot({ group: ref }))?.draft).toBe('');
-    settle(ok('01900000-0000-7000-8000-000000000009'));
-    await sending;
-    settingsStore.flush();
-    expect(openSettingsStore(root, logger).draft(ref)).toBe('');
-  });
-
   test("a fatal error ends it once, with the peer's message", async () => {
     await openGroup();
     fakePeer.fail('DISK');
@@ -1068,19 +1047,17 @@ describe('an open group', () => {
   });
 
   test.each([
-    ['is sent afterwards', null, ''],
-    ['stays in the draft if that fails', 'PORT_IN_USE', 'hello'],
-  ])('a text written while it is reopened %s', async (_, refusal, draft) => {
+    ['is sent afterwards', null],
+    ['is refused if that fails', 'PORT_IN_USE'],
+  ])('a text written while it is reopened %s', async (_, refusal) => {
     const ref = await openGroup();
     const closed = gate();
     Object.assign(fakePeer, { refusal, startupEvents: [ready], stopped: closed.passed });
     const reopening = manager.get(ref).opener.reopenGroup();
     const sending = controller.drafts.sendText({ group: ref, text: 'hello', replyTo: null });
-    const meanwhile = settingsStore.draft(ref);
     closed.open();
     await reopening;
     expect((await sending).ok).toBe(refusal === null);
-    expect([meanwhile, settingsStore.draft(ref)]).toEqual(['hello', draft]);
   });
 
   test('reports a failure to reopen', async () => {

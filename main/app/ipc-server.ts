@@ -2,13 +2,15 @@
  * The main process's side of IPC: passes the renderer's requests to the router, and sends events to the renderer. Requests are accepted
  * only from the app's own top frame.
  */
-import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
+import { ipcMain, type BrowserWindow, type IpcMainEvent, type IpcMainInvokeEvent } from 'electron';
 import type { RendererEvent } from '../../shared/ipc/contract.ts';
 import { EVENTS, REQUEST_NAMES } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { TAP_CHANNELS } from '../../shared/taps.ts';
 import { answerRequest, type RequestHandlers } from '../user/window/request-router.ts';
 import type { Logger } from '../util/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
+import { readTaps, writeTaps } from './tap-file.ts';
 
 /** Registers a handler for every request. Call once, before the renderer loads. */
 export function serveRequests(handlers: RequestHandlers, logger: Logger): void {
@@ -21,7 +23,23 @@ export function serveRequests(handlers: RequestHandlers, logger: Logger): void {
   }
 }
 
-function isFromPage(event: IpcMainInvokeEvent): boolean {
+/** Serves the renderer's `TapStorage`. The renderer blocks until `returnValue` is set. Call once, before it loads. */
+export function serveTapStorage(root: string, logger: Logger): void {
+  const serve = (channel: string, work: (text: unknown) => string | void): void =>
+    void ipcMain.on(channel, (event, text: unknown) => {
+      let answer = '';
+      try {
+        if (isFromPage(event)) answer = work(text) ?? '';
+      } catch (error) {
+        logger.warn('taps-not-kept', { reason: (error as Error).message });
+      }
+      event.returnValue = answer;
+    });
+  serve(TAP_CHANNELS.read, () => readTaps(root));
+  serve(TAP_CHANNELS.write, (text) => writeTaps(root, typeof text === 'string' ? text : ''));
+}
+
+function isFromPage(event: IpcMainEvent | IpcMainInvokeEvent): boolean {
   const frame = event.senderFrame;
   if (frame === null || frame !== event.sender.mainFrame) return false;
   return frame.url.startsWith(`${PAGE_ORIGIN}/`);

@@ -4,7 +4,7 @@
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
-import { joinLines } from './group-drafts/composer-draft.ts';
+import { joinLines } from '../../shared/util/join-lines.ts';
 import { isByMail, type JoinTarget, joinTargetOf, storedTargetOf } from './opener/join-target.ts';
 import { joinParams } from './opener/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
@@ -57,7 +57,7 @@ export async function cancelRefusedJoins(
     const early = session.earlyMessages.read().map(({ text }) => text);
     settingsStore.saveDraft(
       ref,
-      joinLines([settingsStore.draft(ref), ...early, settingsStore.draft(join.ref)]),
+      joinLines(settingsStore.draft(ref), ...early, settingsStore.draft(join.ref)),
     );
     session.earlyMessages.write([]);
     await manager.removeAndStop(session);

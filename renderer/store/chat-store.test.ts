@@ -93,6 +93,7 @@ test('deleting a message cancels its edit', async () => {
   expect(store.getState().draftTarget).toMatchObject({ kind: 'edit' });
   void actions.deleteMessage({ message });
   expect(store.getState().draftTarget).toBeNull();
+  await settle();
   expect(asked(fake, 'deleteMessage')).toHaveLength(2);
 });
 
@@ -365,11 +366,13 @@ test('pagehide saves the draft', async () => {
   await settle();
   chat.actions.scheduleDraftSave('last words');
   window.dispatchEvent(new Event('pagehide'));
+  await settle();
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'last words' }]);
   // A closed store no longer listens for `pagehide`.
   chat.close();
   chat.actions.scheduleDraftSave('more');
   window.dispatchEvent(new Event('pagehide'));
+  await settle();
   expect(asked(fake, 'saveDraft')).toHaveLength(1);
 });
 

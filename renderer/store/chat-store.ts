@@ -24,6 +24,7 @@ import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
+import { type OpenJournal, openJournal } from './open-journal.ts';
 import { reportReadMark, reportReadUpTo } from './read-mark.ts';
 import { type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
@@ -53,11 +54,12 @@ export function createChatStore(
     });
     store.setFields({ isCached: true });
   }
-  const feed = createFeed(bridge, store);
+  const { getSnapshot, journal } = openJournal(bridge, store);
+  const feed = createFeed(bridge, store, getSnapshot);
   const loader = createPageLoader(bridge, store);
-  const requests = createIpcRequests(bridge, () => store.getState().app.selected);
+  const requests = createIpcRequests(journal.ask, () => store.getState().app.selected);
   const stopReadReports = reportReadMark(requests, store);
-  const draft = createDraftSaver(requests, store);
+  const draft = createDraftSaver(journal, store);
   const files = new DraftAttachments(requests, store);
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
@@ -69,7 +71,7 @@ export function createChatStore(
     ...fileActions,
     ...createAttachmentActions(requests, store),
     ensureMessageLoaded: createMessageLoader(bridge, store),
-    ...createComposerActions(requests, store, draft.saveDraftTarget),
+    ...createComposerActions(requests, journal, store, draft.saveDraftTarget),
     scheduleDraftSave: draft.save,
     showRange: loader.showRange,
     retry: feed.refresh,
@@ -282,6 +284,7 @@ type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
 function createFeed(
   bridge: LockstepBridge,
   store: StateStore,
+  getSnapshot: OpenJournal['getSnapshot'],
 ): { readonly refresh: () => void; readonly close: () => void } {
   let buffered: StateEvent[] | null = null;
   let latestGeneration = 0;
@@ -326,7 +329,7 @@ function createFeed(
       buffered = null;
       for (const event of events) handleEvent(event);
     };
-    loadSnapshot(bridge).then(settle, (error: unknown) =>
+    loadSnapshot(bridge, getSnapshot).then(settle, (error: unknown) =>
       settle({ kind: 'snapshot-failed', message: describeFailure(error) }),
     );
   }
@@ -344,9 +347,12 @@ function createFeed(
 }
 
 /** Requests the app state and the selected group's snapshot. */
-async function loadSnapshot(bridge: LockstepBridge): Promise<ChatEvent> {
+async function loadSnapshot(
+  bridge: LockstepBridge,
+  getSnapshot: OpenJournal['getSnapshot'],
+): Promise<ChatEvent> {
   const app = await bridge.getApp({});
-  const snapshot = app.selected === null ? null : await bridge.getSnapshot({ group: app.selected });
+  const snapshot = app.selected === null ? null : await getSnapshot(app, app.selected);
   return { kind: 'snapshot-loaded', app, snapshot };
 }
 

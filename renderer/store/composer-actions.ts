@@ -1,19 +1,22 @@
 /** The actions that send a text, or change a draft or its reply or edit target. */
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import type { ChatActions } from './chat-actions.ts';
+import { topicFilterOf } from './conversation/conversation.ts';
 import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
 import { reportReadByWriting } from './read-mark.ts';
 import type { IpcRequests } from './requests.ts';
+import type { TapJournal } from './tap-journal.ts';
 import { topicFor } from './topics.ts';
 import type { StateStore } from './state-store.ts';
 
 export function createComposerActions(
   requests: IpcRequests,
+  journal: TapJournal,
   store: StateStore,
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
 ): Pick<
   ChatActions,
-  'deleteMessage' | 'editLast' | 'sendText' | 'setTextToAppend' | 'setDraftTarget'
+  'deleteMessage' | 'editLast' | 'editMessage' | 'sendText' | 'setTextToAppend' | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
     store.setFields({ draftTarget });
@@ -22,8 +25,32 @@ export function createComposerActions(
 
   return {
     sendText: (args) => {
-      reportReadByWriting(requests, store.getState());
-      return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
+      const state = store.getState();
+      const group = args.group ?? state.app.selected;
+      if (group === null) return requests.sendText(args);
+      reportReadByWriting(requests, state);
+      // In the view of all topics a reply is sent to its parent's topic, but its text belongs to that view's draft.
+      return journal.sendText(
+        { ...args, group, ...topicFor(state, args.replyTo) },
+        state.conversation.topic,
+      );
+    },
+    editMessage: (args) => {
+      const { app, conversation, draftTarget } = store.getState();
+      if (
+        app.selected === null ||
+        draftTarget?.kind !== 'edit' ||
+        draftTarget.message !== args.message
+      )
+        return requests.editMessage(args);
+      const group = app.selected;
+      const edited = journal.keep(
+        { name: 'editMessage', args: { group, ...args } },
+        { name: 'saveDraftTarget', args: { group, ...topicFilterOf(conversation), draftTarget } },
+      );
+      // The tap consumes the stored edit. The composer shows it until the answer.
+      saveDraftTarget(null);
+      return edited;
     },
     setTextToAppend: (textToAppend) => store.setFields({ textToAppend }),
     setDraftTarget,

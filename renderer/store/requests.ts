@@ -12,6 +12,7 @@ import {
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { Ask } from './tap-journal.ts';
 
 /** Group requests default to the selected group. */
 interface OptionalGroup {
@@ -32,18 +33,21 @@ export type IpcRequests = {
   readonly [Name in RequestName]: (...args: RequestArgs<Name>) => Promise<ResponseTo<Name>>;
 };
 
-/** Binds the requests to a bridge; `selected` returns the selected group. */
-export function createIpcRequests(
-  bridge: LockstepBridge,
-  selected: () => GroupRef | null,
-): IpcRequests {
+export function askOf(bridge: LockstepBridge): Ask {
+  return async (name, args) => {
+    const request = bridge[name] as (args: object) => Promise<unknown>;
+    return request(args).catch((error: unknown) => REQUESTS[name].fallback(describeFailure(error)));
+  };
+}
+
+/** `selected` returns the selected group. */
+export function createIpcRequests(ask: Ask, selected: () => GroupRef | null): IpcRequests {
   const send = async (name: RequestName, args: object): Promise<unknown> => {
     const { isInGroup, fallback } = REQUESTS[name];
     const fullArgs = isInGroup ? { group: selected(), ...args } : args;
     if (isInGroup && 'group' in fullArgs && fullArgs.group === null)
       return fallback(t.errors.notInGroup);
-    const request = bridge[name] as (args: object) => Promise<unknown>;
-    return request(fullArgs).catch((error: unknown) => fallback(describeFailure(error)));
+    return ask(name, fullArgs);
   };
   const requests = REQUEST_NAMES.map((name) => [name, (args = {}) => send(name, args)] as const);
   return Object.fromEntries(requests) as unknown as IpcRequests;

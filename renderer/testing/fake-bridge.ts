@@ -25,6 +25,7 @@ import {
 } from '../../shared/ipc/requests.ts';
 import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import type { SafetyNumber, InviteView, MessageId, PeerError } from '../../shared/model.ts';
+import type { Tapped } from '../../shared/taps.ts';
 import { ok } from '../../shared/util/result.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -211,7 +212,9 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   };
 
   function answer(name: RequestName, args: never): unknown {
-    requests.push({ name, args });
+    // The ids of taps are random.
+    const { tap, ...known } = (args ?? {}) as Tapped;
+    requests.push({ name, args: tap === undefined ? args : known });
     if (own[name] !== undefined) return own[name](args);
     return REQUESTS[name].fallback('') === null ? null : ok(null);
   }

@@ -1,7 +1,16 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { integer, shortString, listOf, message, positiveInteger, text, topic } from './schemas.ts';
+import {
+  integer,
+  shortString,
+  listOf,
+  message,
+  positiveInteger,
+  tap,
+  text,
+  topic,
+} from './schemas.ts';
 import * as v from 'valibot';
 
 /**
@@ -14,6 +23,8 @@ export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
 const sending = v.object({
   /** When the user pressed Send, milliseconds since 1970. The files of one batch share it. */
   at: positiveInteger,
+  /** Each file has its own, so that a resumed send is not repeated. */
+  tap,
   /** The file had been probed when the user pressed Send, so any warning about location metadata was already visible. */
   wasProbed: v.boolean(),
   /** Only one file of a batch carries `text` and `replyTo`. */

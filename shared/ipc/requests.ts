@@ -23,6 +23,7 @@ import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { ServerProbe } from '../status/mailbox.ts';
 import type { FileState } from '../status/peer.ts';
+import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
@@ -73,6 +74,7 @@ import {
   schedule,
   settings,
   startForm,
+  tap,
   text,
   topic,
 } from './schemas.ts';
@@ -375,13 +377,13 @@ export const MESSAGE_REQUESTS = {
     orError<MessageId>,
   ),
   /** Edits one of the user's messages. */
-  editMessage: groupRequest({ message, text }, orError<MessageId>),
+  editMessage: groupRequest({ message, text, tap }, orError<MessageId>),
   /** Adds a link preview to one of the user's messages. */
   addLinkPreview: groupRequest({ message, preview: linkPreview }, orError<MessageId>),
   /** Adds or removes an emoji reaction. */
-  react: groupRequest({ message, emoji: shortString, isOn: v.boolean() }, orError<MessageId>),
+  react: groupRequest({ message, emoji: shortString, isOn: v.boolean(), tap }, orError<MessageId>),
   /** Deletes one of the user's messages for all members. */
-  deleteMessage: groupRequest({ message }, orError<MessageId>),
+  deleteMessage: groupRequest({ message, tap }, orError<MessageId>),
   /** Hides or unhides a message for all members. Admins only. */
   hideMessage: groupRequest({ message, isHidden: v.boolean() }, orError<MessageId>),
 };
@@ -389,7 +391,7 @@ export const MESSAGE_REQUESTS = {
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
-  pick: groupRequest({ message, option, isOn: v.boolean() }, orError<MessageId>),
+  pick: groupRequest({ message, option, isOn: v.boolean(), tap }, orError<MessageId>),
   /** Adds an option to one of the user's lists. */
   addOption: groupRequest({ message, ...newOption }, orError<MessageId>),
   /** Closes a list. Its author or an admin only. */
@@ -511,14 +513,15 @@ export const FILE_REQUESTS = {
     {
       ...fileMetadataFields,
       reducedPicture: v.optional(bytes(REDUCED_BYTES_MAX)),
-      /** For a send that a restart has interrupted: it is not repeated if the user has sent the same message since then. */
-      unlessSentSince: v.optional(integer(0, Number.MAX_SAFE_INTEGER)),
+      tap,
       text,
       replyTo: v.nullable(message),
       topic: v.optional(topic),
     },
     orError<MessageId>,
   ),
+  /** The message that `sendFile` has written for this tap; null if there is none. */
+  findSentFile: groupRequest({ tap }, orNull<MessageId>),
   /** The download state of a message's file; null if it has none. */
   getFile: groupRequest({ message }, orNull<FileState>),
   /** Reads a part of a message's file; null unless all of it is downloaded and intact. */
@@ -541,24 +544,24 @@ export const FILE_REQUESTS = {
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: groupRequest(
-    { text, replyTo: v.nullable(message), topic: v.optional(topic) },
+    { text, replyTo: v.nullable(message), topic: v.optional(topic), tap },
     orError<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */
-  queueEarlyMessage: groupRequest({ text }, noResult),
+  queueEarlyMessage: groupRequest({ text, tap }, noResult),
   /** Deletes a queued text by its zero-based index. */
   deleteEarlyMessage: groupRequest(
     { index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) },
     noResult,
   ),
   /** Each topic has its own draft, and so has the all-topics view. */
-  saveDraft: groupRequest({ text, topic: v.optional(topic) }, noResult),
+  saveDraft: groupRequest({ text, topic: v.optional(topic), tap }, noResult),
   saveDraftTarget: groupRequest(
-    { draftTarget: v.nullable(draftTarget), topic: v.optional(topic) },
+    { draftTarget: v.nullable(draftTarget), topic: v.optional(topic), tap },
     noResult,
   ),
-  /** Prepends the caption of unsent files to a draft that is no longer on screen. */
-  returnToDraft: groupRequest({ text, topic: v.optional(topic) }, noResult),
+  /** Prepends a refused text or caption to a draft. */
+  returnToDraft: groupRequest({ text, topic: v.optional(topic), tap }, noResult),
 };
 
 /** What the window shows; handled by main/user/window/window-controller.ts. */
@@ -787,6 +790,7 @@ export type LockstepBridge = {
    * Browser only, where elements cannot load an attachment's URL: reads it as a `Blob`, or null. `unknown` since shared/ lacks that type.
    */
   readonly readAttachment?: (address: string) => Promise<unknown>;
+  readonly tapStorage?: TapStorage;
 };
 
 /** The IPC channel for events. */

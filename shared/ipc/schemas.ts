@@ -8,6 +8,7 @@ import { parseSite } from '../invites/site.ts';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
 import { EVENT_TIME_MAX } from '../record/schedule.ts';
+import { TAP_ID } from '../taps.ts';
 import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
 import * as v from 'valibot';
 
@@ -70,6 +71,9 @@ export const joinForm = v.strictObject({
 export const group = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 
 export const message = v.pipe(v.string(), v.regex(MESSAGE_ID));
+
+/** The id of a journalled request: shared/taps.ts. */
+export const tap = v.optional(v.pipe(v.string(), v.regex(TAP_ID)));
 
 export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
 

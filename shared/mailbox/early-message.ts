@@ -1,7 +1,8 @@
 /** Messages that a user writes before being admitted to the group. */
+import type { Tapped } from '../taps.ts';
 
-/** Stays on this device until the group opens, and can be withdrawn. */
-export interface QueuedText {
+/** Stays on this device until the group opens, and can be withdrawn. It has a tap once it is being sent. */
+export interface QueuedText extends Tapped {
   readonly kind: 'queued';
   readonly text: string;
 }

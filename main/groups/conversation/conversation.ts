@@ -14,7 +14,6 @@ import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import type { TextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
 import { createGuard } from '../../util/guard.ts';
 import type { TopicUpdate, ViewUpdate } from '../../view/view-messages.ts';
@@ -263,15 +262,6 @@ export class Conversation {
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
     return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
-  }
-
-  /** The user's pending messages and cached rows that were written at `time` or later. */
-  ownMessagesSince(time: number): readonly TextRow[] {
-    return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
-      row.kind === 'text' && row.author === this.#deps.selfPerson && row.writtenAt >= time
-        ? row
-        : [],
-    );
   }
 
   /** Queries the projection of the final rows. */

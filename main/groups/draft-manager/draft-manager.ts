@@ -1,6 +1,6 @@
 /**
  * The user's unsent text: the draft of each group and topic, and early messages, which the user writes before being
- * admitted. A text stays in the draft until the peer has persisted it, so a crash cannot lose it.
+ * admitted. Between Send and the peer's answer, a text is in the renderer's journal, and not in the draft.
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
@@ -11,8 +11,9 @@ import {
   type COMPOSER_REQUESTS,
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
+import type { QueuedText } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { ComposerDraft } from '../group-drafts/composer-draft.ts';
+import { joinLines } from '../../../shared/util/join-lines.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import type { GroupSession } from '../session/group-session.ts';
@@ -27,15 +28,15 @@ export interface DraftListener {
 }
 
 export interface DraftManagerDeps {
-  readonly manager: Pick<GroupManager, 'get' | 'subscribe'>;
+  readonly manager: Pick<GroupManager, 'get' | 'isShutDown' | 'subscribe'>;
   readonly settingsStore: SettingsStore;
 }
 
 export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   readonly #deps: DraftManagerDeps;
   readonly #listeners = new Set<DraftListener>();
-  /** By {@link draftKey}. */
-  readonly #drafts = new Map<string, ComposerDraft>();
+  /** The refused texts with which a draft begins, until the renderer saves it again; by {@link draftKey}. */
+  readonly #returned = new Map<string, string>();
 
   constructor(deps: DraftManagerDeps) {
     const { manager, settingsStore } = deps;
@@ -57,29 +58,24 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   async sendText({
     group: ref,
     replyTo,
-    text,
-    topic,
+    ...message
   }: Args<'sendText'>): Promise<ResponseTo<'sendText'>> {
     const session = this.#deps.manager.get(ref);
     const notOpen = REQUESTS.sendText.fallback(t.errors.notOpen);
     if (session?.phase.kind !== 'open') return notOpen;
-    const sent = Promise.resolve(
-      session.opener.betweenRestarts(() =>
-        session.openGroup === null
-          ? notOpen
-          : runCommand(session.openGroup.peerHandle, ({ messages }) =>
-              messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
-            ),
-      ),
+    return session.opener.betweenRestarts(() =>
+      session.openGroup === null
+        ? notOpen
+        : runCommand(session.openGroup.peerHandle, ({ messages }) =>
+            messages.sendText({ ...message, replyTo: replyTo ?? undefined }),
+          ),
     );
-    // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
-    const isInTopic = this.#deps.settingsStore.group(ref)?.topic !== undefined;
-    return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
   }
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
-  queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
-    this.#deps.manager.get(ref)?.earlyMessages.add(text);
+  queueEarlyMessage({ group: ref, tap, text }: Args<'queueEarlyMessage'>): null {
+    const { manager, settingsStore } = this.#deps;
+    settingsStore.once(tap, () => manager.get(ref)?.earlyMessages.add(text));
     for (const listener of this.#listeners) listener.onEarlyMessagesChanged();
     this.#sendEarlyMessages(ref);
     return null;
@@ -91,45 +87,73 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     return null;
   }
 
-  /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
+  /** Sends the queued texts if the group is open. */
   #sendEarlyMessages(ref: GroupRef): void {
     const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'open') return;
-    session.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
+    for (const queued of session.earlyMessages.due()) void this.#sendEarlyMessage(session, queued);
+  }
+
+  /** A text stays queued until it is durable. A refused one becomes a draft, unless the next opening can send it. */
+  async #sendEarlyMessage(session: GroupSession, queued: QueuedText): Promise<void> {
+    const { ref: group } = session;
+    const { tap, text } = queued;
+    const sent = await this.sendText({ group, text, replyTo: null, tap });
+    if (!sent.ok && (this.#deps.manager.isShutDown || session.phase.kind !== 'open')) return;
+    if (!sent.ok) this.returnToDraft({ group, text, tap });
+    session.earlyMessages.remove(queued);
   }
 
   /** Persists a draft, even while its group is closing. */
-  saveDraft({ group: ref, text, topic }: Args<'saveDraft'>): null {
-    const session = this.#deps.manager.get(ref);
+  saveDraft({ group: ref, tap, text, topic }: Args<'saveDraft'>): null {
+    const { manager, settingsStore } = this.#deps;
+    const session = manager.get(ref);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
     session.presence.setTyping(text !== '');
-    this.#draftOf(ref, topic).setText(text);
+    settingsStore.once(tap, () => {
+      this.#returned.delete(draftKey(ref, topic));
+      settingsStore.saveDraft(ref, text, topic);
+    });
     for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
   }
 
-  returnToDraft({ group: ref, text, topic }: Args<'returnToDraft'>): null {
-    if (this.#deps.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
+  returnToDraft({ group: ref, tap, text, topic }: Args<'returnToDraft'>): null {
+    const { manager, settingsStore } = this.#deps;
+    if (manager.get(ref) !== null) settingsStore.once(tap, () => this.#prepend(ref, topic, text));
     for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
+  }
+
+  /** Texts that return one after the other keep their order, above what the user has typed. */
+  #prepend(ref: GroupRef, topic: TopicId | undefined, text: string): void {
+    const key = draftKey(ref, topic);
+    const draft = this.textOf(ref, topic);
+    const last = this.#returned.get(key) ?? '';
+    const above = draft.startsWith(last) ? last : '';
+    const typed = draft.slice(above.length).replace(/^\n/, '');
+    const returned = joinLines(above, text);
+    this.#returned.set(key, returned);
+    this.#deps.settingsStore.saveDraft(ref, joinLines(returned, typed), topic);
   }
 
   /** Persists the draft's target: the message that it replies to or edits. */
-  saveDraftTarget({ draftTarget, group: ref, topic }: Args<'saveDraftTarget'>): null {
-    const session = this.#deps.manager.get(ref);
+  saveDraftTarget({ draftTarget, group: ref, tap, topic }: Args<'saveDraftTarget'>): null {
+    const { manager, settingsStore } = this.#deps;
+    const session = manager.get(ref);
     if (session === null) return null;
     session.presence.setTyping(
       draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
-    this.#deps.settingsStore.saveDraftTarget(ref, draftTarget, topic);
-    void dropDeletedEdits(this.#deps.settingsStore, session);
+    settingsStore.once(tap, () => settingsStore.saveDraftTarget(ref, draftTarget, topic));
+    void dropDeletedEdits(settingsStore, session);
     return null;
   }
 
   /** The text in the composer of a group or topic. */
   textOf(ref: GroupRef, topic: TopicId | undefined): string {
-    return this.#draftOf(ref, topic).text();
+    return this.#deps.settingsStore.draft(ref, topic);
   }
 
   /** The draft state and the early messages that a group's card shows. */
@@ -151,13 +175,6 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     };
   }
 
-  #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
-    const key = draftKey(ref, topic);
-    const draft = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.settingsStore, ref, topic);
-    this.#drafts.set(key, draft);
-    return draft;
-  }
-
   /** Drops the edits of deleted messages, and moves the drafts of dropped topics. Call before drafts are shown. */
   async repairOrphanedDrafts(ref: GroupRef): Promise<void> {
     const { manager, settingsStore } = this.#deps;
@@ -172,9 +189,9 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     const { settingsStore } = this.#deps;
     for (const topic of settingsStore.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
-      const orphan = this.#draftOf(ref, topic);
-      this.#draftOf(ref, undefined).restoreUnsent(orphan.text());
-      orphan.setText('');
+      this.#prepend(ref, undefined, this.textOf(ref, topic));
+      this.#returned.delete(draftKey(ref, topic));
+      settingsStore.saveDraft(ref, '', topic);
       settingsStore.saveDraftTarget(ref, null, topic);
     }
   }

@@ -2,7 +2,8 @@
  * The texts that the user writes before being admitted to a group. They start as `queued`. The peer turns those that fit into its
  * join request into greetings, and sends these itself.
  */
-import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
+import { crypto } from '#platform/crypto';
+import type { EarlyMessage, QueuedText } from '../../../shared/mailbox/early-message.ts';
 import type { EarlyMessageStore } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
 
@@ -41,10 +42,29 @@ export class EarlyMessages implements EarlyMessageStore {
     this.write(this.read().filter(({ kind }, i) => i !== index || kind === 'greeting'));
   }
 
-  /** Passes each queued text to `send`, and then removes them. */
-  drain(send: (text: string) => void): void {
-    const queued = this.read().filter(({ kind }) => kind === 'queued');
-    for (const { text } of queued) send(text);
-    if (queued.length > 0) this.write(this.read().filter(({ kind }) => kind === 'greeting'));
+  /**
+   * The texts that the open group must send. Each is first stored with a tap, so that it is sent once, and under the group's ref, where the
+   * next start looks.
+   */
+  due(): readonly QueuedText[] {
+    const { ref, settingsStore } = this.#context;
+    const earlier = this.#key === ref ? [] : settingsStore.earlyMessages(ref);
+    const all = [...earlier, ...this.read()];
+    const due = all
+      .filter((message) => message.kind === 'queued')
+      .map((message) => ({ ...message, tap: message.tap ?? crypto.randomUuid() }));
+    const greetings = all.filter(({ kind }) => kind === 'greeting');
+    if (this.#key === ref) settingsStore.saveEarlyMessages(ref, [...greetings, ...due]);
+    else settingsStore.saveEarlyMessages(ref, due, { [this.#key]: greetings });
+    return due;
+  }
+
+  /** Removes a text of {@link due}. */
+  remove({ tap }: QueuedText): void {
+    const { ref, settingsStore } = this.#context;
+    const others = settingsStore
+      .earlyMessages(ref)
+      .filter((other) => other.kind !== 'queued' || other.tap !== tap);
+    settingsStore.saveEarlyMessages(ref, others);
   }
 }

@@ -1,6 +1,5 @@
 /** Per-topic drafts, from the renderer's requests to the settings file. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { err } from '../../../shared/util/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { emptySettingsJson } from '../settings/settings-schema.ts';
@@ -122,25 +121,15 @@ test.each([
   },
 );
 
-test('a rejected text returns to the draft in which it was typed', async () => {
+test('returned texts keep their order, above what was typed', async () => {
   writeReleased(TRIP);
   await start();
-  fakePeer.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await controller.drafts.sendText({
-    group,
-    text: 'in the topic',
-    replyTo: null,
-    topic: TRIP,
-  });
-  await draftIn(null);
-  await controller.drafts.sendText({
-    group,
-    text: 'an answer',
-    replyTo: reply.message,
-    topic: TRIP,
-  });
-  expect(await draftIn(null)).toEqual(['an answer', null]);
-  expect(await draftIn(TRIP)).toEqual(['in the topic', null]);
+  controller.drafts.saveDraft({ group, text: 'and more' });
+  for (const text of ['one', 'two']) controller.drafts.returnToDraft({ group, text });
+  expect(await draftIn(null)).toEqual(['one\ntwo\nand more', null]);
+  controller.drafts.saveDraft({ group, text: 'one' });
+  controller.drafts.returnToDraft({ group, text: 'three' });
+  expect(await draftIn(null)).toEqual(['three\none', null]);
 });
 
 test('the draft of a topic that no longer exists moves to the view of all topics', async () => {

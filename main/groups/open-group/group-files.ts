@@ -11,18 +11,15 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 import type { FileImport } from '../../peer/files/import.ts';
-import type { Conversation } from '../conversation/conversation.ts';
 import { fileErrorText, localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
   readonly #peerHandle: PeerHandle;
-  readonly #conversation: Pick<Conversation, 'ownMessagesSince'>;
   /** The file import in progress. A new import discards it, because a reloaded renderer does not know about its earlier import. */
   #import: FileImport | null = null;
 
-  constructor(peerHandle: PeerHandle, conversation: Pick<Conversation, 'ownMessagesSince'>) {
-    this.#conversation = conversation;
+  constructor(peerHandle: PeerHandle) {
     this.#peerHandle = peerHandle;
   }
 
@@ -57,9 +54,9 @@ export class GroupFiles {
   sendFile({
     replyTo,
     reducedPicture,
+    tap,
     text,
     topic,
-    unlessSentSince,
     ...attachment
   }: GroupArgs<'sendFile'>): Promise<ResponseTo<'sendFile'>> {
     return catchingDiskErrors(async () => {
@@ -68,27 +65,23 @@ export class GroupFiles {
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...attachment, size, digest: await fileImport.end() };
-      // A send that is resumed after a restart may have reached the log already.
-      const earlier =
-        unlessSentSince === undefined ? [] : this.#conversation.ownMessagesSince(unlessSentSince);
-      const sent = earlier.find(
-        (own) =>
-          own.file?.digest === file.digest &&
-          own.file.name === file.name &&
-          own.text === text &&
-          own.topic === topic,
-      );
-      if (sent !== undefined) return ok(sent.id);
       const { messages } = await this.#peerHandle.whenRunning();
       return localised(
         await messages.sendFile(file, {
           text,
           replyTo: replyTo ?? undefined,
           reducedPicture,
+          tap,
           topic,
         }),
       );
     });
+  }
+
+  async findSentFile({ tap }: GroupArgs<'findSentFile'>): Promise<MessageId | null> {
+    return tap === undefined
+      ? null
+      : (await this.#peerHandle.whenRunning()).messages.messageOf(tap);
   }
 
   async getFile({ message }: GroupArgs<'getFile'>): Promise<ResponseTo<'getFile'>> {

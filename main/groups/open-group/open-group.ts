@@ -22,7 +22,7 @@ export class OpenGroup {
   constructor(deps: OpenGroupDeps) {
     this.peerHandle = deps.peerHandle;
     this.conversation = deps.conversation;
-    this.files = new GroupFiles(deps.peerHandle, deps.conversation);
+    this.files = new GroupFiles(deps.peerHandle);
     this.invites = new GroupInvites(deps);
     this.queries = new ConversationQueries({ ...deps, files: this.files });
     this.verification = new KeyVerification(deps);

@@ -109,6 +109,8 @@ export class GroupOpener implements OpenerState {
   /** The newest reopening of a group that stays on screen meanwhile. */
   #reopening: Promise<unknown> | null = null;
   #failure: OpenFailure | null = null;
+  /** The callers of {@link afterOpening} that wait, in order. */
+  readonly #awaitingOpening: (() => void)[] = [];
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
@@ -228,6 +230,12 @@ export class GroupOpener implements OpenerState {
   betweenRestarts<Value>(work: () => Value | Promise<Value>): Value | Promise<Value> {
     const restart = this.#forking ?? this.#reopening;
     return restart === null ? work() : restart.then(() => this.betweenRestarts(work));
+  }
+
+  /** Runs `work` now or, while the phase is `opening`, once that has ended. */
+  afterOpening(work: () => unknown): unknown {
+    if (this.#phase.kind !== 'opening') return work();
+    return new Promise<void>((resolve) => void this.#awaitingOpening.push(resolve)).then(work);
   }
 
   async #endAttempt(mode?: StopMode | 'to-reopen'): Promise<void> {
@@ -558,6 +566,7 @@ export class GroupOpener implements OpenerState {
     this.#phase = phase;
     this.#context.emit({ kind: 'phase-changed', payload: phase });
     this.#context.onCardChanged();
+    if (phase.kind !== 'opening') for (const resume of this.#awaitingOpening.splice(0)) resume();
   }
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */

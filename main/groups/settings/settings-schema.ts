@@ -9,6 +9,7 @@ import {
   group,
   key,
   message,
+  tap,
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
@@ -230,7 +231,7 @@ export const joinSchema = v.object({
 
 export const earlySchema = v.array(
   v.union([
-    v.object({ kind: v.literal('queued'), text: v.string() }),
+    v.object({ kind: v.literal('queued'), text: v.string(), tap }),
     v.object({
       kind: v.literal('greeting'),
       text: v.string(),
@@ -269,6 +270,8 @@ export const settingsContentSchema = v.object({
   closingExplained: v.boolean(),
   /** In the order of saving. */
   bookmarks: v.optional(v.array(bookmarkSchema)),
+  /** The ids of the latest taps that have changed a draft or queued an early message, oldest first. */
+  taps: v.optional(v.array(v.string())),
 });
 
 export const newerSchema = v.looseObject({

@@ -7,6 +7,7 @@ import { files } from '#platform/files';
 import type { DraftTarget, GroupRef, Settings } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
+import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -38,7 +39,7 @@ export class SettingsStore {
   readonly writer: StateWriter;
   readonly #root: string;
   #content: SettingsContent;
-  #writtenDrafts: SettingsContent['drafts'];
+  #written: SettingsContent;
   readonly #writeDue = new Alarm(() => this.#write());
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
@@ -47,7 +48,7 @@ export class SettingsStore {
   constructor(root: string, content: SettingsContent, writer: StateWriter, isNew = false) {
     this.#root = root;
     this.#content = withTopicDrafts(content);
-    this.#writtenDrafts = this.#content.drafts;
+    this.#written = this.#content;
     this.writer = writer;
     this.#isNew = isNew;
   }
@@ -158,6 +159,7 @@ export class SettingsStore {
       this.saveDraft(ref, '', topic);
       this.saveDraftTarget(ref, null, topic);
     }
+    this.saveEarlyMessages(ref, []);
     if (this.group(ref) === null) return;
     const bookmarks = this.#content.bookmarks?.filter(({ group }) => group !== ref);
     this.#changeWithBackup({ groups: this.#otherGroups(ref), ...(bookmarks && { bookmarks }) });
@@ -212,7 +214,7 @@ export class SettingsStore {
     const key = draftKey(ref, topic);
     const { [key]: _old, ...others } = this.#content.drafts;
     this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
-    if (text === '' && key in this.#writtenDrafts) this.flush();
+    if (text === '' && key in this.#written.drafts) this.flush();
   }
 
   saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
@@ -224,12 +226,32 @@ export class SettingsStore {
     });
   }
 
-  /** Writes synchronously. */
-  saveEarlyMessages(to: string, messages: readonly EarlyMessage[]): void {
-    if (isDeepEqual(messages, this.earlyMessages(to))) return;
-    const { [to]: _old, ...others } = this.#content.early;
-    this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });
+  /** Writes synchronously, in one write with the lists in `others`. */
+  saveEarlyMessages(
+    to: string,
+    messages: readonly EarlyMessage[],
+    others: SettingsContent['early'] = {},
+  ): void {
+    const lists = Object.entries({ ...this.#content.early, ...others, [to]: messages });
+    const early = Object.fromEntries(lists.filter(([, list]) => list.length > 0));
+    if (isDeepEqual(early, this.#content.early)) return;
+    this.#change({ early });
     this.flush();
+  }
+
+  /**
+   * Changes unsent text, unless this tap has done so before. The id is in the same write as the change, and in every later one. A tap's
+   * change is written synchronously, since its answer ends its place in the renderer's journal.
+   */
+  once(tap: TapId | undefined, change: () => void): void {
+    if (tap === undefined) return change();
+    const { taps = [] } = this.#content;
+    if (taps.includes(tap)) return;
+    this.#content = { ...this.#content, taps: [...taps, tap].slice(-TAPS_REMEMBERED) };
+    change();
+    const { drafts, draftTargets } = this.#content;
+    if (!isDeepEqual([drafts, draftTargets], [this.#written.drafts, this.#written.draftTargets]))
+      this.flush();
   }
 
   /** True only for the first call ever on this data root. */
@@ -257,7 +279,7 @@ export class SettingsStore {
 
   #write(): void {
     this.#writeDue.clear();
-    this.#writtenDrafts = this.#content.drafts;
+    this.#written = this.#content;
     writeSettings(this.#root, this.#content, this.writer);
   }
 

@@ -261,6 +261,7 @@ export function fakeMessages(
       sentTexts.push(text);
       return answer();
     },
+    messageOf: () => Promise.resolve(null),
     forwardText: answer,
     sendFile: answer,
     sendList: answer,

@@ -6,6 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import * as ipc from '../../../shared/ipc/requests.ts';
 import type { Handlers, HandlersInGroup, RequestName } from '../../../shared/ipc/requests.ts';
+import type { Tapped } from '../../../shared/taps.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -18,7 +19,7 @@ import type { WindowController } from './window-controller.ts';
 
 /** The request handlers. Requests about a group are routed to that group. */
 export interface RequestHandlers {
-  readonly groups: Pick<GroupManager, 'get'>;
+  readonly groups: Pick<GroupManager, 'get' | 'isShutDown'>;
   readonly controller: WindowController;
   readonly user: UserServices;
   readonly system: Handlers<typeof ipc.SYSTEM_REQUESTS>;
@@ -81,11 +82,29 @@ export async function answerRequest(
   }
   try {
     const route = ROUTES.find(({ table }) => Object.hasOwn(table, name satisfies RoutedName));
-    return await must(route, 'every request has a route').answer(handlers, name, checked.value);
+    const answer = (): unknown =>
+      must(route, 'every request has a route').answer(handlers, name, checked.value);
+    const { group, tap } = checked.value as Tapped & { readonly group: GroupRef };
+    return await (tap === undefined ? answer() : answerTap(handlers, group, answer));
   } catch (error) {
     logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
     throw new Error(t.errors.internal, { cause: error });
   }
+}
+
+/**
+ * A tap is not refused because the app starts or ends. At the start it waits for its group. At the end it gets no answer, so it stays in
+ * the renderer's journal.
+ */
+async function answerTap(
+  { groups }: RequestHandlers,
+  ref: GroupRef,
+  answer: () => unknown,
+): Promise<unknown> {
+  const session = groups.get(ref);
+  const given = await (session === null ? answer() : session.opener.afterOpening(answer));
+  const isRefused = (given as { readonly ok: boolean } | null)?.ok === false;
+  return isRefused && groups.isShutDown ? new Promise(() => undefined) : given;
 }
 
 /** Calls the method that is named like the request. */

@@ -42,7 +42,7 @@ test.each(COMPOSING)('Enter with %o does not send, but the next one does', async
   fireEvent.keyDown(composer, { key: 'Enter', ...mark });
   expect([sent(), composer.value]).toEqual([[], '日本']);
   fireEvent.keyDown(composer, { key: 'Enter' });
-  expect([sent(), composer.value]).toMatchObject([[{ text: '日本' }], '']);
+  await expect.poll(() => [sent(), composer.value]).toMatchObject([[{ text: '日本' }], '']);
 });
 
 test('refused texts are restored in order, above the text typed since', async () => {

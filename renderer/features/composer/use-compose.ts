@@ -6,6 +6,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { type MessageId, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
+import { joinLines } from '../../../shared/util/join-lines.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
@@ -91,9 +92,8 @@ function useEdit() {
 
 /** State of a new message, which replies to `replyTo` unless that is null. It is sent with the draft's attachments. */
 function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendText } = useActions();
+  const { addLinkPreview, setDraftTarget, sendFiles, sendText } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
   const { latest, updateText, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
@@ -120,10 +120,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
 
   async function submitFiles(text: string): Promise<void> {
     const rejected = withoutSpoilerMarks(await sendFiles({ text: storedText(text), replyTo }));
-    if (rejected === '') return;
-    if (mounted.current) restore(rejected);
-    // The user has switched to another group or topic, so the text returns to the stored draft.
-    else if (group !== null) void returnToDraft({ group, text: rejected, topic });
+    if (rejected !== '' && mounted.current) restore(rejected);
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
@@ -136,7 +133,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
       void addLinkPreview({ group, message: outcome.value, preview });
     }
     setSubmitted((texts) => texts.filter((other) => other.key !== key));
-    // Another group or topic may be selected by now; the original draft still holds the text.
+    // Another group or topic may be selected by now; the text is back in its stored draft.
     if (outcome.ok || !mounted.current) return;
     setError(outcome.error.message);
     restore(sent);
@@ -149,7 +146,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     change,
     showError: setError,
     send: (preview: LinkPreview | null): void => {
-      // Submit before clearing the draft, so that the main process always holds either the message or its draft.
+      // Submit first: the journal then stores the end of the draft together with the tap.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
       if (replyTo !== null) setDraftTarget(null);
@@ -188,8 +185,4 @@ function useDraftText() {
   }, [textToAppend]);
 
   return { text, latest, updateText };
-}
-
-function joinLines(first: string, second: string): string {
-  return first === '' || second === '' ? first + second : `${first}\n${second}`;
 }

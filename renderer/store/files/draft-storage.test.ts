@@ -35,7 +35,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
   expect(chat.store.getState().warning?.message).toBe(t.files.unreadable('trip.bin'));
   expect(asked('beginFileImport')).toEqual([]);
   chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
-  expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
+  await expect.poll(() => asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 
 const captionsIn = (stored) =>
@@ -49,7 +49,7 @@ test('a caption is stored with the first file only, also after that one is sent'
 });
 
 /** Starts again with what the earlier run has stored. */
-async function restart(before, lost = '') {
+async function restart(before, lost = '', own = {}) {
   await chat.actions.untilFilesStored();
   chat.close();
   const newest = new Map(before('saveDraftFile').map((file) => [file.key, file]));
@@ -57,6 +57,7 @@ async function restart(before, lost = '') {
     getDraftFiles: async () =>
       [...newest.values()].map((file) => ({ ...file, isWhole: file.name !== lost })),
     readDraftFile: async () => new Uint8Array(4),
+    ...own,
   });
 }
 
@@ -73,8 +74,8 @@ test('the next start finishes an interrupted send, and leaves the files that wer
   const asked = await restart(before);
   await expect.poll(attached).toEqual(['later.txt']);
   expect(asked('sendFile')).toMatchObject([
-    { name: 'list.txt', text: 'For the tent', replyTo, unlessSentSince: expect.any(Number) },
-    { name: 'more.txt', text: '', replyTo: null, unlessSentSince: expect.any(Number) },
+    { name: 'list.txt', text: 'For the tent', replyTo },
+    { name: 'more.txt', text: '', replyTo: null },
   ]);
 });
 
@@ -101,6 +102,20 @@ test('a resumed batch stops at a file that is lost, so that no other goes withou
     null,
   ]);
   expect(asked('sendFile')).toEqual([]);
+  await expect.poll(() => asked('returnToDraft')).toMatchObject([{ text: 'For the tent' }]);
+});
+
+test('a resumed file that is a message already is not sent again, and its caption does not return', async () => {
+  const before = await open(HANGS);
+  chat.actions.attachFiles(twoFiles());
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  const findSentFile = async ({ tap }) =>
+    before('saveDraftFile').find(({ sending }) => sending?.tap === tap).name === 'list.txt'
+      ? 'm1'
+      : null;
+  const asked = await restart(before, 'list.txt', { findSentFile });
+  await expect.poll(() => asked('sendFile')).toMatchObject([{ name: 'more.txt', text: '' }]);
+  expect([asked('returnToDraft'), chat.store.getState().textToAppend]).toEqual([[], '']);
 });
 
 test('a send that fails because the app is closing is finished by the next start', async () => {

@@ -10,6 +10,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { IpcRequests } from '../requests.ts';
 import { canSendToGroup } from '../selectors.ts';
+import { newTapId } from '../open-journal.ts';
 import { type DraftScope, isDraftShown, topicFor } from '../topics.ts';
 import type { DraftAttachment } from './draft-attachments.ts';
 import {
@@ -76,7 +77,7 @@ export class FileSender {
     if (next) this.#deps.update(next.id, { sending: { ...next.sending, replyTo, text } });
   }
 
-  /** Returns the caption's text if it was not sent, else an empty string. */
+  /** Returns the caption's text if it was not sent, else an empty string. That text is back in the stored draft. */
   send(scope: DraftScope, files: readonly DraftAttachment[], caption: Caption): Promise<string> {
     const { group, topic } = scope;
     // Capture the topic now: another may be selected by the time the upload starts.
@@ -89,12 +90,13 @@ export class FileSender {
     const batch = files.map((file, index) => {
       const perFile = {
         ...(index === 0 ? caption : NO_CAPTION),
+        tap: newTapId(),
         wasProbed: file.fileMetadata !== null,
       };
       return { ...file, sending: { ...shared, ...perFile } };
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending });
-    return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...topicArg }, false));
+    return this.#enqueue(() => this.#sendAll({ group, topic }, batch, { ...caption, ...topicArg }));
   }
 
   /** Finishes the sends among the restored files. */
@@ -110,19 +112,24 @@ export class FileSender {
 
   /** Sends a restored batch once its group is open. If that fails, the files and the text return to the draft. */
   async #resumeBatch(first: OutgoingFile, batch: readonly OutgoingFile[]): Promise<void> {
-    const { requests, store } = this.#deps;
-    const { group, sending, topic } = first;
+    const { detach, requests, store } = this.#deps;
+    const { group } = first;
     await store.waitFor(
       ({ app, isCached }) =>
         !isCached && app.groups.some(({ ref, phase }) => ref === group && phase === 'open'),
     );
-    const unsent = await this.#enqueue(() => this.#sendAll(group, batch, sending, true));
+    const unsent = await this.#enqueue(async () => {
+      // The window may have closed after the first file became a message. Its caption must not return, even if its bytes are lost.
+      const isSent = (await requests.findSentFile({ group, tap: first.sending.tap })) !== null;
+      if (isSent) detach(first.id);
+      const rest = batch.slice(isSent ? 1 : 0);
+      return rest[0] === undefined ? '' : this.#sendAll(first, rest, rest[0].sending);
+    });
     if (unsent === '') return;
     const state = store.getState();
     const text = withoutSpoilerMarks(unsent);
     if (isDraftShown(state, first) && canSendToGroup(state.status))
       store.setFields({ textToAppend: `${state.textToAppend}\n${text}`.trim() });
-    else await requests.returnToDraft({ group, text, topic });
   }
 
   #enqueue(work: () => Promise<string>): Promise<string> {
@@ -133,16 +140,15 @@ export class FileSender {
 
   /** The text goes with the first file that the user has not removed meanwhile, or else alone. */
   async #sendAll(
-    group: GroupRef,
+    { group, topic: draftTopic }: DraftScope,
     batch: readonly OutgoingFile[],
     { replyTo, text, topic }: Caption & Pick<PendingSend, 'topic'>,
-    isResumed: boolean,
   ): Promise<string> {
     const { detach, requests, store, update } = this.#deps;
     let caption: Caption = { replyTo, text };
     for (const file of batch) {
       const sending = { ...file.sending, ...caption };
-      const sent = await this.#sendOne({ ...file, sending }, isResumed).catch(() => {
+      const sent = await this.#sendOne({ ...file, sending }).catch(() => {
         update(file.id, { isLost: true });
         return err({ message: t.files.unreadable(sanitizeLine(file.file.name)) });
       });
@@ -150,6 +156,13 @@ export class FileSender {
       if (!sent.ok) {
         if (performance.now() < this.#unloadingUntil) return '';
         store.showWarning(sent.error.message);
+        // First, so that the journal stores the caption's return together with the end of the send.
+        if (caption.text !== '')
+          void requests.returnToDraft({
+            group,
+            text: withoutSpoilerMarks(caption.text),
+            topic: draftTopic,
+          });
         for (const { id } of batch) update(id, { sending: null, uploadedBytes: 0 });
         return caption.text;
       }
@@ -163,12 +176,15 @@ export class FileSender {
   }
 
   /** Uploads and sends one file. Returns null if the user removed it meanwhile. */
-  async #sendOne(
-    { file, group, id, isUnchanged, sending }: OutgoingFile,
-    isResumed: boolean,
-  ): Promise<Result<MessageId, { readonly message: string }> | null> {
+  async #sendOne({
+    file,
+    group,
+    id,
+    isUnchanged,
+    sending,
+  }: OutgoingFile): Promise<Result<MessageId, { readonly message: string }> | null> {
     const { metadataOf, requests, update } = this.#deps;
-    const { at: pressedAt, batchSize, wasProbed, ...message } = sending;
+    const { at: _at, batchSize, wasProbed, ...message } = sending;
     const probed = await metadataOf(id);
     if (probed === undefined) return null;
     // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
@@ -196,7 +212,6 @@ export class FileSender {
       ...fileMetadata,
       ...message,
       ...(reducedPicture && { reducedPicture }),
-      ...(isResumed && { unlessSentSince: pressedAt }),
     });
   }
 }

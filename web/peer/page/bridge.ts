@@ -20,10 +20,11 @@ import type { PeerError } from '../../../shared/model.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { BackupCall, PageBackup, WantedFile } from '../messages.ts';
-import type { WorkerPort } from './deferred-requests.ts';
 import { invitationInAddress, trackJoinOutcome } from './invitation.ts';
 import type { LaunchDecision } from './launch.ts';
 import { saveFile } from './save-file.tsx';
+import { tapStorage } from './tap-storage.ts';
+import type { WorkerPort } from './worker-client.ts';
 
 /** `onJoined`: an invitation has been used. */
 export function createBridge(worker: WorkerPort, onJoined: () => void): LockstepBridge {
@@ -38,6 +39,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     ...inWorker,
     ...backupRequests(worker),
     subscribe: (listener) => worker.subscribe(listener),
+    tapStorage,
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);

@@ -22,7 +22,6 @@ import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
-import { holdUntilOpen, restoreDeferredTexts, type WorkerPort } from './deferred-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
 import {
@@ -42,7 +41,7 @@ import { PageUpdates } from './updates.ts';
 import { useAppBadge } from './use-app-badge.ts';
 import { useIncomingShare } from './use-incoming-share.ts';
 import { usePersistentStorage } from './use-persistent-storage.ts';
-import type { WorkerClient } from './worker-client.ts';
+import { holdUntilOpen, type WorkerClient, type WorkerPort } from './worker-client.ts';
 import './screens.css';
 
 type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
@@ -77,7 +76,6 @@ export function openChat(
 ): ReactElement {
   const held = lastScreen && holdUntilOpen(worker, lastScreen.app.selected);
   const port = held ?? worker;
-  if (lastScreen === null) void restoreDeferredTexts(worker);
   const link = invitationInAddress();
   const updates = new PageUpdates();
   const installUpdate = async (): Promise<void> => {

@@ -9,7 +9,6 @@ import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { buildSetting } from './document.ts';
-import { hasDeferredTexts } from './deferred-requests.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
@@ -20,6 +19,7 @@ import {
 } from './invitation.ts';
 import { CAN_NOTIFY, isSupported } from './is-supported.ts';
 import { lockTab } from './tab-lock.ts';
+import { hasTaps } from './tap-storage.ts';
 import { stunServersOfPage, WebRtcRunner } from './webrtc-runner.ts';
 import { WorkerClient } from './worker-client.ts';
 
@@ -152,7 +152,7 @@ function launchPage(): Launch {
   // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const mayUseCache = inviteLink === null && parcel === null && !hasDeferredTexts();
+  const mayUseCache = inviteLink === null && parcel === null && !hasTaps();
   const cached = mayUseCache ? readLastScreen(BUILD, tapped) : null;
   const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
     if (isHeld) startPeers(worker, arrival);

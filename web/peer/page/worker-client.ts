@@ -1,6 +1,6 @@
 /** Starts the worker, and exchanges calls and events with it. */
 import type { WebRtcCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
-import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { GroupRef, RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
@@ -98,4 +98,25 @@ export class WorkerClient {
     this.#pendingCalls.delete(id);
     return pending;
   }
+}
+
+export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
+
+/**
+ * For the cached screen (last-screen.ts): wraps the worker so that requests wait until `group` is open. Events from before that are
+ * dropped: they would blank the screen.
+ */
+export function holdUntilOpen(
+  worker: WorkerPort,
+  group: GroupRef,
+): WorkerPort & { readonly opened: Promise<unknown> } {
+  const opened = worker.ask({ kind: 'open', group });
+  return {
+    opened,
+    ask: (call) => opened.then(() => worker.ask(call)),
+    subscribe(listener) {
+      const subscribed = opened.then(() => worker.subscribe(listener));
+      return () => void subscribed.then((unsubscribe) => unsubscribe());
+    },
+  };
 }

@@ -1,0 +1,97 @@
+/** Taps that the renderer repeats after a restart, which may have come just before or just after they took effect. */
+import { expect, test, vi } from 'vitest';
+import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
+import { TestApp } from '../devices/testing/apps.ts';
+import { meet } from '../direct/testing/chats.ts';
+import { answerRequest } from './request-router.ts';
+
+const FILE = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
+
+async function choir(absent: readonly string[] = []) {
+  const [ada, ...others] = await Promise.all(['Ada', ...absent].map((name) => TestApp.open(name)));
+  await meet('Choir', ada, ...others);
+  await until(() => expect(ada.status('Choir').voters).toHaveLength(1 + others.length));
+  await Promise.all(others.map((app) => app.kill()));
+  const { ref: group } = ada.group('Choir');
+  const ask = (name, args) =>
+    answerRequest(
+      { name, args: { group, ...args } },
+      { groups: ada.manager, controller: ada.session },
+      SILENT,
+    );
+  return { ada, ask, group };
+}
+
+test.each([
+  ['final', []],
+  ['pending', ['Ben', 'Cleo']],
+])('a repeated tap writes nothing if its record is %s, even erased', async (_, absent) => {
+  const { ada, ask } = await choir(absent);
+  async function tapAll() {
+    const send = async (name, args) => valueOf(await ask(name, { tap: name, ...args }));
+    const message = await send('sendText', { text: 'Helo', replyTo: null });
+    const changes = await Promise.all([
+      send('editMessage', { message, text: 'Hello' }),
+      send('react', { message, emoji: '👍', isOn: true }),
+      send('pick', { message, option: 1, isOn: true }),
+    ]);
+    valueOf(await ask('beginFileImport', { size: 1 }));
+    valueOf(await ask('appendToFileImport', { bytes: Uint8Array.of(1) }));
+    const file = await send('sendFile', { ...FILE, text: 'The score', replyTo: null });
+    return [file, message, ...changes, await send('deleteMessage', { message })];
+  }
+  // The second run begins while the first is under way.
+  const early = ask('sendText', { text: 'Helo', replyTo: null, tap: 'sendText' });
+  const first = await tapAll();
+  expect(valueOf(await early)).toBe(first[1]);
+  await ada.kill();
+  const started = ada.start();
+  expect(ada.manager.list()[0].phase.kind).toBe('opening');
+  expect(await tapAll()).toEqual(first);
+  await started;
+  expect(await ask('findSentFile', { tap: 'sendFile' })).toBe(first[0]);
+  expect(await ask('findSentFile', { tap: 'other' })).toBeNull();
+  await until(() =>
+    expect(ada.texts('Choir').filter((text) => text === 'The score')).toHaveLength(1),
+  );
+});
+
+test('a repeated end of a draft leaves what was typed since', async () => {
+  const { ada, ask, group } = await choir();
+  await ask('saveDraft', { text: 'Hel' });
+  await ask('saveDraft', { text: '', tap: 'end' });
+  await ask('saveDraft', { text: 'And then' });
+  await ada.kill();
+  await ada.start();
+  await ask('saveDraft', { text: '', tap: 'end' });
+  expect(ada.store.draft(group)).toBe('And then');
+});
+
+test('a tap that meets the end of the app is not refused, so the next start repeats it', async () => {
+  const { ada, ask } = await choir();
+  await ada.quit();
+  const text = { text: 'Late', replyTo: null };
+  const onAnswer = vi.fn();
+  void ask('sendText', { ...text, tap: 'late' }).then(onAnswer);
+  expect(await ask('sendText', text)).toMatchObject({ ok: false });
+  await ada.start();
+  expect(onAnswer).not.toHaveBeenCalled();
+});
+
+test('an early message stays queued until it is durable, and is sent once', async () => {
+  const { ada, ask, group } = await choir();
+  const queue = () => ask('queueEarlyMessage', { text: 'Hello', tap: 'early' });
+  const queued = queue();
+  const stored = ada.store.earlyMessages(group);
+  expect(stored).toMatchObject([{ text: 'Hello' }]);
+  await queued;
+  await until(() => expect(ada.store.earlyMessages(group)).toEqual([]));
+  // As a kill before its removal leaves it.
+  ada.store.saveEarlyMessages(group, stored);
+  await ada.kill();
+  await ada.start();
+  await queue();
+  await ada.say('Choir', 'The end');
+  await until(() => expect(ada.texts('Choir')).toEqual(['Hello', 'The end']));
+  expect([ada.store.earlyMessages(group), ada.store.draft(group)]).toEqual([[], '']);
+});

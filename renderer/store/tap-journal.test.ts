@@ -1,0 +1,148 @@
+/** The journal of taps, alone and in the store. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { err, ok } from '../../shared/util/result.ts';
+import { createFakeBridge } from '../testing/fake-bridge.ts';
+import { createChatStore } from './chat-store.ts';
+import { TapJournal } from './tap-journal.ts';
+
+const REFUSAL = err({ code: 'BAD_COMMAND', message: 'That topic is closed.', fatal: false });
+const HELLO = { group: 'here', text: 'Hello', replyTo: null };
+const never = () => new Promise(() => undefined);
+
+function memory(text = '') {
+  const write = vi.fn((next) => void (text = next));
+  return { read: () => text, write, shorten: (next) => void (text = next) };
+}
+
+let ids = 0;
+
+function open(storage, answer: (name: string) => unknown = () => ok('id')) {
+  const ask = vi.fn(async (name, _args) => answer(name));
+  const journal = new TapJournal({ ask, storage, newId: () => `tap-${++ids}` });
+  journal.replay(() => undefined);
+  return { asked: ask.mock.calls, journal };
+}
+
+async function openChat(tapStorage, own = {}) {
+  const fake = createFakeBridge();
+  const chat = createChatStore({ ...fake.bridge, tapStorage, ...own });
+  onTestFinished(chat.close);
+  await expect.poll(() => chat.store.getState().phase.kind).toBe('open');
+  return { ...chat, fake };
+}
+
+const entriesIn = (storage) => JSON.parse(storage.read() || '[]');
+
+test('a tap and the end of its draft are stored in one write before they are sent, and replayed with their ids', async () => {
+  const storage = memory();
+  const storedAtSending = [];
+  const first = open(storage, () => storedAtSending.push(entriesIn(storage).length) && never());
+  void first.journal.ask('sendText', HELLO);
+  void first.journal.ask('saveDraft', { group: 'here', text: '' });
+  await Promise.resolve();
+  expect([storage.write.mock.calls.length, storedAtSending]).toEqual([1, [2, 2]]);
+
+  const second = open(storage);
+  await second.journal.whenReplayed('here');
+  expect(second.asked).toEqual(first.asked);
+  expect(second.asked.map(([, { tap }]) => tap)).toEqual([`tap-${ids - 2}`, `tap-${ids}`]);
+  expect(storage.read()).toBe('');
+});
+
+test('a draft is not journalled unless it follows a tap of its group', async () => {
+  const storage = memory();
+  const { asked, journal } = open(storage, never);
+  void journal.ask('sendText', HELLO);
+  void journal.ask('saveDraft', { group: 'other', text: 'Hm' });
+  expect(asked.map(([name]) => name)).toEqual(['sendText', 'saveDraft']);
+  expect(entriesIn(storage)).toMatchObject([{ name: 'sendText' }]);
+});
+
+test('a refused text is stored until it is back in the draft where it was typed', async () => {
+  const storage = memory();
+  const { journal } = open(storage, (name) => (name === 'sendText' ? REFUSAL : never()));
+  void journal.sendText({ ...HELLO, topic: 'b'.repeat(16) }, undefined);
+  const args = { group: 'here', text: 'Hello', tap: expect.any(String) };
+  await expect.poll(() => entriesIn(storage)).toEqual([{ name: 'returnToDraft', args }]);
+});
+
+function refuse(): never {
+  throw new Error('QuotaExceededError');
+}
+
+test.each([
+  ['missing', undefined],
+  ['blocked', { read: refuse, write: refuse, shorten: refuse }],
+  ['damaged', memory('[{"name":"leaveGroup","args":{"group":"here"}}]')],
+])('a tap is sent if the storage is %s', async (_, storage) => {
+  const { asked, journal } = open(storage);
+  expect(await journal.ask('sendText', HELLO)).toEqual(ok('id'));
+  expect(asked).toMatchObject([['sendText', HELLO]]);
+});
+
+test('the texts that an older page has held are replayed', async () => {
+  const args = { group: 'here', text: 'Hello' };
+  const { asked } = open(
+    memory(JSON.stringify([{ kind: 'request', name: 'returnToDraft', args }])),
+  );
+  expect(asked).toEqual([['returnToDraft', args]]);
+});
+
+test('the draft is shown after the replay, with the reason of a refusal', async () => {
+  const storage = memory();
+  const before = await openChat(storage, { sendText: never });
+  void before.actions.sendText({ text: 'Hello', replyTo: null });
+  await Promise.resolve();
+
+  let draft = '';
+  const { snapshot } = before.fake.answers;
+  const { store } = await openChat(storage, {
+    sendText: () => new Promise((resolve) => void setTimeout(resolve, 0, REFUSAL)),
+    returnToDraft: async ({ text }) => (draft = text) && null,
+    getSnapshot: async () => ({ ...snapshot, draft }),
+  });
+  expect(store.getState()).toMatchObject({ draft: 'Hello', warning: REFUSAL.error });
+});
+
+test('an edit consumes its stored draft, which returns if it is refused', async () => {
+  const storage = memory();
+  const { actions } = await openChat(storage, { editMessage: never, saveDraftTarget: never });
+  const draftTarget = { kind: 'edit', message: 'm1', text: 'Helo', typed: 'Hello' };
+  actions.setDraftTarget(draftTarget);
+  void actions.editMessage({ message: 'm1', text: 'Hello' });
+  await Promise.resolve();
+  expect(entriesIn(storage)).toMatchObject([
+    { name: 'editMessage', ifRefused: { args: { draftTarget } } },
+    { name: 'saveDraftTarget', args: { draftTarget: null } },
+  ]);
+});
+
+test('a caption is journalled with its file', async () => {
+  const storage = memory();
+  const { actions } = await openChat(storage, { saveDraftFile: never, beginFileImport: never });
+  actions.attachFiles([new File(['pegs'], 'list.txt')]);
+  void actions.sendFiles({ text: 'For the tent', replyTo: null });
+  await Promise.resolve();
+  const sending = { text: 'For the tent', tap: expect.any(String) };
+  expect(entriesIn(storage)).toMatchObject([{ name: 'saveDraftFile', args: { sending } }]);
+});
+
+test('a closing page journals the draft that its worker has not answered', async () => {
+  const storage = memory();
+  const saveDraft = vi.fn(never);
+  const { actions } = await openChat(storage, { saveDraft });
+  actions.scheduleDraftSave('');
+  expect([saveDraft.mock.calls.length, storage.read()]).toEqual([1, '']);
+  window.dispatchEvent(new Event('pagehide'));
+  await Promise.resolve();
+  expect(entriesIn(storage)).toMatchObject([{ name: 'saveDraft', args: { text: '' } }]);
+});
+
+test('the taps of a group end with the group', async () => {
+  const storage = memory();
+  const { actions, fake } = await openChat(storage, { sendText: never });
+  void actions.sendText({ text: 'Hello', replyTo: null });
+  await expect.poll(storage.read).toContain('Hello');
+  fake.change({ ...fake.answers.app, groups: [], selected: null });
+  await expect.poll(storage.read).toBe('');
+});

@@ -1,0 +1,182 @@
+/**
+ * The journal of taps. A request that the screen accepts before its answer is stored under a fresh id, then sent, and removed once it is
+ * answered. Each start replays what is left, in order. The handlers take an id once (shared/taps.ts), so a tap happens exactly once.
+ *
+ * It uses no DOM, so that the checker of cuts can drive it.
+ */
+import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { Args, RequestName, ResponseTo } from '../../shared/ipc/requests.ts';
+import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
+import type { PeerError } from '../../shared/model.ts';
+import type { TapId, TapStorage } from '../../shared/taps.ts';
+import type { Result } from '../../shared/util/result.ts';
+import * as v from 'valibot';
+
+/** Sends a request. A journalled one must not reject. */
+export type Ask = (name: RequestName, args: object) => Promise<unknown>;
+
+/** The requests that are always journalled. */
+const TAPS = [
+  'sendText',
+  'queueEarlyMessage',
+  'editMessage',
+  'deleteMessage',
+  'react',
+  'pick',
+  'returnToDraft',
+] as const;
+
+/**
+ * These are journalled while their group has other entries. So a tap is stored together with the end of the draft that it has consumed,
+ * and what the user types next is replayed after it.
+ */
+const DRAFT_CHANGES = ['saveDraft', 'saveDraftTarget', 'saveDraftFile', 'dropDraftFile'] as const;
+
+/** These need no id: a repetition writes the same file again. */
+const WITHOUT_ID: readonly RequestName[] = ['saveDraftFile', 'dropDraftFile'];
+
+type JournalledName = (typeof TAPS)[number] | (typeof DRAFT_CHANGES)[number];
+
+const callSchema = v.object({
+  name: v.picklist([...TAPS, ...DRAFT_CHANGES]),
+  args: v.looseObject({ group: v.string() }),
+});
+const entrySchema = v.object({ ...callSchema.entries, ifRefused: v.optional(callSchema) });
+const journalSchema = v.pipe(v.string(), v.parseJson(), v.array(entrySchema));
+
+type Entry = v.InferOutput<typeof entrySchema>;
+
+export type Call = { [Name in JournalledName]: { name: Name; args: Args<Name> } }[JournalledName];
+
+export interface TapJournalDeps {
+  readonly ask: Ask;
+  /** Without one, and while it fails, taps are only sent. */
+  readonly storage: TapStorage | undefined;
+  readonly newId: () => TapId;
+}
+
+export class TapJournal {
+  readonly #deps: TapJournalDeps;
+  #entries: readonly Entry[] = [];
+  /** Each sends an entry that is not stored yet. */
+  readonly #unsent: (() => void)[] = [];
+  readonly #replays = new Map<GroupRef, Promise<unknown>>();
+
+  constructor(deps: TapJournalDeps) {
+    this.#deps = deps;
+  }
+
+  /** Sends what the last run has left. Call it before any other request about a group. */
+  replay(onRefused: (group: GroupRef, error: PeerError) => void): void {
+    const stored = v.safeParse(
+      journalSchema,
+      this.#tryStorage((storage) => storage.read()),
+    );
+    this.#entries = stored.success ? stored.output : [];
+    if (!stored.success) this.#tryStorage((storage) => storage.shorten(''));
+    for (const entry of this.#entries) {
+      const { group } = entry.args;
+      const done = this.#send(entry).then(
+        (answer) => isRefusal(answer) && onRefused(group, answer.error),
+      );
+      this.#replays.set(group, Promise.all([this.#replays.get(group), done]));
+    }
+  }
+
+  /** Resolves once the group's drafts are as its replayed taps leave them; undefined if it has none. */
+  whenReplayed(group: GroupRef): Promise<unknown> | undefined {
+    return this.#replays.get(group);
+  }
+
+  /** Sends any request, through the journal if it belongs there. */
+  readonly ask: Ask = (name, args) => {
+    const call = { name, args } as Call;
+    if (call.name === 'sendText') return this.sendText(call.args, call.args.topic);
+    const isTap =
+      TAPS.some((tap) => tap === name) ||
+      (call.name === 'saveDraftFile' && call.args.sending !== undefined);
+    const followsTap =
+      DRAFT_CHANGES.some((change) => change === name) &&
+      this.#entries.some((entry) => entry.args.group === call.args.group);
+    if (isTap || followsTap) return this.keep(call);
+    this.#flush();
+    return this.#deps.ask(name, args);
+  };
+
+  /** If the text is refused, it returns to the draft of `draftTopic`. */
+  sendText(
+    args: Args<'sendText'>,
+    draftTopic: Args<'saveDraft'>['topic'],
+  ): Promise<ResponseTo<'sendText'>> {
+    const draft = {
+      group: args.group,
+      text: withoutSpoilerMarks(args.text),
+      ...(draftTopic && { topic: draftTopic }),
+    };
+    return this.keep({ name: 'sendText', args }, { name: 'returnToDraft', args: draft });
+  }
+
+  /**
+   * Journals a request. All that one event handler journals is stored in one write, before the next paint. If the request is refused,
+   * `ifRefused` takes its place.
+   */
+  keep<Kept extends Call>(call: Kept, ifRefused?: Call): Promise<ResponseTo<Kept['name']>> {
+    const entry = {
+      ...this.#withId(call),
+      ...(ifRefused && { ifRefused: this.#withId(ifRefused) }),
+    };
+    return this.#add(entry) as Promise<ResponseTo<Kept['name']>>;
+  }
+
+  /** Drops the entries of a group that is deleted. */
+  forget(group: GroupRef): void {
+    this.#remove((entry) => entry.args.group === group);
+  }
+
+  #withId({ args, name }: Call): Entry {
+    return { name, args: WITHOUT_ID.includes(name) ? args : { ...args, tap: this.#deps.newId() } };
+  }
+
+  #add(entry: Entry): Promise<unknown> {
+    this.#entries = [...this.#entries, entry];
+    queueMicrotask(() => this.#flush());
+    return new Promise((resolve) => void this.#unsent.push(() => resolve(this.#send(entry))));
+  }
+
+  #flush(): void {
+    if (this.#unsent.length === 0) return;
+    this.#tryStorage((storage) => storage.write(this.#text()));
+    for (const send of this.#unsent.splice(0)) send();
+  }
+
+  async #send(entry: Entry): Promise<unknown> {
+    const answer = await this.#deps.ask(entry.name, entry.args);
+    const undone = isRefusal(answer) && entry.ifRefused && this.#add(entry.ifRefused);
+    this.#remove((other) => other === entry);
+    await undone;
+    return answer;
+  }
+
+  #remove(isDone: (entry: Entry) => boolean): void {
+    const left = this.#entries.filter((entry) => !isDone(entry));
+    if (left.length === this.#entries.length) return;
+    this.#entries = left;
+    if (this.#unsent.length === 0) this.#tryStorage((storage) => storage.shorten(this.#text()));
+  }
+
+  #text(): string {
+    return this.#entries.length === 0 ? '' : JSON.stringify(this.#entries);
+  }
+
+  #tryStorage<Value>(use: (storage: TapStorage) => Value): Value | undefined {
+    try {
+      return this.#deps.storage && use(this.#deps.storage);
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+function isRefusal(answer: unknown): answer is Extract<Result<never, PeerError>, { ok: false }> {
+  return (answer as { readonly ok?: boolean } | null)?.ok === false;
+}
