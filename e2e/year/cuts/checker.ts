@@ -146,7 +146,10 @@ async function judge(
   end: End,
   { back, last, never, untapped }: Yardsticks,
 ): Promise<{ readonly state: string; readonly faults: string }> {
-  const isAccepted = cut.looksDone || (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
+  const isAccepted =
+    cut.looksDone ||
+    cut.isOnScreen ||
+    (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
   const isVoid = !isAccepted && ['', `but: ${tap.mayLeave}`].includes(differenceOf(untapped, end));
   const lost = isVoid ? '' : (tap.isRungFor ? brokenPromises : differenceOf)(back, end);
   const untrue = cut.looksDone ? brokenPromises(await never(last), await never(cut)) : '';

@@ -107,6 +107,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   getSeqGap: READS,
   search: READS,
   findRowIndex: READS,
+  findSentFile: READS,
   getFile: READS,
   readFilePart: READS,
   readInvite: READS,

@@ -45,11 +45,13 @@ function factsOfUser({ devices, direct, people, recovery }: AppView): Facts {
 function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
   const { phase, status } = screen;
   const early = (card.earlyMessages ?? []).map(({ text }) => `queues "${text}"`);
-  if (status === null || phase.kind !== 'open') return [phase.kind, ...early];
+  const draft = screen.draft !== '' && `drafts "${screen.draft}"`;
+  if (status === null || phase.kind !== 'open') return [phase.kind, ...early, draft];
   const devices = status.members.filter((member) => !isFormerMember(member));
   return [
     showsRemoval(screen) ? 'removed' : 'open',
     ...early,
+    draft,
     ...devices.map(({ key }) => `a device of ${authorName(status, key)}`),
     ...devices.map(({ key, picture }) => picture && `a picture of ${authorName(status, key)}`),
     ...namesOf(screen, 'admins').map((name) => `${name} is an admin`),

@@ -1,6 +1,7 @@
 /** Lets a cut live on, and collects what everybody sees in the end. */
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { Device } from '../club.ts';
+import { openJournal } from './page.ts';
 import type { Cut, Setting } from './recording.ts';
 import { restoreSnapshot, takePushes } from './snapshot.ts';
 
@@ -62,11 +63,11 @@ export async function liveOn(
   await restoreSnapshot(club, snapshot, SEED);
   club.log(`the future "${future}"`);
   const actor = scene.device(tap.by);
-  /** The actor taps nothing more, or she would make up for a lost tap. */
+  /** The actor taps nothing more, or she would make up for a lost tap. Her window replays its journal. */
   const look = (device: Device): Promise<readonly string[]> =>
     scene.visit(
       device.name,
-      device === actor ? () => Promise.resolve() : undefined,
+      device === actor ? ({ app }) => Promise.resolve(openJournal(actor, app)) : undefined,
       scene.laptopsBeside(device).filter((other) => future === 'back' || other !== actor),
     );
   await club.pass(future === 'back' ? DAY_MS : 60_000);

@@ -9,6 +9,8 @@ const PROGRAM = fileURLToPath(new URL('../run.ts', import.meta.url));
 test.for(
   sampleOf(
     [
+      ['no-journal', 'LOST'],
+      ['taken-twice', 'LOST'],
       ['unstored-intent', 'LOST'],
       ['marked-first', 'LOST'],
       ['late-push', 'UNTRUE'],

@@ -1,7 +1,9 @@
 /** For each rule of main/user/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
 import { JsonDocument } from '../../../main/util/json-document.ts';
 import { Announcements } from '../../../main/peer/push/announcements.ts';
+import { Outbox } from '../../../main/peer/runtime/outbox.ts';
 import { Debts } from '../../../main/peer/services/debts.ts';
+import { TapJournal } from '../../../renderer/store/tap-journal.ts';
 import { PushScheduler } from '../../../shared/push/push-scheduler.ts';
 
 interface CutMutant {
@@ -20,6 +22,20 @@ function holdPushes(ms: number): void {
 }
 
 export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
+  /** A tap is only posted to the worker. */
+  'no-journal': {
+    tap: 'text@browser',
+    apply() {
+      TapJournal.prototype.replay = () => undefined;
+    },
+  },
+  /** The peer takes a replayed tap again. */
+  'taken-twice': {
+    tap: 'text@browser',
+    apply() {
+      Outbox.prototype.once = (_tap, command) => command();
+    },
+  },
   /** A lock-out is begun before its intent is stored. */
   'unstored-intent': {
     tap: 'lock-out@phones',

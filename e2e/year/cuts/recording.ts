@@ -2,12 +2,15 @@
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { INITIAL_STATE } from '../../../renderer/store/reducer.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { RequestName } from '../../../shared/ipc/requests.ts';
 import { advance, drive, elapsedMs } from '../../host/clock.ts';
 import { App } from '../app.ts';
 import { openWindow } from '../claims/open-window.ts';
 import type { Device } from '../club.ts';
 import { watchEffects } from './effects.ts';
 import { LateWrites } from './late-writes.ts';
+import { openJournal } from './page.ts';
 import {
   copyFolder,
   restoreSnapshot,
@@ -46,6 +49,8 @@ export interface Cut {
   /** Undefined until the window has it. */
   answer: unknown;
   looksDone: boolean;
+  /** The screen has accepted a journalled tap. */
+  readonly isOnScreen: boolean;
 }
 
 /** A kill after the effect of this cut. It waits until this time, if that is later. */
@@ -116,6 +121,22 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   const ending = { resolve: nothing, reject: nothing };
   const ended = new Promise((resolve, reject) => void Object.assign(ending, { resolve, reject }));
   let [screen, answer, tappedAt, isOver] = [INITIAL_STATE, undefined as unknown, 0, false];
+  let isOnScreen = false;
+
+  /** As the composer does it. The first cut after it comes before the delivery. */
+  async function tapOnScreen(request: RequestName, args: { group: GroupRef }): Promise<unknown> {
+    const worker: Page['request'] = (...call) =>
+      isOver ? new Promise(nothing) : page.request(...call);
+    const journal = openJournal(actor, { request: worker }, () => cut('journal emptied'));
+    const answered = journal.ask(request, args);
+    if (tap.journalled === 'typed')
+      for (const text of ['', 'And then'])
+        void journal.ask('saveDraft', { group: args.group, text });
+    await Promise.resolve();
+    isOnScreen = true;
+    cut('screen');
+    return answered;
+  }
 
   function trackScreen(): void {
     const last = cuts.at(-1);
@@ -135,7 +156,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     const ms = elapsedMs() - tappedAt;
     const folder = writes?.copy() ?? copyFolder(actor.folder);
     const snapshot = takeSnapshot(club, new Map(start.devices).set(actor, folder));
-    cuts.push({ effect, ms, snapshot, answer, looksDone: false });
+    cuts.push({ effect, ms, snapshot, answer, looksDone: false, isOnScreen });
     trackScreen();
     if (kill?.cut !== cuts.length - 1) return;
     if (kill.ms > ms) setTimeout(stop, kill.ms - ms);
@@ -152,6 +173,8 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     if (tap.request !== null) {
       await advance(LOOK_MS);
       args = await Promise.resolve<unknown>(tap.args(new Visit(club, app, others)));
+      if (tap.journalled === 'typed')
+        await app.ask('saveDraft', { group: (args as { group: GroupRef }).group, text: 'Train' });
       await advance(LOOK_MS);
     } else answer = null;
     takePushes(club);
@@ -161,14 +184,17 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     cut('tap');
     const { request } = tap;
     if (request !== null && !isOver)
-      page.request(request, args as never).then((given) => {
-        try {
-          answer = isOver ? undefined : valueOf(request, given);
-          trackScreen();
-        } catch (error) {
-          ending.reject(error);
-        }
-      }, ending.reject);
+      (tap.journalled ? tapOnScreen : page.request.bind(page))(request, args as never).then(
+        (given) => {
+          try {
+            answer = isOver ? undefined : valueOf(request, given);
+            trackScreen();
+          } catch (error) {
+            ending.reject(error);
+          }
+        },
+        ending.reject,
+      );
     await drive(Promise.race([ended, sleep(UNDISTURBED_MS)]));
     if (kill === undefined && answer === undefined) throw new Error('the tap gets no answer');
   } finally {

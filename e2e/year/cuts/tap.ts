@@ -24,6 +24,8 @@ type Request = {
 
 /** With a null `request`, the tap is the app's start. */
 export type Tap = (Request | { readonly request: null }) & {
+  /** The screen accepts it at once, and the renderer's journal carries it. With `typed` it consumes a draft, and the user types on. */
+  readonly journalled?: 'tapped' | 'typed';
   /** A person, or a device such as `Ben.phone2`. */
   readonly by: string;
   /** By default `phones`. */

@@ -44,10 +44,12 @@ const byBen = { by: 'Ben', prepare: withHistory };
 const byCleo = { by: 'Cleo', prepare: withHistory };
 /** The screen says nothing of a read receipt, so it may be lost with its read mark. */
 const reading = { ...byCleo, looksDone: () => false, isAcceptedWhenDone: true } as const;
+const tapped = { journalled: 'tapped' } as const;
 const text = {
   by: 'Ben',
   worlds: WORLDS,
   request: 'sendText',
+  journalled: 'typed',
   args: inClub({ text: TEXT, replyTo: null }),
   looksDone: hasTick,
 } satisfies Tap;
@@ -83,7 +85,7 @@ export const MESSAGE_TAPS = {
     args: inClub({ ...LIST, text: TEXT }),
     looksDone: hasTick,
   },
-  edit: { ...byBen, request: 'editMessage', args: about(LINK, { text: TEXT }) },
+  edit: { ...byBen, ...tapped, request: 'editMessage', args: about(LINK, { text: TEXT }) },
   preview: {
     ...byBen,
     request: 'addLinkPreview',
@@ -91,10 +93,10 @@ export const MESSAGE_TAPS = {
       preview: { address: LINK, title: 'Plan', site: '', picture: new Uint8Array() },
     }),
   },
-  react: { ...byCleo, request: 'react', args: about(LINK, { emoji: '👍', isOn: true }) },
-  delete: { ...byBen, request: 'deleteMessage', args: about(LINK, {}) },
+  react: { ...byCleo, ...tapped, request: 'react', args: about(LINK, { emoji: '👍', isOn: true }) },
+  delete: { ...byBen, ...tapped, request: 'deleteMessage', args: about(LINK, {}) },
   hide: { ...byAda, request: 'hideMessage', args: about(LINK, { isHidden: true }) },
-  pick: { ...byCleo, request: 'pick', args: about(EVENT, { option: 1, isOn: true }) },
+  pick: { ...byCleo, ...tapped, request: 'pick', args: about(EVENT, { option: 1, isOn: true }) },
   'add-option': { ...byBen, request: 'addOption', args: about(EVENT, { label: 'Bus', seats: 8 }) },
   'close-list': { ...byBen, request: 'closeList', args: about(EVENT, {}) },
   'move-event': {

@@ -81,6 +81,7 @@ export const PEOPLE_TAPS = {
   greet: {
     ...waiting,
     request: 'queueEarlyMessage',
+    journalled: 'typed',
     args: async (visit) => ({ group: await visit.selected(), text: TEXT }),
   },
   'delete-greeting': {
