@@ -9,6 +9,7 @@ import { groupAtPageServer } from './browser-peer.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
 import { lasting, openPhone, openTab } from './phones-per-file.ts';
+import { chromiumTab, sendAndClose } from './send-and-close.ts';
 
 declare const lockstep: LockstepBridge;
 
@@ -107,4 +108,10 @@ test('files that another tab holds are not taken for a full device', async () =>
   await tab.close();
   await tap(obstacles['storage-held'].action);
   await phone.app.untilOpen();
+});
+
+test('a text is sent once, however soon its page is closed', async () => {
+  await page.goto('about:blank');
+  const tab = chromiumTab((url) => openTab(phone, url));
+  await sendAndClose(launcher, tab, { ...group, ada: await group.restart() }, 3);
 });

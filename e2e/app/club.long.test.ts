@@ -20,6 +20,7 @@ import { finalTexts, groupAtPageServer } from './browser-peer.ts';
 import { attachFile, drawPhoto, openClub, savedHashes } from './club-members.ts';
 import { launcher } from './launcher-per-test.ts';
 import { workFromAnywhere } from './mailbox-steps.ts';
+import { sendAndClose, webKitTab } from './send-and-close.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 declare const lockstep: LockstepBridge;
@@ -122,6 +123,8 @@ withWebKit(
     expect(sizeOfWebp((await files())[0].thumbnail)).toEqual({ width: 256, height: 192 });
     await expect.poll(() => widthsAt(phone, '[role=log]')).toContain(SNAPSHOT.width);
     expect(ada.status().members).toHaveLength(2);
+
+    await sendAndClose(launcher, webKitTab(phone), { ada, origin }, 2);
 
     // The page goes into the back-forward cache in the middle of its writes.
     await phone.evaluate(async () => {
