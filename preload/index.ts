@@ -28,8 +28,8 @@ const bridge = {
   },
   tapStorage: {
     read: () => ipcRenderer.sendSync(TAP_CHANNELS.read) as string,
-    write: (text) => void ipcRenderer.sendSync(TAP_CHANNELS.write, text),
-    shorten: (text) => ipcRenderer.send(TAP_CHANNELS.write, text),
+    write: (text) => ipcRenderer.send(TAP_CHANNELS.write, text),
+    flush: () => void ipcRenderer.sendSync(TAP_CHANNELS.flush),
   } satisfies TapStorage,
 };
 

@@ -15,11 +15,15 @@ export interface Tapped {
 /** Where the host keeps the renderer's journal of taps, as one text. It is empty while there are none. Each function may throw. */
 export interface TapStorage {
   readonly read: () => string;
-  /** Returns once the text would outlive the window. */
+  /** It may return early, but the text is stored before the host handles any later request. */
   readonly write: (text: string) => void;
-  /** Like `write`, for a text that only lacks answered taps, so it may return sooner. */
-  readonly shorten: (text: string) => void;
+  /** Blocks until what was written would outlive the window. Absent if `write` does. */
+  readonly flush?: () => void;
 }
 
 /** The IPC channels of the app's {@link TapStorage}. */
-export const TAP_CHANNELS = { read: 'taps-read', write: 'taps-write' } as const;
+export const TAP_CHANNELS = {
+  read: 'taps-read',
+  write: 'taps-write',
+  flush: 'taps-flush',
+} as const;

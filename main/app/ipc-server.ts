@@ -36,6 +36,8 @@ export function serveTapStorage(root: string, logger: Logger): void {
       event.returnValue = answer;
     });
   serve(TAP_CHANNELS.read, () => readTaps(root));
+  // Messages are handled in order, so the writes before it are done.
+  serve(TAP_CHANNELS.flush, () => undefined);
   serve(TAP_CHANNELS.write, (text) => writeTaps(root, typeof text === 'string' ? text : ''));
 }
 

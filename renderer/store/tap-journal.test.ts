@@ -11,7 +11,7 @@ const never = () => new Promise(() => undefined);
 
 function memory(text = '') {
   const write = vi.fn((next) => void (text = next));
-  return { read: () => text, write, shorten: (next) => void (text = next) };
+  return { read: () => text, write, flush: vi.fn() };
 }
 
 let ids = 0;
@@ -37,10 +37,12 @@ test('a tap and the end of its draft are stored in one write before they are sen
   const storage = memory();
   const storedAtSending = [];
   const first = open(storage, () => storedAtSending.push(entriesIn(storage).length) && never());
+  storage.write.mockClear();
   void first.journal.ask('sendText', HELLO);
   void first.journal.ask('saveDraft', { group: 'here', text: '' });
   await Promise.resolve();
   expect([storage.write.mock.calls.length, storedAtSending]).toEqual([1, [2, 2]]);
+  expect(storage.flush).toHaveBeenCalledOnce();
 
   const second = open(storage);
   await second.journal.whenReplayed('here');
@@ -72,7 +74,7 @@ function refuse(): never {
 
 test.each([
   ['missing', undefined],
-  ['blocked', { read: refuse, write: refuse, shorten: refuse }],
+  ['blocked', { read: refuse, write: refuse, flush: refuse }],
   ['damaged', memory('[{"name":"leaveGroup","args":{"group":"here"}}]')],
 ])('a tap is sent if the storage is %s', async (_, storage) => {
   const { asked, journal } = open(storage);

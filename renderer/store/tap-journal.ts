@@ -70,10 +70,10 @@ export class TapJournal {
   replay(onRefused: (group: GroupRef, error: PeerError) => void): void {
     const stored = v.safeParse(
       journalSchema,
-      this.#tryStorage((storage) => storage.read()),
+      this.#tryStorage((storage) => storage.read()) || '[]',
     );
     this.#entries = stored.success ? stored.output : [];
-    if (!stored.success) this.#tryStorage((storage) => storage.shorten(''));
+    if (!stored.success) this.#tryStorage((storage) => storage.write(''));
     for (const entry of this.#entries) {
       const { group } = entry.args;
       const done = this.#send(entry).then(
@@ -147,6 +147,8 @@ export class TapJournal {
     if (this.#unsent.length === 0) return;
     this.#tryStorage((storage) => storage.write(this.#text()));
     for (const send of this.#unsent.splice(0)) send();
+    // Last, so that the host works on the requests meanwhile.
+    this.#tryStorage((storage) => storage.flush?.());
   }
 
   async #send(entry: Entry): Promise<unknown> {
@@ -161,7 +163,7 @@ export class TapJournal {
     const left = this.#entries.filter((entry) => !isDone(entry));
     if (left.length === this.#entries.length) return;
     this.#entries = left;
-    if (this.#unsent.length === 0) this.#tryStorage((storage) => storage.shorten(this.#text()));
+    if (this.#unsent.length === 0) this.#tryStorage((storage) => storage.write(this.#text()));
   }
 
   #text(): string {

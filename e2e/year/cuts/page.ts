@@ -24,9 +24,8 @@ export function openJournal(
     },
     storage: {
       read: () => readTaps(folder),
-      write: (text) => writeTaps(folder, text),
-      shorten(text) {
-        if (readTaps(folder) === '') return;
+      write(text) {
+        if (text === readTaps(folder)) return;
         writeTaps(folder, text);
         if (text === '') onEmptied();
       },

@@ -19,7 +19,6 @@ function write(text: string): void {
 export const tapStorage: TapStorage = {
   read: () => localStorage.getItem(KEY) ?? localStorage.getItem(LEGACY_KEY) ?? '',
   write,
-  shorten: write,
 };
 
 /** Whether taps await their replay. The cached screen must not be shown then, since it lacks them. */
