@@ -7,7 +7,15 @@ import type { OxlintConfig, OxlintOverride } from 'oxlint';
 /** For each folder, its entries from the bottom up. An entry may import only from earlier lines, types included. */
 export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'shared/': [
-    ['util/', 'browsers.ts', 'page-settings.ts', 'taps.ts', 'ui-commands.ts', 'webrtc/'],
+    [
+      'util/',
+      'browsers.ts',
+      'page-settings.ts',
+      'taps.ts',
+      'ui-commands.ts',
+      'unsaved.ts',
+      'webrtc/',
+    ],
     ['model.ts'],
     ['protocol-number.ts'],
     ['features.ts'],

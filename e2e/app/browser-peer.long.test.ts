@@ -185,7 +185,7 @@ describe('with OPFS', () => {
     said.push('Mind the gap');
     await expect.poll(() => phone.app.messages('final')).toContain('Mind the gap');
     await ada.close();
-    await sayAndSee('not sent yet');
+    await sayAndSee('written on the train');
     await expect.poll(hasDraft).toBe(false);
     await composer.fill('a draft');
     await expect.poll(hasDraft).toBe(true);
@@ -195,7 +195,7 @@ describe('with OPFS', () => {
 
     await page.goto(group.origin);
     await page.getByText(t.fork.healing.fetching).waitFor();
-    await expect.poll(() => shownTexts(phone)).toContain('not sent yet');
+    await expect.poll(() => shownTexts(phone)).toContain('written on the train');
     await phone.app.saveScreenshots('browser-healing');
     ada = await group.restart();
     await page.getByText(t.fork.healing.done).waitFor();
@@ -207,7 +207,7 @@ describe('with OPFS', () => {
     await expect.poll(() => finalTexts(ada)).toEqual(said);
     await expect
       .poll(() => phone.app.messages('final'))
-      .toEqual(expect.arrayContaining(['Mind the gap', 'not sent yet', 'healed']));
+      .toEqual(expect.arrayContaining(['Mind the gap', 'written on the train', 'healed']));
   });
 
   losesNothing('opfs');

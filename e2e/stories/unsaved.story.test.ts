@@ -2,9 +2,10 @@
 import { files } from '#platform/files';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { personKeyOf } from '../../shared/persons.ts';
+import { err } from '../../shared/util/result.ts';
+import { CLOSED_BEFORE_STORED } from '../../main/peer/command-errors.ts';
 import { peekSettings } from '../../main/groups/settings/settings-file.ts';
 import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
@@ -18,7 +19,13 @@ import {
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
-import { addable, open, peopleViewOf, requestsOf } from '../../main/user/people/testing/people.ts';
+import {
+  addable,
+  open,
+  peopleViewOf,
+  placeOf,
+  requestsOf,
+} from '../../main/user/people/testing/people.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { wrapMethod } from '../year/cuts/effects.ts';
 import { HeadlessGroup } from './headless-group.ts';
@@ -110,26 +117,57 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
   expect([peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toMatchObject([[{ id }], [{}]]);
 });
 
-test.each(['jobs', 'people'])(
-  'a lock-out that %s.json refuses does not happen later',
-  async (file) => {
+test('a lock-out that can’t be stored is refused, and does not happen later', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const heal = refuse(ada.root, /^jobs\.json/);
+  const lockOut = { people: [placeOf(ben, 'Club', ada)], heir: null, passesRights: false };
+  expect(await requestsOf(ada).lockOut(lockOut)).toMatchObject({
+    error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` },
+  });
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  await ada.quit();
+  await ada.start();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  const retired = peerIn(ada, 'Club')
+    .status()
+    .members.filter(({ excluded }) => excluded);
+  expect([shown(ada), retired]).toEqual([undefined, []]);
+});
+
+test.each(['people', 'jobs'])(
+  'a founding invites once, although %s.json fails until a kill',
+  async (name) => {
     const [ada, ben] = await open('Ada', 'Ben');
     await meet('Club', ada, ben);
-    const people = [
-      { group: ada.group('Club').ref, who: personKeyOf(peerIn(ben, 'Club').status()) },
-    ];
-    const heal = refuse(ada.root, new RegExp(`^${file}\\.json`));
-    expect(
-      await requestsOf(ada).lockOut({ people, heir: null, passesRights: false }),
-    ).toMatchObject({
-      error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` },
+    const people = await addable(ada, ['Ben']);
+    await ben.quit();
+    let heal = (): void => undefined;
+    const { addAndOpen } = ada.manager;
+    vi.spyOn(ada.manager, 'addAndOpen').mockImplementationOnce((...args) => {
+      heal = refuse(ada.root, new RegExp(`^${name}\\.json`), 'EBUSY');
+      return addAndOpen.apply(ada.manager, args);
     });
-    heal();
+    valueOf(await requestsOf(ada).startGroupWith({ groupName: 'New', people }));
+    const again = await afterKill(ada, heal);
     await sleep(LONGER_THAN_ANY_PAUSE_MS);
-    const { lockOuts } = JSON.parse(readFileSync(join(ada.store.folder, 'people.json'), 'utf8'));
-    expect([shown(ada), lockOuts, ada.people('Club')]).toEqual([undefined, [], ['Ada', 'Ben']]);
+    expect([again.groupNames, peopleViewOf(again).sent.length]).toEqual([['Club', 'New'], 1]);
   },
 );
+
+test('a removal that waits for its group says so, and happens', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const { membership } = peerIn(ada, 'Club');
+  vi.spyOn(membership, 'removeMember').mockResolvedValueOnce(err(CLOSED_BEFORE_STORED));
+  expect(await requestsOf(ada).removePeople({ people: [placeOf(ben, 'Club', ada)] })).toMatchObject(
+    {
+      error: { message: t.errors.doneLater },
+    },
+  );
+  await until(() => expect(ada.people('Club')).toEqual(['Ada']));
+});
 
 test('a group can be left although its job can’t be stored, which makes room', async () => {
   const ada = await TestApp.open('Ada');

@@ -4,12 +4,13 @@ import type { Debt } from '../../shared/status/debt.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { LeavingTerms } from './common/lazy-service.ts';
 import { type Attempt, DONE, type JobList, LATER } from './jobs/job-list.ts';
 import type { JobOf } from './jobs/job.ts';
 
-/** A tap waits this long for the notes, and again for the departure to reach a relay or a member. The rest happens unseen. */
+/** A tap waits this long for the other groups to start, for the notes, and for the departure to reach a relay or a member. */
 const ANSWER_MS = 5_000;
 
 type LeavingJob = JobOf<'leaving'>;
@@ -18,7 +19,7 @@ export interface LeavingDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
   readonly jobs: JobList;
-  /** Writes the notes that tell the user's other devices, and a chat's partner. */
+  /** Writes the notes that tell the user's other devices, and a chat's partner. Rejects if a page can't fetch the code. */
   readonly announce: (session: GroupSession) => Promise<unknown>;
 }
 
@@ -45,15 +46,19 @@ export class Leaving {
 
   /** Present while a departure is on its way. */
   get debt(): Debt | null {
-    return this.#deps.jobs.of('leaving').length > this.waiting.length ? 'actions' : null;
+    const isOnItsWay = ({ ref, stage }: LeavingJob): boolean => {
+      const session = this.#deps.manager.sessionOf(ref);
+      return stage !== 'departing' || session?.phase.kind === 'opening' || session?.debt !== null;
+    };
+    return this.#deps.jobs.of('leaving').some(isOnItsWay) ? 'actions' : null;
   }
 
   /** See `AppView.leaving`. */
   get waiting(): NonNullable<AppView['leaving']> {
     return this.#deps.jobs.of('leaving').flatMap(({ ref, stage }) => {
       const session = this.#deps.manager.sessionOf(ref);
-      const isIdle = session?.phase.kind !== 'opening' && session?.debt === null;
-      return stage === 'departing' && isIdle ? { ref, name: session.card().name } : [];
+      if (session === null || stage === 'deleting' || this.#onGone.has(ref)) return [];
+      return { ref, name: session.card().name };
     });
   }
 
@@ -74,12 +79,13 @@ export class Leaving {
     await waitAtMost(begun, 2 * ANSWER_MS);
     if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
     this.#onGone.delete(ref);
+    this.#deps.manager.notifyChanged();
   }
 
   /** The user gives up what nobody has yet. */
   async giveUp(ref: GroupRef): Promise<void> {
     const job = this.#jobFor(ref);
-    if (job?.stage !== 'departing') return;
+    if (job === undefined) return;
     await this.#deps.jobs.update(job, { stage: 'deleting' });
     await this.resume();
   }
@@ -98,15 +104,13 @@ export class Leaving {
   }
 
   async #advance(job: LeavingJob): Promise<Attempt> {
-    const { announce, jobs, manager } = this.#deps;
+    const { jobs, manager } = this.#deps;
     const session = manager.sessionOf(job.ref);
     if (session !== null && job.stage !== 'deleting') {
       session.markLeaving();
       if (job.stage === 'announcing') {
-        if (session.phase.kind === 'opening') return LATER;
-        await waitAtMost(announce(session), ANSWER_MS);
-        if (manager.isShutDown) return LATER;
-        await jobs.update(job, { stage: 'departing' });
+        if (!(await this.#announce(session))) return LATER;
+        if (job.stage === 'announcing') await jobs.update(job, { stage: 'departing' });
       }
       manager.unlist(session);
       if (!(await this.#depart(session, job)) || manager.isShutDown) return LATER;
@@ -117,15 +121,31 @@ export class Leaving {
     return DONE;
   }
 
+  /** Resolves with false if the notes may be missing. */
+  async #announce(session: GroupSession): Promise<boolean> {
+    const { announce, manager } = this.#deps;
+    if (session.phase.kind === 'opening') return false;
+    // The notes go through the other groups too.
+    await waitAtMost(
+      Promise.all(manager.list().map(({ opener }) => opener.whenStarted())),
+      ANSWER_MS,
+    );
+    const peer = await runningPeerOf(session);
+    await announce(session);
+    return !manager.isShutDown && peer?.notes.isClosed !== true;
+  }
+
   /** Writes the departure, unless the log has it. Resolves with whether nothing is owed any more. */
   async #depart(session: GroupSession, { isProofWaived, mode }: LeavingJob): Promise<boolean> {
-    const peer = await session.opener.betweenRestarts(() =>
-      session.openGroup?.peerHandle.whenRunning(),
-    );
+    const peer = await runningPeerOf(session);
     await peer?.depart(mode);
     if (session.debt !== null || session.phase.kind === 'opening') return false;
     if (isProofWaived === true || session.hasMembershipEnded || session.settings === null)
       return true;
-    return peer?.hasHandedOver(mode) === true && session.undeliveredFiles === 0;
+    return peer?.isAllDelivered(mode) === true;
   }
+}
+
+async function runningPeerOf(session: GroupSession): Promise<Peer | undefined> {
+  return session.opener.betweenRestarts(() => session.openGroup?.peerHandle.whenRunning());
 }

@@ -139,9 +139,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   /** A departure reaches only the members that read the group's log, so notes inform the user's other devices and a chat's partner. */
   async #announceLeaving(session: GroupSession): Promise<unknown> {
-    // The notes go through the other groups too.
-    await Promise.all(this.#deps.manager.list().map(({ opener }) => opener.whenStarted()));
-    const services = session.directChat.isDirect ? await this.#services.tryLoad() : null;
+    const services = session.directChat.isDirect ? await this.#services.load() : null;
     return Promise.all([
       this.devices.announceLeaving(session.ref),
       services?.direct.announceLeaving(session),

@@ -121,7 +121,7 @@ export class FakePeer {
       setTraceListener: () => {},
       debt: null,
       depart: async () => {},
-      hasHandedOver: () => true,
+      isAllDelivered: () => true,
       stop: end,
       close: end,
     });

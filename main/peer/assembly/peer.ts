@@ -245,14 +245,19 @@ function publicApiOf(parts: AssembledPeer) {
       return parts.debts.current;
     },
 
-    /** Writes the departure that {@link stop} would, so that the host can wait until it {@link hasHandedOver}. Idempotent. */
+    /** Writes the departure that {@link stop} would, so that the host can wait until {@link isAllDelivered}. Idempotent. */
     depart(mode: Exclude<StopMode, 'graceful'>): Promise<void> {
       return parts.shutdown.depart(mode);
     },
 
-    /** After {@link depart}: whether a relay or a member that stays has all records of this device. */
-    hasHandedOver(mode: Exclude<StopMode, 'graceful'>): boolean {
-      return parts.departureProof.holds(mode === 'depart-as-person', parts.mailbox.hasLeft);
+    /** After {@link depart}: whether a relay or a member that stays has all records and files of this device. */
+    isAllDelivered(mode: Exclude<StopMode, 'graceful'>): boolean {
+      const { departureProof, files, mailbox } = parts;
+      return departureProof.holds(
+        mode === 'depart-as-person',
+        files.mayHaveOnlyCopy,
+        mailbox.hasLeft,
+      );
     },
 
     /** The roster's rulings on the committed records from `seq` on. */

@@ -446,7 +446,15 @@ export class FileSharing implements QuotaTenant {
 
   /** How many of the files that this user sent within the last week no other member has received yet. */
   get undelivered(): number {
-    const since = wallNow() - RECENT_FILE_MS;
+    return this.#undeliveredSince(wallNow() - RECENT_FILE_MS);
+  }
+
+  /** Whether this device may have the only copy of a file that its user has sent, however old. */
+  get mayHaveOnlyCopy(): boolean {
+    return this.#components === null || this.#undeliveredSince(-Infinity) > 0;
+  }
+
+  #undeliveredSince(since: number): number {
     return [...(this.#components?.holders.undelivered ?? [])].filter(
       (digest) =>
         this.#isDownloaded(digest) &&

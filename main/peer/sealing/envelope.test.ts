@@ -1,4 +1,5 @@
 import { DEVICES_MAX } from '../../../shared/mailbox/directory.ts';
+import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import { memberOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok } from '../../../shared/util/result.ts';
@@ -89,6 +90,7 @@ describe('fragments', () => {
     readTo: 0,
   };
   const letter = {
+    protocol: PROTOCOL,
     groupId: new Uint8Array(16),
     sender: { ...memberOf(1), key: ada.identity.publicKey },
     sentAt: 5,
@@ -110,7 +112,7 @@ describe('fragments', () => {
 
   test('make up the letter in any order, also with duplicates', () => {
     const [a, b, c] = fragmentsOf(letter, ada.identity, 1_000) as Uint8Array[];
-    expect(assemble([c, a, a, b] as Uint8Array[])).toEqual([null, null, null, letter]);
+    expect(assemble([c, a, a, b] as Uint8Array[])).toMatchObject([null, null, null, letter]);
   });
 
   test('of a backlog make up every letter, although each relay has only some of them', () => {

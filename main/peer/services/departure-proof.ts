@@ -46,6 +46,7 @@ export class DepartureProof {
   /** True also if nobody stays. `withPerson`: the user's other devices leave too. `isMailed` says what the mailbox knows. */
   holds(
     withPerson: boolean,
+    owesFile: boolean,
     isMailed: (departure: OwnDeparture, staying: readonly PeerKey[]) => boolean,
   ): boolean {
     const { group, status } = this.#deps;
@@ -55,7 +56,7 @@ export class DepartureProof {
     const staying = members.map(({ key }) => key).filter((key) => !isLeaving(key));
     const departure = this.#departure;
     if (staying.length === 0) return true;
-    if (departure === null) return false;
+    if (departure === null || owesFile) return false;
     const hasIt = (key: PeerKey): boolean => {
       const receipt = this.#receipts.get(key);
       return receipt?.id === departure.id || (receipt?.seq ?? 0) >= (departure.seq ?? Infinity);

@@ -67,7 +67,7 @@ export class Healing implements StatusExtension {
    * The host then reopens the peer, which takes the old ones off the screen.
    */
   async #sendAgain(): Promise<void> {
-    const { detachedMessages, group, lifecycle, outbox, store } = this.#deps;
+    const { detachedMessages, group, lifecycle, logger, outbox, store } = this.#deps;
     const stranded = this.#stranded();
     if (stranded.length === 0 || !this.#hasCaughtUp() || !this.#haveMembersAnswered()) {
       this.#stage = 'waiting';
@@ -86,7 +86,9 @@ export class Healing implements StatusExtension {
       if (record === null || isErased(message.body) || sentBefore.has(keyOf(message))) return [];
       return { type: record.type, content: record.content, sentAt: message.sentAt };
     });
-    if (!(await outbox.sendFirst(records)).every(({ ok }) => ok)) return;
+    // The next start tells the stored ones from the refused ones.
+    if (!(await outbox.sendFirst(records)).every(({ ok }) => ok))
+      return logger.warn('stranded-not-sent', { count: records.length });
     await detachedMessages.discard(ids);
     lifecycle.emit({ kind: 'reopen-due' });
   }

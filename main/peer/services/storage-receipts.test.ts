@@ -29,6 +29,7 @@ function start({ peers = 1, isLeader = false } = {}) {
   const receipts = new StorageReceipts({
     runner,
     debts: { onStored: () => undefined },
+    departureProof: { onStored: () => undefined },
     group: { personOf: (key) => key },
     guard: (action) => action(),
     history: { recentHashAt: hashAt, snapshot: () => ({ uncommitted }) },

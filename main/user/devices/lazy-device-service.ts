@@ -82,7 +82,7 @@ export class LazyDeviceService extends LazyService<DeviceService> {
   /** See `DeviceService.announceLeaving`. A user without the devices' file has no other device. */
   async announceLeaving(ref: GroupRef): Promise<void> {
     if (this.loaded !== null || documentExists(this.#deps.settingsStore, DEVICES_FILE))
-      await (await this.tryLoad())?.announceLeaving(ref);
+      await (await this.load()).announceLeaving(ref);
   }
 
   /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */

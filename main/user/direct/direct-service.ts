@@ -31,7 +31,7 @@ import {
 } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
-import { type Attempt, attemptOf, LATER } from '../jobs/job-list.ts';
+import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
 import {
   ChatFinder,
@@ -236,7 +236,7 @@ export class DirectService {
 
   async #beginJob(job: ChatJob): Promise<ChatOutcome> {
     const begun = await this.#deps.jobs.begin([job], this.#work);
-    return begun.ok ? must(begun.value[0], 'each job has an outcome') : begun;
+    return begun.ok ? resultOf(must(begun.value[0], 'each job has an attempt')) : begun;
   }
 
   readonly #work = async (job: ChatJob): Promise<Attempt<GroupRef>> => {

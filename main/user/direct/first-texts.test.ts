@@ -32,5 +32,5 @@ test('first texts are not sealed for a device that was retired after its invitat
     carrier as unknown as ActiveMembership,
     offer,
   );
-  expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);
+  expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben], boxes: [] }]]);
 });

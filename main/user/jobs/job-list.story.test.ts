@@ -31,7 +31,7 @@ test.each([
     return attempt;
   });
   const [outcome] = valueOf(await jobs.begin([{ ...JOB }], work));
-  expect([work.mock.calls.length, outcome.ok]).toEqual([1, attempt === DONE]);
+  expect([work.mock.calls.length, outcome]).toEqual([1, attempt]);
   expect(open(root).jobs.of('report')).toEqual(left);
 });
 
@@ -41,6 +41,16 @@ test('a job that fails while the app quits is left for the next start', async ()
     jobs.close();
     return FAILED;
   });
+  expect(stored()).toEqual([JOB]);
+});
+
+test('a job that throws stays, and holds up no other', async () => {
+  const { jobs, stored } = open();
+  const other = { ...JOB, person: keyOf(2) };
+  jobs.adopt([{ ...JOB }, other]);
+  await jobs.resume(['report'], (job) =>
+    job === other ? Promise.resolve(DONE) : Promise.reject(new Error('no code')),
+  );
   expect(stored()).toEqual([JOB]);
 });
 

@@ -6,8 +6,18 @@ const origin = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 const place = v.object({ group: origin, person: key });
 
 export const jobSchema = v.variant('kind', [
-  /** `invitation`: the id of the heir's. */
-  v.object({ kind: v.literal('lock-out'), ...place.entries, invitation: v.optional(v.string()) }),
+  v.object({
+    kind: v.literal('lock-out'),
+    ...place.entries,
+    /** Who is invited to come back as that person. */
+    heir: v.optional(v.object({ ...place.entries, name: v.string(), passesRights: v.boolean() })),
+  }),
+  /** Withdraws the invitations that a lost device could still accept, and dismisses the warnings that the user needs no more. */
+  v.object({
+    kind: v.literal('distrust'),
+    invitations: v.array(v.string()),
+    warnings: v.array(v.string()),
+  }),
   v.object({
     kind: v.literal('removal'),
     ...place.entries,

@@ -16,7 +16,7 @@ import {
   personsOf,
   selfMemberOf,
 } from '../../../shared/persons.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
@@ -30,7 +30,7 @@ import {
 } from '../common/address-book.ts';
 import { isStillMember, type PeopleContext } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
-import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
+import { isSentToAny } from './sent-invitations.ts';
 import { beginJobs, otherAdminsOf, type PeopleJob } from './people-jobs.ts';
 
 /** How many devices one device can report in one group. Further reports are dropped. */
@@ -70,30 +70,20 @@ function standingViewOf(contact: Contact): StandingView {
 }
 
 /** Begins a job for each of these people. The error names the groups that are closed or have refused. */
-async function inEachGroup(
+function inEachGroup(
   context: PeopleContext,
   people: Args<'removePeople'>['people'],
   jobFor: (contact: Contact) => PeopleJob | null,
   further: readonly PeopleJob[] = [],
-  before = context.store.data,
 ): Promise<Outcome> {
   const jobs = people.map((place) => {
     const contact = context.book.find(place);
     return contact && jobFor(contact);
   });
-  const begun = await beginJobs(
-    context,
-    [...further, ...jobs.filter((job) => job !== null)],
-    before,
+  const closed = people.flatMap(({ group }, at) =>
+    jobs[at] === null ? (context.manager.get(group)?.card().name ?? []) : [],
   );
-  if (!begun.ok) return begun;
-  const refused = [
-    ...people.flatMap(({ group }, at) =>
-      jobs[at] === null ? (context.manager.get(group)?.card().name ?? []) : [],
-    ),
-    ...begun.value,
-  ];
-  return refused.length === 0 ? ok(null) : notReady(t.contacts.refusedIn(refused));
+  return beginJobs(context, [...further, ...jobs.filter((job) => job !== null)], closed);
 }
 
 function storedPlaceOf({ carrier, person }: Contact): {
@@ -120,31 +110,28 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
   if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
-  const before = structuredClone(store.data);
-  const reports: PeopleJob[] = [];
+  const further: PeopleJob[] = [];
   if (lost.some(mayRemove)) {
     const everywhere = new Set(lost.flatMap((contact) => book.possibly(contact)));
     const contacts = [...everywhere].filter((one) => one !== heir);
-    // The lost device could still accept these.
-    for (const sent of store.data.sent) if (isSentToAny(sent, contacts)) sent.isWithdrawn = true;
+    const invitations = store.data.sent.filter((sent) => isSentToAny(sent, contacts));
     // She has seen these, and needs no warning of them.
     const unticked = contacts.filter((one) => !lost.includes(one)).flatMap(deviceKeysOf);
-    store.data.dismissed = [...new Set([...store.data.dismissed, ...unticked.map(ownReportIdOf)])];
+    const warnings = unticked.map(ownReportIdOf);
+    further.push({ kind: 'distrust', invitations: invitations.map(({ id }) => id), warnings });
     for (const contact of contacts)
-      if (!mayRemove(contact)) reports.push({ kind: 'report', ...storedPlaceOf(contact) });
+      if (!mayRemove(contact)) further.push({ kind: 'report', ...storedPlaceOf(contact) });
   }
   const jobFor = (contact: Contact): PeopleJob | null => {
     const { carrier, person } = contact;
     if (!mayRemove(contact)) return null;
-    const { isAdmin } = carrier.peer.persons.standingOf(person);
+    const job = { kind: 'lock-out', ...storedPlaceOf(contact) } as const;
+    if (heir === null || originalIn(carrier, lost) !== contact) return job;
+    const passesRights = args.passesRights && carrier.peer.persons.standingOf(person).isAdmin;
     const name = recordedNameOf(contact) ?? '';
-    const earlier = { person, name, passesRights: args.passesRights && isAdmin };
-    store.data.lockOuts.push({ ...storedPlaceOf(contact), until: wallNow() + LIFETIME_MS });
-    const isOriginal = heir !== null && originalIn(carrier, lost) === contact;
-    const invitation = isOriginal ? addInvitation(context, carrier, heir, earlier).id : undefined;
-    return { kind: 'lock-out', ...storedPlaceOf(contact), invitation };
+    return { ...job, heir: { ...storedPlaceOf(heir), name, passesRights } };
   };
-  return inEachGroup(context, args.people, jobFor, reports, before);
+  return inEachGroup(context, args.people, jobFor, further);
 }
 
 /** A thief may have joined a group again. The person who comes back is the one whom the admin has picked, or else the oldest. */

@@ -3,42 +3,37 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentMember, type PeerError, type PersonKey } from '../../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { notReady } from '../../groups/error-text.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf, foundThrough } from '../common/through-carrier.ts';
-import { type Attempt, attemptOf, DONE, LATER } from '../jobs/job-list.ts';
+import { type Attempt, attemptOf, DONE, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
-import { addInvitation } from './sent-invitations.ts';
+import { inviteOnce, LIFETIME_MS } from './sent-invitations.ts';
 
-const KINDS = ['lock-out', 'removal', 'report', 'founding'] as const;
+const KINDS = ['distrust', 'lock-out', 'removal', 'report', 'founding'] as const;
 
 export type PeopleJob = JobOf<(typeof KINDS)[number]>;
 
-/**
- * Resolves with the names of the groups that are closed, or have refused. The closed ones' jobs stay. `before` is the store's data without
- * the invitations and lock-outs that the tap has added for its jobs.
- */
+/** The error names the groups that have refused, beginning with `closed`, which got no job. */
 export async function beginJobs(
   context: PeopleContext,
   jobs: readonly PeopleJob[],
-  before = context.store.data,
-): Promise<Result<readonly string[], PeerError>> {
-  const { store } = context;
-  const saved = await store.saveDurably();
-  const begun = saved.ok
-    ? await context.jobs.begin(jobs, (job: PeopleJob) => work(context, job))
-    : saved;
-  if (!begun.ok) {
-    Object.assign(store.data, before);
-    store.save();
-    return begun;
-  }
-  const outcomes = begun.value;
-  const refused = jobs.filter(({ kind }, at) => outcomes[at]?.ok !== true && kind !== 'report');
-  return ok(
-    refused.flatMap(({ group }) => context.manager.findByGroupId(group)?.card().name ?? []),
-  );
+  closed: readonly string[] = [],
+): Promise<Result<null, PeerError>> {
+  const begun = await context.jobs.begin(jobs, (job: PeopleJob) => work(context, job));
+  if (!begun.ok) return begun;
+  const groupsWhere = (outcome: Attempt['kind']): string[] =>
+    jobs.flatMap((job, at) =>
+      job.kind === 'distrust' || job.kind === 'report' || begun.value[at]?.kind !== outcome
+        ? []
+        : (context.manager.findByGroupId(job.group)?.card().name ?? []),
+    );
+  const refused = [...closed, ...groupsWhere('failed')];
+  if (refused.length > 0) return notReady(t.contacts.refusedIn(refused));
+  return groupsWhere('later').length > 0 ? resultOf(LATER) : ok(null);
 }
 
 export function resumeJobs(context: PeopleContext): Promise<void> {
@@ -46,21 +41,23 @@ export function resumeJobs(context: PeopleContext): Promise<void> {
 }
 
 async function work(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
-  const carrier = context.book.groupWith(job.group);
-  if (carrier === undefined) return isStillMember(context, job.group) ? LATER : DONE;
-  const attempt = await take(context, carrier, job);
+  const attempt = await take(context, job);
   context.store.save();
   return attempt;
 }
 
-async function take(
-  context: PeopleContext,
-  carrier: ActiveMembership,
-  job: PeopleJob,
-): Promise<Attempt> {
+async function take(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
+  if (job.kind === 'distrust') {
+    const { data } = context.store;
+    for (const sent of data.sent) if (job.invitations.includes(sent.id)) sent.isWithdrawn = true;
+    data.dismissed = [...new Set([...data.dismissed, ...job.warnings])];
+    return DONE;
+  }
+  const carrier = context.book.groupWith(job.group);
+  if (carrier === undefined) return isStillMember(context, job.group) ? LATER : DONE;
   switch (job.kind) {
     case 'lock-out':
-      return retireDevices(context, { carrier, person: job.person }, job.invitation);
+      return retireDevices(context, carrier, job);
     case 'removal': {
       const { person: who, revokesInvites } = job;
       return attemptAt(await carrier.peer.membership.removeMember({ who, revokesInvites }));
@@ -71,7 +68,7 @@ async function take(
       const founded = await foundThrough(context, carrier, job);
       if (!founded.ok) return attemptOf(founded);
       for (const { group: origin, person } of job.people)
-        addInvitation(context, founded.value, { carrier: { origin }, person });
+        inviteOnce(context, founded.value, { carrier: { origin }, person });
       await sayFarewell(context.book.groupWith(job.succeeds ?? ''), job.groupName);
       return DONE;
     }
@@ -95,17 +92,25 @@ async function sayFarewell(former: ActiveMembership | undefined, successor: stri
 }
 
 async function retireDevices(
-  { store }: PeopleContext,
-  { carrier, person }: Contact,
-  invitation?: string,
+  context: PeopleContext,
+  carrier: ActiveMembership,
+  { group, heir, person }: JobOf<'lock-out'>,
 ): Promise<Attempt> {
+  const { data } = context.store;
+  const others = data.lockOuts.filter((one) => one.group !== group || one.person !== person);
+  data.lockOuts = [...others, { group, person, until: wallNow() + LIFETIME_MS }];
+  const invitation =
+    heir &&
+    inviteOnce(
+      context,
+      carrier,
+      { carrier: { origin: heir.group }, person: heir.person },
+      { person, name: heir.name, passesRights: heir.passesRights },
+    );
   const attempt = attemptAt(await carrier.peer.persons.lockOut(person));
   if (attempt.kind !== 'failed') return attempt;
-  store.data.lockOuts = store.data.lockOuts.filter(
-    (job) => job.group !== carrier.origin || job.person !== person,
-  );
-  const sent = store.data.sent.find(({ id }) => id === invitation);
-  if (sent !== undefined) sent.isWithdrawn = true;
+  data.lockOuts = data.lockOuts.filter((one) => one.group !== group || one.person !== person);
+  if (invitation !== undefined) invitation.isWithdrawn = true;
   return attempt;
 }
 

@@ -167,9 +167,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       }));
       const succeeds = context.settingsStore.group(former)?.origin;
       const founding = { ref, groupName, name, group: carrier.origin, people: invited, succeeds };
-      const refused = await beginJobs(context, [{ kind: 'founding', ...founding }]);
-      if (!refused.ok) return refused;
-      if (refused.value.length > 0) return notReady(t.errors.notOpen);
+      const begun = await beginJobs(context, [{ kind: 'founding', ...founding }]);
+      if (!begun.ok) return begun;
       context.windows.show(ref);
       await advanceInvitations(this.#context());
       return ok(null);

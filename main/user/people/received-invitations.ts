@@ -21,7 +21,7 @@ import {
   recordedNameOf,
 } from '../common/through-carrier.ts';
 import { personViewOf } from '../common/address-book.ts';
-import { type Attempt, attemptOf, LATER } from '../jobs/job-list.ts';
+import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
@@ -220,7 +220,7 @@ export async function accept(
     join(context, job, profileName),
   );
   if (!begun.ok) return begun;
-  const outcomes = begun.value;
+  const outcomes = begun.value.map(resultOf);
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 

@@ -57,6 +57,24 @@ export function addInvitation(
   return sent;
 }
 
+/** Like {@link addInvitation}, for a job, which may be repeated. */
+export function inviteOnce(
+  context: PeopleContext,
+  target: Pick<ActiveMembership, 'origin'>,
+  contact: StoredContact,
+  earlier?: Earlier,
+): SentInvitation {
+  const known = context.store.data.sent.find(
+    (sent) =>
+      sent.group === target.origin &&
+      sent.isWithdrawn !== true &&
+      sent.carrier === contact.carrier.origin &&
+      sent.person === contact.person &&
+      isDeepEqual(sent.earlier, earlier),
+  );
+  return known ?? addInvitation(context, target, contact, earlier);
+}
+
 export function isSentToAny(
   { carrier: origin, person }: SentInvitation,
   contacts: readonly Contact[],
