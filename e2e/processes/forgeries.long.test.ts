@@ -129,9 +129,8 @@ describe('with an old invite', () => {
 
   test('many identities with another protocol version cause few notices', async () => {
     await onOne(async (group) => {
-      const versions = { lowest: 1, highest: 1 };
       for (let i = 0; i < 15; i++) {
-        const disguise = { id: 100 + i, hello: { versions, name: `Ben ${i}` } };
+        const disguise = { id: 100 + i, hello: { protocol: 1, name: `Ben ${i}` } };
         await expect(connectAttacker(group.peer(1), disguise)).rejects.toThrow('TOO_OLD');
       }
       await group.final([1], group.send(1, 1));

@@ -352,6 +352,7 @@ const openPeer = async (options, onEvent) => {
     setTraceListener: () => {},
     debt: null,
     depart: async () => undefined,
+    isAllDelivered: () => true,
     stop: async () => undefined,
     close: async () => undefined,
   };

@@ -50,7 +50,7 @@ export function createGroupFixture(
     ...given,
   });
   const drafts = new DraftManager({ manager, settingsStore });
-  // It answers requests, but hears of no changes.
+  // It answers requests, but hears of nothing but the shutdown.
   const user = new UserServices({
     drafts,
     manager,
@@ -64,6 +64,7 @@ export function createGroupFixture(
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { knownInvitations: new Set(), onInvitations: nothing },
   });
+  manager.subscribe({ beforeShutdown: () => user.beforeShutdown() });
   const controller: WindowController = openSession(manager, settingsStore, {
     drafts,
     user,

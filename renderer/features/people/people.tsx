@@ -165,8 +165,11 @@ function PeopleSearch(props: { readonly query: string; readonly onType: (query: 
       value={query}
       onChange={({ target }) => onType(target.value)}
       onKeyDown={(event) => {
-        if (event.key === 'Enter')
+        if (event.key === 'Enter') {
+          // The same key would otherwise press the dialog's first button.
+          event.preventDefault();
           event.currentTarget.parentElement?.querySelector<HTMLElement>('.person-name')?.click();
+        }
         if (event.key !== 'Escape' || query === '') return;
         // Escape would otherwise also close the overlaid sidebar.
         event.stopPropagation();
