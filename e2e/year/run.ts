@@ -8,6 +8,7 @@ import {
   wholeNumber,
 } from '../../scripts/lib/options.mjs';
 import { GROUPS, MUTANT_NAMES } from './claims/plans.ts';
+import { FAULTS } from './cuts/faults.ts';
 import { STORIES } from './stories.ts';
 import type { Outcome } from './year.ts';
 
@@ -20,6 +21,8 @@ const USAGE = `npm run year -- [options]
   --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
   --cuts [TAP…]  kills the app after each effect of these taps of e2e/year/cuts/taps/, or of all: text, text@server or @server
                  with --mutant NAME of e2e/year/cuts/mutants.ts: adds that bug, and cuts the tap that shows it
+  --faults A,B   with --cuts: all cuts under these faults, of ${FAULTS.join(', ')}; or "none"
+                 without it, all cuts without a fault, and a few under faults that --seed draws (default 1)
   --only N       with --cuts: checks only cut N
   --log          prints the peers' logs, and each device's status after each visit`;
 
@@ -35,6 +38,7 @@ const { positionals, values } = readOptions({
     claims: text,
     mutant: text,
     cuts: flag,
+    faults: text,
     only: text,
     log: flag,
     help: flag,
@@ -46,19 +50,29 @@ if (values.help) {
 }
 if (values.cuts) {
   const only = values.only === undefined ? null : wholeNumber('only', values.only, { min: 0 });
+  const seed = wholeNumber('seed', values.seed ?? '1', { min: 0 });
+  let faults =
+    values.faults === 'none'
+      ? []
+      : values.faults?.split(',').map((name) => oneOf('faults', name, FAULTS));
   await import('../host/register.ts');
   const { runCuts } = await import('./cuts/run.ts');
   if (values.mutant !== undefined) {
     const { CUT_MUTANTS } = await import('./cuts/mutants.ts');
     const chosen = CUT_MUTANTS[oneOf('mutant', values.mutant, Object.keys(CUT_MUTANTS))];
     chosen?.apply();
+    faults ??= [...(chosen?.faults ?? [])];
     if (chosen !== undefined && positionals.length === 0) positionals.push(chosen.tap);
   }
-  const exitCode = await runCuts(positionals, { isLogged: values.log, only });
+  const exitCode = await runCuts(positionals, faults ?? (only === null ? seed : []), {
+    isLogged: values.log,
+    only,
+  });
   await new Promise((resolve) => void process.stdout.write('', resolve));
   process.exit(exitCode);
 }
-if (positionals.length > 0 || values.only !== undefined) refuse('Taps and --only need --cuts.');
+if (positionals.length > 0 || (values.only ?? values.faults) !== undefined)
+  refuse('Taps, --faults and --only need --cuts.');
 const stories =
   values.story?.split(',').map((name) => oneOf('story', name, ['all', ...Object.keys(STORIES)])) ??
   null;

@@ -1,17 +1,23 @@
-/** Cuts taps. Each cut lives on in two futures, which must end like those of the undisturbed tap. */
-import { must } from '../../../shared/util/assert.ts';
+/** Cuts taps under their faults. Each cut lives on in futures, which must end like those of the undisturbed tap. */
 import { sampleOf } from '../../setup/sample.ts';
 import { runClub } from '../year.ts';
-import { differenceOf, type End, liveOn } from './futures.ts';
-import { besideOf, type Cut, recordTap, type Setting, UNDISTURBED_MS } from './recording.ts';
-import { digestOf, restoreSnapshot, type Snapshot, takeSnapshot } from './snapshot.ts';
+import { type CutList, listCuts } from './cut-list.ts';
+import { differenceOf } from './end.ts';
+import { type Faults, shuffled } from './faults.ts';
+import type { Setting } from './recording.ts';
+import { makeFile } from './recovery.ts';
+import { restoreSnapshot, type Snapshot, takeSnapshot } from './snapshot.ts';
 import type { Tap, World } from './tap.ts';
 import type { Case } from './taps.ts';
+import { type Ends, judge, measure, type Yardsticks } from './verdict.ts';
 import { Scene } from './worlds.ts';
 
 const PREPARATION_SEED = 2;
+const FILE_SEED = 5;
 /** For each tap, in a sampled run of the long suite. */
 const SAMPLED_CUTS = 4;
+/** Of a drawn combination, besides the last cut. */
+const DRAWN_CUTS = 2;
 
 export interface Options {
   /** Prints the peers' logs. With `only`, just those of the tap and of that cut's futures. */
@@ -20,13 +26,23 @@ export interface Options {
   readonly only: number | null;
 }
 
+/** A case under one combination of faults. */
+export interface Run {
+  readonly faults: Faults;
+  /** Draws a few cuts. Null checks all. */
+  readonly seed: number | null;
+}
+
 export interface Counts {
   cuts: number;
   failed: number;
 }
 
-/** The futures without a tap, by its probe and then by the state before it. Many taps have the same. */
-type Ends = Map<Tap['probe'], Map<string, End>>;
+interface Undisturbed {
+  readonly setting: Setting;
+  readonly cuts: CutList;
+  readonly yardsticks: Yardsticks;
+}
 
 /** The browser's club is that of the phones. */
 function clubOf({ world }: Case): World {
@@ -34,27 +50,40 @@ function clubOf({ world }: Case): World {
 }
 
 /** Prints one line for each cut. A fault of the undisturbed tap counts as a cut that fails. */
-export async function checkCases(cases: readonly Case[], options: Options): Promise<Counts> {
+export async function checkCases(
+  runs: ReadonlyMap<Case, readonly Run[]>,
+  options: Options,
+): Promise<Counts> {
   const counts = { cuts: 0, failed: 0 };
-  for (const kind of new Set(cases.map(clubOf))) {
+  for (const [kind, cases] of Map.groupBy(runs.keys(), clubOf)) {
     const { violations } = await runClub({ isLogged: false, seed: 1 }, async (club) => {
       const scene = new Scene(club, kind);
       await scene.found();
       const founded = await snapshotAtRest(scene);
       const starts = new Map<Tap['prepare'], Snapshot>([[undefined, founded]]);
       const ends: Ends = new Map();
-      for (const { name, tap, world } of cases.filter((one) => clubOf(one) === kind)) {
-        console.log(name);
-        try {
-          const start = starts.get(tap.prepare) ?? (await prepare(scene, founded, tap));
-          starts.set(tap.prepare, start);
-          await checkTap({ scene, start, tap, world }, options, counts, ends);
-        } catch (error) {
-          failTap(counts, options.isLogged ? String((error as Error).stack) : String(error));
+      for (const one of cases) {
+        const { name, tap, world } = one;
+        let plain: Undisturbed | null = null;
+        for (const run of runs.get(one) ?? []) {
+          const title = run.faults.length === 0 ? name : `${name} --faults ${run.faults.join()}`;
+          console.log(title);
+          try {
+            const start = starts.get(tap.prepare) ?? (await prepare(scene, founded, tap));
+            starts.set(tap.prepare, start);
+            const setting: Setting = { scene, start, tap, world, faults: [] };
+            const undisturbed: Undisturbed =
+              (await withoutReturn(setting, run.faults, ends)) ??
+              (plain ??= await measureTap(setting, ends));
+            if (run.faults.length === 0) await checkUndisturbed(undisturbed, counts);
+            await checkRun({ ...run, title }, undisturbed, options, counts);
+          } catch (error) {
+            failTap(counts, options.isLogged ? String((error as Error).stack) : String(error));
+          }
+          club.isLogged = false;
+          for (const violation of club.violations.keys()) failTap(counts, violation);
+          club.violations.clear();
         }
-        club.isLogged = false;
-        for (const violation of club.violations.keys()) failTap(counts, violation);
-        club.violations.clear();
       }
     });
     for (const violation of violations) failTap(counts, violation);
@@ -79,110 +108,33 @@ async function prepare(scene: Scene, founded: Snapshot, tap: Tap): Promise<Snaps
   return snapshotAtRest(scene);
 }
 
-/** Cuts in a row that leave the same state are checked once, with the screen of the last. */
-function distinctCuts(cuts: readonly Cut[], isLive: boolean): readonly number[] {
-  if (isLive) return [...cuts.keys()];
-  const digests = cuts.map(({ snapshot }) => digestOf(snapshot));
-  return [...cuts.keys()].filter((at) => {
-    const isRepeated = digests[at] === digests[at + 1];
-    if (isRepeated && cuts[at]?.looksDone === true)
-      must(cuts[at + 1], 'it follows').looksDone = true;
-    return !isRepeated;
-  });
+async function measureTap(setting: Setting, ends: Ends): Promise<Undisturbed> {
+  const cuts = await listCuts(setting);
+  const [first, last] = [await cuts.at(0), await cuts.at(cuts.length - 1)];
+  if (last.answer === undefined) throw new Error(last.refusal ?? 'the tap gets no answer');
+  return { setting, cuts, yardsticks: await measure(setting, first, last, ends) };
 }
 
-/** Makes the tap again and kills the app, so that the apps that are open beside it go on with all that they have in memory. */
-async function killAt(setting: Setting, cuts: readonly Cut[], at: number): Promise<Cut> {
-  const { ms } = must(cuts[at], 'the tap has this cut');
-  const next = cuts[at + 1]?.ms ?? UNDISTURBED_MS;
-  const cut = (await recordTap(setting, { cut: at, ms: next - 1 })).at(-1);
-  // Services that are loaded in the same moment may write in either order.
-  if (cut?.ms !== ms) throw new Error(`cut ${at} can't be repeated`);
-  return cut;
-}
-
-/** What a cut is compared with. */
-interface Yardsticks {
-  readonly untapped: End;
-  readonly back: End;
-  /** Without a return. Cuts that leave the others the same share it. */
-  readonly never: (cut: Cut) => Promise<End>;
-  readonly last: Cut;
-}
-
-async function measure(setting: Setting, first: Cut, last: Cut, ends: Ends): Promise<Yardsticks> {
-  const { scene, tap } = setting;
-  const actor = scene.device(tap.by);
-  const known = ends.get(tap.probe) ?? new Map<string, End>();
-  const state = [actor.name, tap.request === null, tap.witnesses, digestOf(first.snapshot)].join();
-  // An app's return would make up for its start.
-  const future = tap.request === null ? 'never' : 'back';
-  const untapped =
-    known.get(state) ?? (await liveOn(setting, { ...first, answer: undefined }, future));
-  ends.set(tap.probe, known.set(state, untapped));
-  const withoutReturn = new Map<string, End>();
-  const never = async (cut: Cut): Promise<End> => {
-    const expected = cut === last ? undefined : await never(last);
-    const key = `${cut.answer !== undefined} ${digestOf(cut.snapshot, actor)}`;
-    const end = withoutReturn.get(key) ?? (await liveOn(setting, cut, 'never', expected));
-    withoutReturn.set(key, end);
-    return end;
-  };
-  return { untapped, back: await liveOn(setting, last, 'back'), never, last };
-}
-
-/** A further phone that rings makes nothing untrue that the screen has said. */
-function brokenPromises(expected: End, { facts, rings }: End): string {
-  return differenceOf(expected, {
-    facts,
-    rings: rings.filter((name) => expected.rings.includes(name)),
-  });
-}
-
-/** Returns what the cut's line says of it, and its faults. */
-async function judge(
-  { tap }: Setting,
-  cut: Cut,
-  end: End,
-  { back, last, never, untapped }: Yardsticks,
-): Promise<{ readonly state: string; readonly faults: string }> {
-  const isAccepted =
-    cut.looksDone ||
-    cut.isOnScreen ||
-    (cut.answer !== undefined && tap.isAcceptedWhenDone !== true);
-  const isVoid = !isAccepted && ['', `but: ${tap.mayLeave}`].includes(differenceOf(untapped, end));
-  const lost = isVoid ? '' : (tap.isRungFor ? brokenPromises : differenceOf)(back, end);
-  const untrue = cut.looksDone ? brokenPromises(await never(last), await never(cut)) : '';
-  const state = cut.looksDone ? 'looks done' : isAccepted ? 'accepted' : 'not accepted';
-  const remark = isVoid
-    ? ', void'
-    : end.rings.length > back.rings.length
-      ? ', rings more often'
-      : '';
-  const faults = [
-    lost && `\n      LOST after its return: ${lost}`,
-    untrue && `\n      UNTRUE without a return: ${untrue}`,
-  ];
-  return { state: state + remark, faults: faults.join('') };
-}
-
-async function checkTap(
+/** The two futures that are faults have yardsticks of their own: a month lets things expire, and a recovery file is made first. */
+async function withoutReturn(
   setting: Setting,
-  { isLogged, only }: Options,
-  counts: Counts,
+  faults: Faults,
   ends: Ends,
+): Promise<Undisturbed | null> {
+  if (faults.includes('month')) return measureTap({ ...setting, faults: ['month'] }, ends);
+  if (!faults.includes('recovery-file')) return null;
+  const { scene, start, tap } = setting;
+  await restoreSnapshot(scene.club, start, FILE_SEED);
+  const groupsInFile = await makeFile(scene, scene.device(tap.by));
+  return measureTap({ ...setting, groupsInFile, start: await snapshotAtRest(scene) }, ends);
+}
+
+async function checkUndisturbed(
+  { setting, yardsticks }: Undisturbed,
+  counts: Counts,
 ): Promise<void> {
   const { scene, tap } = setting;
-  const { club } = scene;
-  club.isLogged = isLogged && only === null;
-  const cuts = await recordTap(setting);
-  if (only !== null && only >= cuts.length) throw new Error(`the last cut is ${cuts.length - 1}`);
-  const isLive = club.server !== null || besideOf(setting).length > 0;
-  const cutAt = async (at: number): Promise<Cut> =>
-    isLive ? killAt(setting, cuts, at) : must(cuts[at], 'the tap has this cut');
-  const [first, last] = [await cutAt(0), await cutAt(cuts.length - 1)];
-  const yardsticks = await measure(setting, first, last, ends);
-  const { back, never, untapped } = yardsticks;
+  const { back, last, never, untapped } = yardsticks;
   const change = differenceOf(untapped, tap.request === null ? await never(last) : back);
   if (change === '') failTap(counts, 'the undisturbed tap changes nothing');
   else console.log(`  the tap changes: ${change}`);
@@ -190,23 +142,35 @@ async function checkTap(
   const rung = back.rings.filter((name) => name !== scene.device(tap.by).name);
   if (new Set(rung).size < rung.length && tap.ringsTwice !== true)
     failTap(counts, `the undisturbed tap rings a phone twice: ${rung.join()}`);
-  if (isLogged && only !== null) {
-    await never(last);
-    club.isLogged = true;
-    if (!isLive) await killAt(setting, cuts, only);
-  }
+}
+
+function chosenCuts(title: string, { seed }: Run, { distinct }: CutList): readonly number[] {
+  if (seed === null) return sampleOf(distinct, SAMPLED_CUTS);
+  const drawn = shuffled(distinct, (at) => `${seed} ${title} ${at}`).slice(0, DRAWN_CUTS);
+  return distinct.filter((at) => drawn.includes(at) || at === distinct.at(-1));
+}
+
+async function checkRun(
+  { title, ...run }: Run & { readonly title: string },
+  undisturbed: Undisturbed,
+  { isLogged, only }: Options,
+  counts: Counts,
+): Promise<void> {
+  const { yardsticks } = undisturbed;
+  const setting = { ...undisturbed.setting, faults: run.faults };
+  const isTapDisturbed = run.faults.some((fault) => fault !== 'month');
+  const cuts = isTapDisturbed ? await listCuts(setting) : undisturbed.cuts;
+  if (only !== null && only >= cuts.length) throw new Error(`the last cut is ${cuts.length - 1}`);
+  if (isLogged) await yardsticks.never(yardsticks.last);
+  setting.scene.club.isLogged = isLogged;
   let previous = '';
-  for (const at of only === null ? sampleOf(distinctCuts(cuts, isLive), SAMPLED_CUTS) : [only]) {
-    const cut =
-      (club.isLogged ? null : { 0: first, [cuts.length - 1]: last }[at]) ?? (await cutAt(at));
-    const isUntapped = cut === first && cut.answer === undefined;
-    const known = cut === last ? back : isUntapped ? untapped : null;
-    const end = (club.isLogged ? null : known) ?? (await liveOn(setting, cut, 'back', back));
-    const { faults, state } = await judge(setting, cut, end, yardsticks);
-    const shown = faults !== '' && faults === previous ? ': FAILS the same' : faults;
+  for (const at of only === null ? chosenCuts(title, run, cuts) : [only]) {
+    const cut = await cuts.at(at);
+    const { failures, state } = await judge(setting, cut, yardsticks);
+    const shown = failures !== '' && failures === previous ? ': FAILS the same' : failures;
     console.log(`  ${at} ${cut.effect} +${cut.ms} ms, ${state}${shown}`);
     counts.cuts++;
-    if (faults !== '') counts.failed++;
-    previous = faults;
+    if (failures !== '') counts.failed++;
+    previous = failures;
   }
 }

@@ -6,6 +6,15 @@ import type { Device } from '../club.ts';
 import { blobs, relayAt } from '../services.ts';
 import { ALL_RELAYS } from './snapshot.ts';
 
+export const DOCUMENT_WRITES = ['write', 'rename'] as const;
+export const FILE_WRITES = [
+  'write',
+  'writeAtomically',
+  'rename',
+  'remove',
+  'removeFolder',
+] as const;
+
 /** Returns the function that puts the method back. */
 export function wrapMethod<Owner extends object>(
   owner: Owner,
@@ -54,10 +63,8 @@ export function watchEffects(device: Device, onEffect: (name: string) => void): 
   const onOwnFile = (verb: string) => (path: string) =>
     path.startsWith(`${device.folder}/`) && `${verb} ${fileNameOf(path)}`;
   after(LogDatabase.prototype, 'transaction', () => 'log');
-  for (const method of ['write', 'rename'] as const)
-    after(files.documents, method, onOwnFile(method));
-  for (const method of ['write', 'writeAtomically', 'rename', 'remove', 'removeFolder'] as const)
-    after(files, method, onOwnFile(method));
+  for (const method of DOCUMENT_WRITES) after(files.documents, method, onOwnFile(method));
+  for (const method of FILE_WRITES) after(files, method, onOwnFile(method));
   for (const url of ALL_RELAYS) after(relayAt(url).events, 'push', () => 'post');
   after(blobs, 'set', () => 'upload');
   after(device.pushed, 'push', () => 'push');

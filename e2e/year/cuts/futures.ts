@@ -1,47 +1,32 @@
 /** Lets a cut live on, and collects what everybody sees in the end. */
 import { DAY_MS } from '../../../shared/util/durations.ts';
+import { advance } from '../../host/clock.ts';
+import { App } from '../app.ts';
 import type { Device } from '../club.ts';
+import type { End } from './end.ts';
+import { goOffline, UNREACHED_PUSHES } from './offline.ts';
 import { openJournal } from './page.ts';
-import type { Cut, Setting } from './recording.ts';
+import { type Cut, type Setting, UNDISTURBED_MS } from './recording.ts';
+import { replaceDevice } from './recovery.ts';
 import { restoreSnapshot, takePushes } from './snapshot.ts';
 
 const SEED = 4;
 const ROUNDS_MAX = 5;
-const PARTS_SHOWN = 10;
 
-/** `back`: the app is opened a day later, before all others. `never`: only the others are. */
-type Future = 'back' | 'never';
+const SOON_MS = 60_000;
+/** Twice as long as relays keep mail. An invitation is meant to lapse after 30 days. */
+const MONTH_MS = 28 * DAY_MS;
 
-export interface End {
-  /** What everybody sees. */
-  readonly facts: ReadonlySet<string>;
-  /** The phone's name for each push that it got before its owner first looked. */
-  readonly rings: readonly string[];
-}
-
-function withRings({ facts, rings }: End): ReadonlySet<string> {
-  return new Set([...rings.map((name) => `${name} rings`), ...facts]);
-}
+/**
+ * - `back`: the app is opened a day later, before all others.
+ * - `never`: only the others are.
+ * - `month`: the others look soon, and the app is opened a month later, when the relays have dropped all mail.
+ * - `recovery-file`: the others look soon, and a new device takes the app's place.
+ */
+export type Future = 'back' | 'never' | 'month' | 'recovery-file';
 
 function isSame(one: ReadonlySet<string>, other: ReadonlySet<string> | undefined): boolean {
   return one.size === other?.size && [...one].every((fact) => other.has(fact));
-}
-
-/** Empty if there is none. A fact that several devices share is named once. */
-export function differenceOf(expected: End, actual: End): string {
-  const only = (label: string, one: End, other: End): readonly string[] => {
-    const lacking = withRings(other);
-    const facts = [...withRings(one)].filter((fact) => !lacking.has(fact));
-    const devices = new Map<string, string[]>();
-    for (const [device = '', ...words] of facts.map((fact) => fact.split(' '))) {
-      const fact = words.join(' ');
-      devices.set(fact, [...(devices.get(fact) ?? []), device]);
-    }
-    return [...devices].map(([fact, names]) => `${label}: ${names.join()} ${fact.slice(0, 80)}`);
-  };
-  const parts = [...only('not', expected, actual), ...only('but', actual, expected)];
-  const more = parts.length > PARTS_SHOWN ? [`and ${parts.length - PARTS_SHOWN} more`] : [];
-  return [...parts.slice(0, PARTS_SHOWN), ...more].join('; ');
 }
 
 /** A fact that shows twice, such as a doubled text, is another fact. */
@@ -52,9 +37,21 @@ function numbered(facts: readonly string[]): readonly string[] {
   });
 }
 
+async function restartOffline(device: Device): Promise<void> {
+  const reconnect = goOffline(device);
+  const app = new App({ ...device, overrides: () => UNREACHED_PUSHES });
+  try {
+    openJournal(device, app);
+    await advance(UNDISTURBED_MS);
+  } finally {
+    await app.close();
+    reconnect();
+  }
+}
+
 /** The visits go round until they give the facts of `expected`, or else until a round changes nothing. */
 export async function liveOn(
-  { scene, tap }: Setting,
+  { faults, scene, tap }: Setting,
   { answer, snapshot }: Pick<Cut, 'answer' | 'snapshot'>,
   future: Future,
   expected?: End,
@@ -63,27 +60,44 @@ export async function liveOn(
   await restoreSnapshot(club, snapshot, SEED);
   club.log(`the future "${future}"`);
   const actor = scene.device(tap.by);
+  let isAway = true;
   /** The actor taps nothing more, or she would make up for a lost tap. Her window replays its journal. */
   const look = (device: Device): Promise<readonly string[]> =>
     scene.visit(
       device.name,
       device === actor ? ({ app }) => Promise.resolve(openJournal(actor, app)) : undefined,
-      scene.laptopsBeside(device).filter((other) => future === 'back' || other !== actor),
+      scene.laptopsBeside(device).filter((other) => !isAway || other !== actor),
     );
-  await club.pass(future === 'back' ? DAY_MS : 60_000);
-  if (future === 'back') await look(actor);
+  const witnesses = (): readonly Device[] =>
+    (tap.witnesses?.map((name) => scene.device(name)) ?? scene.devices).filter(
+      (device) => device !== actor,
+    );
+  if (faults.includes('offline') && future !== 'never') {
+    await club.pass(SOON_MS);
+    await restartOffline(actor);
+  }
+  await club.pass(future === 'back' ? DAY_MS : SOON_MS);
+  if (future === 'month' || future === 'recovery-file')
+    for (const device of witnesses()) await look(device);
+  if (future === 'month') await club.pass(MONTH_MS);
+  isAway = future === 'never';
+  if (future === 'recovery-file') await replaceDevice(scene, actor);
+  else if (!isAway) await look(actor);
   const pushed = [...snapshot.pushed, ...takePushes(club)];
   await tap.probe?.(scene, answer);
   takePushes(club);
-  const witnesses = tap.witnesses?.map((name) => scene.device(name)) ?? scene.devices;
-  const others = witnesses.filter((device) => device !== actor);
+  const others = witnesses();
   const rings: string[] = [];
   let before: ReadonlySet<string> | undefined;
   for (let round = 1; ; round++) {
     const seen: string[] = [];
-    for (const device of future === 'back' ? [...others, actor] : others) {
+    for (const device of isAway ? others : [...others, actor]) {
       pushed.push(...takePushes(club));
-      const own = round === 1 ? pushed.filter((to) => to === device.pushTarget?.endpoint) : [];
+      // A message that is over three days old doesn't ring.
+      const own =
+        round === 1 && future !== 'month'
+          ? pushed.filter((to) => to === device.pushTarget?.endpoint)
+          : [];
       rings.push(...own.map(() => device.name));
       seen.push(...(await look(device)));
     }

@@ -1,19 +1,37 @@
 /**
  * The file tree of a browser (web/peer/platform/storage/file-tree.ts). A document can be read at once, and lasts only when its
  * transaction has ended. One transaction runs at a time, and takes all changes that wait. Other file operations and the membership
- * wait for the documents before them; posts, pushes and the log's other writes don't.
+ * wait for the documents before them; posts, pushes and the log's other writes don't. With the fault `slow-disk`, the log is later still.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { StoragePort } from '../../../main/peer/platform/workers.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { files } from '../../../main/platform/files.ts';
+import { workers } from '../../../main/platform/workers.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { withMembershipBackup } from '../../../web/peer/worker/membership-store.ts';
-import { fileNameOf, wrapMethod } from './effects.ts';
+import { FILE_WRITES, fileNameOf, wrapMethod } from './effects.ts';
 import { copyFolder, type FolderCopy } from './snapshot.ts';
 
 /** Longer than a letter takes to a relay and back, so that a post overtakes the write before it. */
 const TRANSACTION_MS = 50;
+
+/** Longer than the pause before a post and two transactions of documents, so that these overtake the log. */
+const SLOW_LOG_MS = 600;
+
+/** Requests keep their order, so reads wait for the writes before them. */
+function slowedDown(port: StoragePort): StoragePort {
+  let queue: Promise<unknown> = Promise.resolve();
+  return {
+    ...port,
+    post(request, transfer) {
+      const isWrite = request.kind === 'write' || request.kind.startsWith('save-');
+      const turn = Promise.all([queue, isWrite && sleep(SLOW_LOG_MS)]);
+      queue = turn.then(() => port.post(request, transfer));
+    },
+  };
+}
 
 /** Null if there is no such file. */
 function contentOf(path: string): Buffer | null {
@@ -38,7 +56,7 @@ export class LateWrites {
   #saving: Promise<void> = Promise.resolve();
   #isCollecting = false;
 
-  constructor(folder: string) {
+  constructor(folder: string, isLogSlow: boolean) {
     this.#folder = folder;
     const isOwn = (path: string): boolean => path.startsWith(`${folder}/`);
     const changing = (call: () => unknown, ...paths: string[]): unknown => {
@@ -51,21 +69,16 @@ export class LateWrites {
       if (!this.#dirty.has(path)) this.#stored.delete(path);
       return call();
     };
+    const startStorage = (call: () => unknown, path: string): unknown =>
+      isLogSlow && isOwn(path) ? (call() as Promise<StoragePort>).then(slowedDown) : call();
     const undo = [
+      wrapMethod(workers, 'startStorage', startStorage),
       wrapMethod(files.documents, 'write', (call, path: string) => changing(call, path)),
       wrapMethod(files.documents, 'rename', changing),
       wrapMethod(files.documents, 'whenDurable', () => this.saved().then(() => true)),
-      ...(
-        [
-          'write',
-          'writeAtomically',
-          'rename',
-          'remove',
-          'removeFolder',
-          'makeFolder',
-          'makeSecretFolder',
-        ] as const
-      ).map((method) => wrapMethod(files, method, whenSaved)),
+      ...([...FILE_WRITES, 'makeFolder', 'makeSecretFolder'] as const).map((method) =>
+        wrapMethod(files, method, whenSaved),
+      ),
     ];
     this.end = () => undo.forEach((step) => step());
   }

@@ -9,7 +9,10 @@ import { App } from '../app.ts';
 import { openWindow } from '../claims/open-window.ts';
 import type { Device } from '../club.ts';
 import { watchEffects } from './effects.ts';
+import { FailingDisk, STILL_FULL } from './failing-disk.ts';
+import type { Faults } from './faults.ts';
 import { LateWrites } from './late-writes.ts';
+import { goOffline, UNREACHED_PUSHES } from './offline.ts';
 import { openJournal } from './page.ts';
 import {
   copyFolder,
@@ -18,7 +21,7 @@ import {
   takePushes,
   takeSnapshot,
 } from './snapshot.ts';
-import { isOwing, type Tap, type World } from './tap.ts';
+import { isOwing, isWarning, type Tap, type World } from './tap.ts';
 import { LOOK_MS, valueOf, Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
@@ -38,9 +41,14 @@ export interface Setting {
   readonly tap: Tap;
   /** Before the tap's visit. */
   readonly start: Snapshot;
+  readonly faults: Faults;
+  /** With the fault `failed-write`: the number of the write that fails. */
+  readonly failingWrite?: number;
+  /** With the fault `recovery-file`: the groups that the file opens. */
+  readonly groupsInFile?: readonly string[];
 }
 
-/** `answer` and `looksDone` are those of the last moment before the next effect, which is the worst one for a kill. */
+/** `answer` and the screen are those of the last moment before the next effect, which is the worst one for a kill. */
 export interface Cut {
   readonly effect: string;
   /** Since the tap. */
@@ -49,6 +57,12 @@ export interface Cut {
   /** Undefined until the window has it. */
   answer: unknown;
   looksDone: boolean;
+  /** The message with which the window has been refused. */
+  refusal: string | null;
+  /** A write fails, and the screen says so. Once there is room again, that excuses nothing. */
+  isWarned: boolean;
+  /** With the fault `failed-write`: the names of the writes so far. */
+  readonly writes: readonly string[];
   /** The screen has accepted a journalled tap. */
   readonly isOnScreen: boolean;
 }
@@ -66,10 +80,15 @@ export function besideOf({ scene, tap }: Setting): readonly Device[] {
 }
 
 /** A push counts once the service has it, and the app learns of that later. */
-function slowPushes({ pushed }: Device, isKilled: () => boolean): Partial<PeerOptions> {
+function slowPushes(
+  { pushed }: Device,
+  isKilled: () => boolean,
+  isOffline: () => boolean,
+): Partial<PeerOptions> {
   return {
     async pushTransport(pushes) {
       await sleep(PUSH_MS);
+      if (isOffline()) return UNREACHED_PUSHES.pushTransport(pushes);
       if (!isKilled()) pushed.push(...pushes.map(({ endpoint }) => endpoint));
       await sleep(PUSH_MS);
       return { statuses: pushes.map(() => 201), serverTime: null };
@@ -100,18 +119,24 @@ function pageOf(app: App, writes: LateWrites | null): Page {
  * cut has what they leave. The run up to there is the same each time.
  */
 export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly Cut[]> {
-  const { scene, start, tap, world } = setting;
+  const { failingWrite, faults, scene, start, tap, world } = setting;
   const { club } = scene;
   await restoreSnapshot(club, start, SEED);
   const actor = scene.device(tap.by);
   const others = new Map(besideOf(setting).map((device) => [device.name, new App(device)]));
   // The tapped app is the last to open.
   if (others.size > 0) await advance(LOOK_MS);
-  const writes = world === 'browser' ? new LateWrites(actor.folder) : null;
+  const isSlow = faults.includes('slow-disk');
+  const writes = isSlow || world === 'browser' ? new LateWrites(actor.folder, isSlow) : null;
+  const disk = faults.includes('failed-write') ? new FailingDisk(actor.folder) : null;
+  let reconnect = nothing;
+  const disconnect = (): void => {
+    if (faults.includes('offline')) reconnect = goOffline(actor);
+  };
   const app = new App({
     ...actor,
     overrides: (isKilled) => ({
-      ...slowPushes(actor, isKilled),
+      ...slowPushes(actor, isKilled, () => reconnect !== nothing),
       ...(writes !== null && { openStore: writes.openStore }),
     }),
   });
@@ -121,6 +146,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   const ending = { resolve: nothing, reject: nothing };
   const ended = new Promise((resolve, reject) => void Object.assign(ending, { resolve, reject }));
   let [screen, answer, tappedAt, isOver] = [INITIAL_STATE, undefined as unknown, 0, false];
+  let refusal: string | null = null;
   let isOnScreen = false;
 
   /** As the composer does it. The first cut after it comes before the delivery. */
@@ -141,8 +167,13 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   function trackScreen(): void {
     const last = cuts.at(-1);
     if (last === undefined || isOver) return;
-    last.answer = answer;
-    last.looksDone ||= tap.looksDone?.(screen) ?? (answer !== undefined && !isOwing(screen));
+    Object.assign(last, {
+      answer,
+      refusal,
+      isWarned: last.effect === STILL_FULL && isWarning(screen),
+    });
+    last.looksDone ||=
+      tap.looksDone?.(screen) ?? (answer !== undefined && !isOwing(screen) && !last.isWarned);
   }
 
   function stop(): void {
@@ -156,7 +187,8 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     const ms = elapsedMs() - tappedAt;
     const folder = writes?.copy() ?? copyFolder(actor.folder);
     const snapshot = takeSnapshot(club, new Map(start.devices).set(actor, folder));
-    cuts.push({ effect, ms, snapshot, answer, looksDone: false, isOnScreen });
+    const unseen = { answer, looksDone: false, refusal, isWarned: false };
+    cuts.push({ effect, ms, snapshot, writes: [...(disk?.writes ?? [])], isOnScreen, ...unseen });
     trackScreen();
     if (kill?.cut !== cuts.length - 1) return;
     if (kill.ms > ms) setTimeout(stop, kill.ms - ms);
@@ -175,12 +207,17 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
       args = await Promise.resolve<unknown>(tap.args(new Visit(club, app, others)));
       if (tap.journalled === 'typed')
         await app.ask('saveDraft', { group: (args as { group: GroupRef }).group, text: 'Train' });
+      disconnect();
       await advance(LOOK_MS);
-    } else answer = null;
+    } else {
+      disconnect();
+      answer = null;
+    }
     takePushes(club);
     tappedAt = elapsedMs();
     endWatch = watchEffects(actor, cut);
     if (writes !== null) writes.onSaved = cut;
+    disk?.begin(failingWrite ?? null, cut);
     cut('tap');
     const { request } = tap;
     if (request !== null && !isOver)
@@ -188,21 +225,22 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
         (given) => {
           try {
             answer = isOver ? undefined : valueOf(request, given);
-            trackScreen();
           } catch (error) {
-            ending.reject(error);
+            refusal = (error as Error).message;
           }
+          trackScreen();
         },
         ending.reject,
       );
     await drive(Promise.race([ended, sleep(UNDISTURBED_MS)]));
-    if (kill === undefined && answer === undefined) throw new Error('the tap gets no answer');
   } finally {
     stop();
+    disk?.end();
     endWatch();
     closeWindow();
     await app.kill();
     writes?.end();
+    reconnect();
     if (kill !== undefined) await advance(UNDISTURBED_MS);
     for (const other of others.values()) await other.close();
   }

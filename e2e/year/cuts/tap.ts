@@ -46,11 +46,18 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly isRungFor?: true;
   /** It sends two things that each ring. */
   readonly ringsTwice?: true;
+  /** No recovery file from before it can apply: the person has no group yet, or the tap is about her devices and files. */
+  readonly hasNoFile?: true;
   /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */
   readonly probe?: (scene: Scene, answer: unknown) => Promise<unknown>;
 };
 
-/** The screen says “Still sending: keep this open”. */
+/** The screen says that a write has failed. */
+export function isWarning({ app }: ChatState): boolean {
+  return app.unsaved !== undefined || app.groups.some(({ phase }) => phase === 'ended');
+}
+
+/** The screen says “Still sending: keep this open”, or that something is not saved, or that a departure waits. */
 export function isOwing({ app }: ChatState): boolean {
-  return app.owed !== undefined || app.leaving !== undefined;
+  return (app.owed ?? app.unsaved ?? app.leaving) !== undefined;
 }

@@ -5,6 +5,7 @@ import { must } from '../../../../shared/util/assert.ts';
 import { isOwing, type Tap } from '../tap.ts';
 import type { Visit } from '../visit.ts';
 import type { Scene } from '../worlds.ts';
+import { restoreForm, saveRecoveryFile } from './steps.ts';
 
 const NEW_PHONE = 'Ben.phone2';
 
@@ -42,17 +43,8 @@ async function withTwoPhones(scene: Scene): Promise<void> {
 }
 
 async function withRecoveryFile(scene: Scene): Promise<void> {
-  const ben = scene.device('Ben');
-  await scene.visit('Ben', async (visit) => {
-    ben.owner.recoveryFile = { ...(await visit.ask('makeRecoveryFile', {})), madeOn: ben };
-    await visit.ask('finishRecoveryFile', { wasSaved: true });
-  });
+  await saveRecoveryFile(scene, scene.device('Ben'));
   await scene.settle();
-}
-
-function restoreForm(saved: NewRecoveryFile | null): { file: Uint8Array; words: string } {
-  const { text, words } = must(saved, 'Ben has saved a file');
-  return { file: new TextEncoder().encode(text), words: words.join(' ') };
 }
 
 function restoreOnNewPhone(scene: Scene, saved: NewRecoveryFile | null): Promise<unknown> {
@@ -67,6 +59,7 @@ function restoreFromOldFile(scene: Scene): Promise<unknown> {
 export const DEVICE_TAPS = {
   link: {
     by: 'Ben',
+    hasNoFile: true,
     beside: [NEW_PHONE],
     prepare: (scene) => Promise.resolve(scene.device(NEW_PHONE)),
     request: 'confirmDevice',
@@ -78,6 +71,7 @@ export const DEVICE_TAPS = {
   },
   'share-groups': {
     by: NEW_PHONE,
+    hasNoFile: true,
     async prepare(scene) {
       await scene.visit(NEW_PHONE, async (visit) => {
         const { proposed } = (await visit.ask('getApp', {})).start;
@@ -93,6 +87,7 @@ export const DEVICE_TAPS = {
   },
   retire: {
     by: NEW_PHONE,
+    hasNoFile: true,
     prepare: withTwoPhones,
     request: 'retireDevices',
     args: async (visit) => ({
@@ -101,6 +96,7 @@ export const DEVICE_TAPS = {
   },
   'retire-self': {
     by: 'Ben',
+    hasNoFile: true,
     prepare: withTwoPhones,
     request: 'retireSelf',
     args: () => ({ isOn: true }),
@@ -108,6 +104,7 @@ export const DEVICE_TAPS = {
   },
   'make-recovery-file': {
     by: 'Ben',
+    hasNoFile: true,
     request: 'makeRecoveryFile',
     args: () => ({}),
     probe: async (scene, answer) =>
@@ -115,6 +112,7 @@ export const DEVICE_TAPS = {
   },
   'replace-recovery-file': {
     by: 'Ben',
+    hasNoFile: true,
     prepare: withRecoveryFile,
     request: 'finishRecoveryFile',
     async args(visit) {
@@ -125,6 +123,7 @@ export const DEVICE_TAPS = {
   },
   'revoke-recovery-files': {
     by: 'Ben',
+    hasNoFile: true,
     prepare: withRecoveryFile,
     request: 'revokeRecoveryFiles',
     args: () => ({ keepsOwn: false }),
@@ -132,6 +131,7 @@ export const DEVICE_TAPS = {
   },
   recover: {
     by: NEW_PHONE,
+    hasNoFile: true,
     async prepare(scene) {
       await withRecoveryFile(scene);
       scene.device(NEW_PHONE);
@@ -144,6 +144,7 @@ export const DEVICE_TAPS = {
   },
   'reopen-as-new-device': {
     by: 'Ben.laptop2',
+    hasNoFile: true,
     worlds: ['laptops'],
     prepare: (scene) => Promise.resolve(scene.copy('Ben', 'Ben.laptop2')),
     request: 'reopenAsNewDevice',

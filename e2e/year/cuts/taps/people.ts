@@ -44,7 +44,7 @@ function isRequestPosted(screen: ChatState): boolean {
 }
 
 const inBothGroups = { by: 'Ada', prepare: withCommittee, probe: cleoWrites('Club', 'Committee') };
-const waiting = { by: 'Eva', prepare: evaJoins };
+const waiting = { by: 'Eva', prepare: evaJoins, hasNoFile: true } as const;
 
 export const PEOPLE_TAPS = {
   invite: {
@@ -72,6 +72,7 @@ export const PEOPLE_TAPS = {
   },
   join: {
     by: 'Eva',
+    hasNoFile: true,
     worlds: ['phones', 'browser'],
     prepare: (scene) => Promise.resolve(scene.device('Eva')),
     request: 'joinGroup',

@@ -5,8 +5,10 @@ import { isText, rowAt, totalRowCount } from '../../../../renderer/store/convers
 import { stripPicture } from '../../../../shared/files/strip-metadata.ts';
 import { photoOf } from '../../../../shared/files/testing/photo.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { NewRecoveryFile } from '../../../../shared/ipc/recovery.ts';
 import type { Args } from '../../../../shared/ipc/requests.ts';
 import { must } from '../../../../shared/util/assert.ts';
+import type { Device } from '../../club.ts';
 import type { Visit } from '../visit.ts';
 import type { Scene } from '../worlds.ts';
 
@@ -70,4 +72,16 @@ export function foundCommittee(scene: Scene, ...names: readonly string[]): Promi
 export async function withCommittee(scene: Scene): Promise<void> {
   await foundCommittee(scene, 'Ben', 'Cleo');
   await scene.settle();
+}
+
+export function saveRecoveryFile(scene: Scene, madeOn: Device): Promise<unknown> {
+  return scene.visit(madeOn.name, async (visit) => {
+    madeOn.owner.recoveryFile = { ...(await visit.ask('makeRecoveryFile', {})), madeOn };
+    await visit.ask('finishRecoveryFile', { wasSaved: true });
+  });
+}
+
+export function restoreForm(saved: NewRecoveryFile | null): { file: Uint8Array; words: string } {
+  const { text, words } = must(saved, 'a file is saved');
+  return { file: new TextEncoder().encode(text), words: words.join(' ') };
 }
