@@ -573,7 +573,11 @@ export class GroupOpener implements OpenerState {
   async #discard(attempt: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { ref, settingsStore } = this.#context;
     await attempt.close();
-    if (this.#context.groupSettings === null && !keepsFolder)
+    // The file may still have a join that is cancelled. Without its key, the next start would join as a second person.
+    const mayBeResumed =
+      settingsStore.writer.unsaved.length > 0 &&
+      settingsStore.joins().every((join) => join.ref !== ref);
+    if (this.#context.groupSettings === null && !keepsFolder && !mayBeResumed)
       await removeFolder(settingsStore.folderOf(ref), this.#deps.logger);
   }
 }
