@@ -13,15 +13,8 @@ const CPU_SECONDS_MAX = 600;
 /** The taps of a process share its start and their clubs. */
 const TAPS_PER_PROCESS = 8;
 
-/** These fail under their drawn faults: see "Cuts" in e2e/README.md. */
-const KNOWN_TO_FAIL = ['opt-out@phones', 'one-network@laptops', 'stay-out@laptops'];
-
 const names = sampleOf(CASES, 1).map(({ name }) => name);
-const passing = names.filter((name) => !KNOWN_TO_FAIL.includes(name));
-const batches = [
-  ...Map.groupBy(passing, (_, at) => Math.floor(at / TAPS_PER_PROCESS)).values(),
-  ...names.flatMap((name) => (passing.includes(name) ? [] : [[name, '--faults=none']])),
-];
+const batches = [...Map.groupBy(names, (_, at) => Math.floor(at / TAPS_PER_PROCESS)).values()];
 
 test.concurrent.for(batches.map((batch) => batch.join(' ')))(
   'no cut fails: npm run year -- --cuts %s',

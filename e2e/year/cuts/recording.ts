@@ -21,7 +21,7 @@ import {
   takePushes,
   takeSnapshot,
 } from './snapshot.ts';
-import { isOwing, isWarning, type Tap, type World } from './tap.ts';
+import { isAlone, isOwing, isWarning, type Tap, type World } from './tap.ts';
 import { LOOK_MS, valueOf, Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
@@ -172,6 +172,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
       refusal,
       isWarned: last.effect === STILL_FULL && isWarning(screen),
     });
+    if (tap.endsMail && faults.includes('offline') && isAlone(screen)) return;
     last.looksDone ||=
       tap.looksDone?.(screen) ?? (answer !== undefined && !isOwing(screen) && !last.isWarned);
   }

@@ -1,6 +1,8 @@
 /** What a tap is made of. This file and the lists of taps load nothing of the host, so that a unit test can read them. */
+import { describeAlone } from '../../../renderer/store/alone.ts';
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import type { Args, RequestName } from '../../../shared/ipc/requests.ts';
+import { isLive } from '../../../shared/model.ts';
 import type { Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
@@ -46,6 +48,8 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly isRungFor?: true;
   /** It sends two things that each ring. */
   readonly ringsTwice?: true;
+  /** The device contacts no server afterwards. So offline, the others learn of it only when they meet the device, as the screen must say. */
+  readonly endsMail?: true;
   /** No recovery file from before it can apply: the person has no group yet, or the tap is about her devices and files. */
   readonly hasNoFile?: true;
   /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */
@@ -55,6 +59,11 @@ export type Tap = (Request | { readonly request: null }) & {
 /** The screen says that a write has failed. */
 export function isWarning({ app }: ChatState): boolean {
   return app.unsaved !== undefined || app.groups.some(({ phase }) => phase === 'ended');
+}
+
+/** The screen says that nobody is reached, and why. */
+export function isAlone({ status }: ChatState): boolean {
+  return status !== null && !status.peers.some(isLive) && describeAlone(status) !== '';
 }
 
 /** The screen says “Still sending: keep this open”, or that something is not saved, or that a departure waits. */

@@ -104,8 +104,9 @@ export class MailGroupSync {
 
   #publishKeysOnce(isCaughtUp: boolean): void {
     const { directories, group, keys, mailStore, network, outbox } = this.#deps;
+    const { isOptingOut = false, isOut } = mailStore.data;
     if (directories.mail.deviceOf(group.self) !== null) mailStore.endJoin();
-    else if (!this.#hasPublishedKeys && isCaughtUp && !mailStore.data.isOut) {
+    else if (!this.#hasPublishedKeys && isCaughtUp && !isOut && !isOptingOut) {
       this.#hasPublishedKeys = true;
       void outbox.sendWithoutEvent(
         MAILBOX_KEY,

@@ -53,6 +53,8 @@ const MEMBER = v.object({
 const STATE = v.object({
   /** The user has opted this device out of the mailbox. */
   isOut: v.boolean(),
+  /** The user has asked for that, and the other devices have yet to be told. */
+  isOptingOut: v.optional(v.boolean()),
   /** The last `MailboxOptions.choose` that was applied. */
   chosen: v.array(v.string()),
   /** The last `FileServerOptions.choose` that was applied. */
@@ -294,7 +296,9 @@ export class MailStore {
     return this.#data;
   }
 
-  updateSettings(settings: Partial<Pick<MailData, 'chosen' | 'chosenServers' | 'isOut'>>): void {
+  updateSettings(
+    settings: Partial<Pick<MailData, 'chosen' | 'chosenServers' | 'isOptingOut' | 'isOut'>>,
+  ): void {
     this.#update(settings);
   }
 

@@ -54,6 +54,7 @@ export class MailboxLifecycle {
   #isClosed = false;
   #switching: Promise<void> = Promise.resolve();
   #hasWithdrawn = false;
+  #hasResumedOptOut = false;
   #hasAskedForRefill = false;
   #backlogTimer: Timer | null = null;
   #isFetching = false;
@@ -246,7 +247,9 @@ export class MailboxLifecycle {
     if (status?.stale === true) this.#askForRefill();
     // This peer may just have been made admin.
     if (this.#mailStore !== null) this.#context.servers.applyOptions(this.#mailStore);
-    if (this.#running !== null && this.shouldRun) this.#running.wake();
+    if (this.#running !== null && this.#mailStore?.data.isOptingOut && !this.#hasResumedOptOut)
+      this.#deps.guard(() => this.setOptedOut(true));
+    else if (this.#running !== null && this.shouldRun) this.#running.wake();
     else if (!this.#isSwitching) this.#deps.guard(() => this.startOrStop());
   }
 
@@ -263,8 +266,14 @@ export class MailboxLifecycle {
   async setOptedOut(isOut: boolean): Promise<void> {
     const mailStore = await this.loadMailStore();
     if (mailStore === null) return;
-    mailStore.updateSettings({ isOut });
-    // Stored last: afterwards this device could not tell the others any more.
+    // With `isOut` on the disk this device could not tell the others any more. Until then, a next start goes on from here.
+    this.#hasResumedOptOut = true;
+    if (isOut && this.#running !== null) {
+      mailStore.updateSettings({ isOptingOut: true });
+      await mailStore.save();
+      if (mailStore.data.isOptingOut !== true) return;
+    }
+    mailStore.updateSettings({ isOut, isOptingOut: undefined });
     await this.startOrStop();
     await mailStore.save();
   }
@@ -337,9 +346,10 @@ export class MailboxLifecycle {
       !lifecycle.isReadOnly &&
       !directories.mail.hasKeys(group.self) &&
       directories.reach.choice(group.roster)?.isAnywhere === true;
-    if (!owesAnswer && directories.mail.deviceOf(group.self) === null) return;
-    this.#hasWithdrawn = true;
-    if (!(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    this.#hasWithdrawn = owesAnswer || directories.mail.deviceOf(group.self) !== null;
+    if (this.#hasWithdrawn && !(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null))))
+      return;
+    // An earlier run may have written the record, and not posted it.
     if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }
 
