@@ -1,19 +1,18 @@
 /**
  * The events that the cursors have passed, but that have not had their whole effect yet. They are kept on disk, sealed as they came, and
- * received again at the next start. The file is a sequence of records, each with its CRC-32 and length. Reading stops at a torn one.
+ * received again at the next start. Each frame of the file is a record.
  *
  *     record    id 32 · author 32 · time 8 · held since 8 · has tag 1 · length 4 · tag · envelope
  */
 import { files } from '#platform/files';
-import { runtime } from '#platform/runtime';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { Seq } from '../../../../shared/model.ts';
-import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
+import type { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { wallNow } from '../../../util/clock.ts';
-import { fileErrorCode } from '../../../util/file-error.ts';
 import type { Logger } from '../../../util/logger.ts';
+import { appendFrames, readFrames, rewriteFrames } from '../../data-folder/frame-file.ts';
 import type { RelayEvent } from '../../network/nostr-relays.ts';
 
 export const HELD_EVENTS_FILE = 'held-mail.bin';
@@ -55,12 +54,12 @@ export class HeldEvents {
 
   /** Returns the events of the last run. Call it before the first {@link flush}. */
   async load(): Promise<readonly RelayEvent[]> {
-    const { isTorn, records } = await files
-      .read(this.#path)
-      .then(decodeRecords, (error: unknown) => {
-        if (fileErrorCode(error) !== 'ENOENT') this.#warn(error);
-        return { isTorn: fileErrorCode(error) !== 'ENOENT', records: [] };
-      });
+    const { isTorn, items: records } = await readFrames(this.#path, decodeRecord).catch(
+      (error: unknown) => {
+        this.#warn(error);
+        return { isTorn: true, items: [] };
+      },
+    );
     this.#written = isTorn ? null : new Set(records.map(({ event }) => event.id));
     const unknown = records.filter(({ event }) => !this.#held.has(event.id));
     for (const held of unknown) this.#held.set(held.event.id, held);
@@ -96,7 +95,8 @@ export class HeldEvents {
     this.#written = null;
     try {
       if (isRewritten) await barrier();
-      await (isRewritten ? this.#rewrite(all) : append(this.#path, added));
+      if (isRewritten) await rewriteFrames(this.#path, all.map(encodeRecord));
+      else await appendFrames(this.#path, added.map(encodeRecord));
     } catch (error) {
       this.#warn(error);
       return false;
@@ -113,14 +113,6 @@ export class HeldEvents {
       if (isDropped) bytes -= event.content.length;
       return isDropped;
     });
-  }
-
-  async #rewrite(all: readonly HeldEvent[]): Promise<void> {
-    const temporary = `${this.#path}.new`;
-    await files.remove(temporary);
-    if (all.length === 0) return files.remove(this.#path);
-    await append(temporary, all);
-    await files.rename(temporary, this.#path);
   }
 
   #warn(error: unknown): void {
@@ -142,43 +134,9 @@ function encodeRecord({ event, since }: HeldEvent): Uint8Array {
   return w.take();
 }
 
-function decodeRecords(bytes: Uint8Array): {
-  readonly records: readonly HeldEvent[];
-  readonly isTorn: boolean;
-} {
-  const records: HeldEvent[] = [];
-  for (const file = new ByteReader(bytes); file.remaining > 0;) {
-    const crc = file.u32();
-    const record = file.bytes(file.u32());
-    const r = new ByteReader(record);
-    const [id, author, createdAt, since, hasTag] = [r.key(), r.key(), r.u53(), r.u53(), r.flag()];
-    const tag = decodeUtf8(r.bytes(r.u32()));
-    const event = {
-      id,
-      author,
-      createdAt,
-      tag: hasTag ? tag : null,
-      content: r.bytes(r.remaining),
-    };
-    if (file.error !== null || r.error !== null || runtime.crc32(record) !== crc)
-      return { records, isTorn: true };
-    records.push({ event, since, awaits: { kind: 'letter' } });
-  }
-  return { records, isTorn: false };
-}
-
-async function append(path: string, all: readonly HeldEvent[]): Promise<void> {
-  const w = new ByteWriter();
-  for (const record of all.map(encodeRecord)) {
-    w.u32(runtime.crc32(record));
-    w.u32(record.length);
-    w.bytes(record);
-  }
-  const file = await files.open(path, 'append');
-  try {
-    await file.append(w.take());
-    await file.sync();
-  } finally {
-    await file.close();
-  }
+function decodeRecord(r: ByteReader): HeldEvent {
+  const [id, author, createdAt, since, hasTag] = [r.key(), r.key(), r.u53(), r.u53(), r.flag()];
+  const tag = decodeUtf8(r.bytes(r.u32()));
+  const event = { id, author, createdAt, tag: hasTag ? tag : null, content: r.bytes(r.remaining) };
+  return { event, since, awaits: { kind: 'letter' } };
 }
