@@ -203,21 +203,21 @@ async function startFromLastScreen(phone, ada: Peer): Promise<void> {
   };
   await reloadWith(/stays/);
   await phone.hasMessage('stays');
-  await phone.say('the page ends before this is accepted');
+  await phone.say('the worker never got this');
   await page.reload();
   await page.evaluate('releaseWorker()');
-  await expect.poll(() => composer.inputValue()).toBe('the page ends before this is accepted');
+  await conversation.locator('[data-seq]').filter({ hasText: 'never got this' }).waitFor();
+  expect(await composer.inputValue()).toBe('');
 
-  await composer.fill('');
-  await reloadWith(/"draft":""/);
+  await reloadWith(/never got this/);
   await phone.say('written early');
   await composer.fill('still typing');
   await phone.app.saveScreenshots('last-screen');
   const list = await conversation.elementHandle();
   await page.evaluate('releaseWorker()');
   await expect
-    .poll(async () => (await finalTexts(ada)).slice(-2))
-    .toEqual(['stays', 'written early']);
+    .poll(async () => (await finalTexts(ada)).slice(-3))
+    .toEqual(['stays', 'the worker never got this', 'written early']);
   await conversation.locator('[data-seq]').filter({ hasText: 'written early' }).waitFor();
   expect(await list?.evaluate(({ isConnected }) => isConnected)).toBe(true);
   expect(await composer.inputValue()).toBe('still typing');
