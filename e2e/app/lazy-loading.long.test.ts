@@ -88,7 +88,7 @@ test('the app writes in a group without loading anything for relays, WebRTC or d
   await app.say('hello');
   await expect.poll(() => app.messages('final')).toEqual(['hello']);
   // The user's services load a second after the first screen, and are counted too.
-  await expect.poll(async () => (await scriptsOfMain(app)).join()).toContain('/services');
+  await expect.poll(async () => (await scriptsOfMain(app)).join()).toContain('chunk-services');
   const [main, window] = [bundled(await scriptsOfMain(app)), bundled(await scriptsOfWindow(app))];
   expect(main).toContain(join(dist, 'main', 'index.js'));
   expect(main.length, main.join('\n')).toBeLessThanOrEqual(FILES_MAX);

@@ -25,7 +25,7 @@ export interface LeavingDeps {
 
 export class Leaving {
   readonly #deps: LeavingDeps;
-  /** Called when the group's data is deleted. */
+  /** The taps that wait for their answer. Each is called when its group's data is deleted. */
   readonly #onGone = new Map<GroupRef, () => void>();
 
   constructor(deps: LeavingDeps) {
@@ -47,8 +47,9 @@ export class Leaving {
   /** Present while a departure is on its way. */
   get debt(): Debt | null {
     const isOnItsWay = ({ ref, stage }: LeavingJob): boolean => {
+      if (stage !== 'departing' || this.#onGone.has(ref)) return true;
       const session = this.#deps.manager.sessionOf(ref);
-      return stage !== 'departing' || session?.phase.kind === 'opening' || session?.debt !== null;
+      return session?.phase.kind === 'opening' || session?.debt !== null;
     };
     return this.#deps.jobs.of('leaving').some(isOnItsWay) ? 'actions' : null;
   }
