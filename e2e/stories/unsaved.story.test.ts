@@ -144,10 +144,10 @@ test.each(['people', 'jobs'])(
     const people = await addable(ada, ['Ben']);
     await ben.quit();
     let heal = (): void => undefined;
-    const { addAndOpen } = ada.manager;
+    const addAndOpen = ada.manager.addAndOpen.bind(ada.manager);
     vi.spyOn(ada.manager, 'addAndOpen').mockImplementationOnce((...args) => {
       heal = refuse(ada.root, new RegExp(`^${name}\\.json`), 'EBUSY');
-      return addAndOpen.apply(ada.manager, args);
+      return addAndOpen(...args);
     });
     valueOf(await requestsOf(ada).startGroupWith({ groupName: 'New', people }));
     const again = await afterKill(ada, heal);
