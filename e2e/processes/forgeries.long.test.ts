@@ -127,7 +127,7 @@ describe('with an old invite', () => {
     });
   });
 
-  test('many identities with another protocol version cause few notices', async () => {
+  test('many identities with a lower protocol number cause no notice, and none is admitted', async () => {
     await onOne(async (group) => {
       for (let i = 0; i < 15; i++) {
         const disguise = { id: 100 + i, hello: { protocol: 1, name: `Ben ${i}` } };
@@ -135,7 +135,8 @@ describe('with an old invite', () => {
       }
       await group.final([1], group.send(1, 1));
       const notices = group.peer(1).events.filter(({ event }) => event === 'error');
-      expect(notices.length).toBe(10);
+      const { members } = await group.peer(1).status();
+      expect([notices, members.filter(({ name }) => name.startsWith('Ben '))]).toEqual([[], []]);
     });
   });
 
