@@ -100,6 +100,7 @@ export function reasonText(reason: RejectionReason): string {
     'still-joining': t.errors.stillJoining,
     'not-listening': t.errors.notListening,
     'needed-for-quorum': t.errors.isNeeded,
+    'write-failed': `${t.unsaved.refused} ${t.unsaved.remedies.other}`,
   };
   return texts[reason] ?? t.errors.notPossible;
 }
