@@ -59,7 +59,7 @@ test.each(RELEASES)(
         expect(await run.ask({ cmd: 'result', message: result.message }), where).toMatchObject(
           without(result, 'ref', 'seq'),
         );
-      // A start changes the own address and features.
+      // Each start changes this peer's address and features.
       const members = status.members.map((member) => without(member, 'address', 'features'));
       const standingIn = (all) => all.map((member) => STANDING.filter((field) => member[field]));
       const fields = Object.keys(without(status, 'succession', 'activity'));

@@ -111,6 +111,7 @@ export class Leaving {
       session.markLeaving();
       if (job.stage === 'announcing') {
         if (!(await this.#announce(session))) return LATER;
+        // The user may have given up meanwhile.
         if (job.stage === 'announcing') await jobs.update(job, { stage: 'departing' });
       }
       manager.unlist(session);

@@ -92,7 +92,7 @@ export type MembershipCommandsDeps = Pick<
 interface Removal {
   readonly who: DeviceOrPersonKey;
   readonly revokesInvites?: boolean | undefined;
-  /** As whom the member has joined again: a namesake, or somebody who claims to be them. That one inherits. */
+  /** The removed member's heir: the person as whom they have joined again, known by the same name or by a claim. */
   readonly replacedBy?: PersonKey | undefined;
 }
 
