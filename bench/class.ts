@@ -7,6 +7,7 @@ import './set-up.ts';
 import { join } from 'node:path';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { inviteClass, Phone, scanCode } from '../e2e/app/phone.ts';
+import { letIn } from '../e2e/app/window-steps.ts';
 import { processorMsOfAll } from '../e2e/usage.ts';
 import type { Peer } from '../main/peer/assembly/peer.ts';
 import { pageTransport } from '../main/platform/pages/testing/page-transport.ts';
@@ -86,7 +87,8 @@ try {
   );
   const begun = performance.now();
   const used = processorMsOfAll(laptop.pid);
-  const watchers = await Promise.all([
+  const [, ...watchers] = await Promise.all([
+    letIn(laptop, members),
     ...phones.map((phone, at) => joinInBrowser(url, phone, at)),
     ...Array.from({ length: members - browsers }, (_, at) => joinAsLearner(url, at + 1)),
   ]);

@@ -53,7 +53,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   const options = parsed.value;
   if (query !== 'invite' && options.inviteTerms !== undefined)
-    return rejectOption(argv, '--uses and --hours belong to: lockstep invite');
+    return rejectOption(argv, '--uses, --hours and --asks belong to: lockstep invite');
   if (query === 'status') return printResult(await runStatusCommand(options.data, options.json));
   if (query === 'invite')
     return printResult(await runInviteCommand(options.data, options.inviteTerms));
@@ -162,7 +162,13 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
     return printResult(await (await import('./cli/commands/backup.ts')).backUp(others));
   if (name === 'members')
     return printResult(await (await import('./cli/commands/members.ts')).listMembers(others));
-  if (name === 'admin' || name === 'unadmin' || name === 'remove') {
+  if (
+    name === 'admin' ||
+    name === 'unadmin' ||
+    name === 'remove' ||
+    name === 'admit' ||
+    name === 'decline'
+  ) {
     const { runMemberCommand } = await import('./cli/commands/members.ts');
     return printResult(await runMemberCommand(name, others));
   }

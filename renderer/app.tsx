@@ -8,6 +8,7 @@ import { StillSending } from './features/mailbox/still-sending.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
+import { ApplicantNotice } from './features/invite/applicants.tsx';
 import { InviteRequestNotice } from './features/invite/invite-requests.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
@@ -85,6 +86,7 @@ function Layout() {
       >
         {!hasHeader && <GroupsButton side={sides.groups} />}
         <InviteRequestNotice />
+        <ApplicantNotice />
         <RestoreRefusedNotice />
         <DamageNotice />
         <LeavingNotice />

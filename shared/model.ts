@@ -334,6 +334,8 @@ export interface InviteTerms {
   readonly until: number;
   /** How many people can join with the invite; 0 for unlimited. */
   readonly uses: number;
+  /** An approval invite: its holder only asks, and the invite's maker or an admin answers. */
+  readonly asks?: boolean | undefined;
 }
 
 /** The purpose of an invite for another device of its maker: to link one now, or to restore one from a recovery file. */

@@ -13,6 +13,7 @@ import { launcher } from './launcher-per-test.ts';
 import { openMailWorld } from './mailbox-steps.ts';
 import { scanCode } from './phone.ts';
 import { openPhone, type VisitingPhone } from './visiting-phone.ts';
+import { letIn } from './window-steps.ts';
 
 const args = ['--disable-features=WebRtcHideLocalIpsWithMdns'];
 
@@ -44,6 +45,7 @@ test.runIf(has('a network interface'))(
 
     const ben = await world.open('Ben');
     await ben.joinByLink(invitation);
+    await letIn(phone.app);
     await ben.untilOpen();
     await ben.say('I do');
     for (const app of [phone.app, ben])

@@ -14,6 +14,7 @@ import { payloadOf } from '../../shared/record/payload.ts';
 import { freePort } from '../free-port.ts';
 import type { AppLauncher } from './electron-app.ts';
 import { Phone } from './phone.ts';
+import { letIn } from './window-steps.ts';
 
 const ADA = { name: 'Ada', groupName: 'Lake weekend' };
 
@@ -43,9 +44,14 @@ export async function serveSite(
 }
 
 /** From the invitation's page into the conversation, as Ben. */
-export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Phone> {
+export async function joinOnSite(
+  launcher: AppLauncher,
+  url: string,
+  host?: Parameters<typeof letIn>[0],
+): Promise<Phone> {
   const phone = await Phone.open(launcher, url, WEBRTC_ARGS);
   await phone.accept('Ben');
+  if (host !== undefined) await letIn(host);
   await phone.app.untilOpen();
   return phone;
 }

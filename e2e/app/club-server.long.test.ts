@@ -21,6 +21,7 @@ import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-test.ts';
 import { openMailboxSettings, SENT_TICK } from './mailbox-steps.ts';
 import { openPhone } from './visiting-phone.ts';
+import { letIn } from './window-steps.ts';
 
 const [SERVER, MEMBERS] = [1, 2];
 const HOST = `45.0.${SERVER}.2`;
@@ -62,9 +63,9 @@ const reads = (app, text) => expect.poll(() => shownTexts({ app })).toContain(te
 const hasFinal = (app, text) => app.conversation.locator('[data-seq]').getByText(text).waitFor();
 const seesPicture = (app) => expect.poll(() => pictureSizes(app)).toEqual(['1200 × 800']);
 
-async function join(phone, url, name) {
+async function join(phone, url, name, host?) {
   await phone.visit(url);
-  await phone.join(name);
+  await phone.join(name, host?.app);
   await phone.app.conversation.locator('[data-seq]').first().waitFor();
 }
 
@@ -153,7 +154,7 @@ async function joinClub({ ada, cleo, dan }, adminLink) {
   await ada.choose(t.common.more, t.invite.title);
   const url = await ada.scanInvitation();
   expect(url).toContain(INVITATION);
-  await join(cleo, url, 'Cleo');
+  await join(cleo, url, 'Cleo', ada);
   await ada.page.getByText(t.health.members(2, 2)).waitFor();
   await ada.say('Welcome');
   // The phones are connected only to the server, whose copy is no delivery.
@@ -162,11 +163,12 @@ async function joinClub({ ada, cleo, dan }, adminLink) {
   await cleo.page.getByText(english.notifications.offer).waitFor({ state: 'detached' });
 
   await dan.joinByLink(url);
+  await letIn(ada.app);
   await hasFinal(dan, 'Welcome');
   await button(dan, t.header.invite).click();
   const dansUrl = await dan.page.getByLabel(t.invite.link, { exact: true }).inputValue();
   expect(dansUrl).toContain(INVITATION);
-  await dan.page.getByText(t.mailbox.invite.anyTime).waitFor({ state: 'detached' });
+  await dan.page.getByText(t.mailbox.invite.anyTimeAsking).waitFor({ state: 'detached' });
   await dan.saveScreenshots('club-app-invite');
   await dan.page.keyboard.press('Escape');
 }
@@ -211,7 +213,7 @@ async function startFurtherGroup({ ada, cleo }) {
   await ada.press(t.invite.create);
   const url = await ada.scanInvitation();
   expect(url).toContain(INVITATION);
-  await join(cleo, url, 'Cleo');
+  await join(cleo, url, 'Cleo', ada);
   await cleo.say('I bring candles');
   await ada.hasMessage('I bring candles');
 }

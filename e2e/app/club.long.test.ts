@@ -22,6 +22,7 @@ import { launcher } from './launcher-per-test.ts';
 import { workFromAnywhere } from './mailbox-steps.ts';
 import { sendAndClose, webKitTab } from './send-and-close.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
+import { letIn } from './window-steps.ts';
 
 declare const lockstep: LockstepBridge;
 
@@ -63,7 +64,6 @@ withWebKit(
     await mia.reopen();
     await mia.reads('Hello from Mia');
     const ben = await greet(await club.joinInChromium('Ben', url), 'Hello from Ben');
-    await ben.reads('Hello from Mia');
     await ben.tap(english.notifications.accept);
     await expect.poll(() => ben.textsOf('.composer-hint')).toEqual([]);
     await ben.say('Anybody here?');
@@ -89,7 +89,7 @@ withWebKit(
     await startCommittee(ben, ada);
     // Absent members and guests still ring the subscription of his join request.
     expect(ben.phone.endpoints).toHaveLength(1);
-    await ringFromClosedTab(club, url, ben);
+    await ringFromClosedTab(club, url, ben, ada);
   },
 );
 
@@ -161,7 +161,7 @@ async function foundClub(ada, site) {
   await workFromAnywhere(ada.app);
   await button(ada, t.header.invite).click();
   await button(ada, t.invite.copy).click();
-  for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trustWithIntro])
+  for (const words of [t.invite.copied, t.invite.uses(50), t.invite.trustAsking])
     await ada.reads(words);
   await ada.look('invite');
   await page.keyboard.press('Escape');
@@ -172,17 +172,22 @@ async function foundClub(ada, site) {
   return url;
 }
 
-/** No member is on, so the guest sees the invite's preview. */
+/** No member is on, and the guest sees nothing of the group. */
 async function greet(guest, greeting) {
-  for (const text of [DESCRIPTION, HELLO, PIN, t.pins.pinned]) await guest.reads(text);
+  await guest.reads(t.joining.asking.next);
   await guest.say(greeting);
   await guest.hasTick('sent');
   await guest.look('greeted');
+  const shown = (await guest.textsOf('main')).join();
+  expect([DESCRIPTION, HELLO, PIN, 'Ada'].filter((text) => shown.includes(text))).toEqual([]);
   return guest;
 }
 
-/** The laptop lets the guests in and rings Ben, who then opens his page. */
+/** Ada lets the guests in and rings Ben, who then opens his page. */
 async function admit(ada, ben) {
+  await ada.reads('Hello from Ben');
+  await ada.look('asked');
+  await letIn(ada.app, 2);
   for (const text of ['Hello from Mia', 'Anybody here?']) await ada.reads(text);
   await expect.poll(ben.phone.rings).toContain(t.joining.isIn);
   await attachFile(ada, join(launcher.folder, 'plan.pdf'), '%PDF-1.7');
@@ -191,10 +196,7 @@ async function admit(ada, ben) {
   await ada.look('admitted');
 
   await ben.open();
-  // The greeting that he has read as a guest is not new.
-  await expect
-    .poll(() => ben.app.conversation.innerText())
-    .toMatch(/Hello from Mia.*New.*The plan/s);
+  await expect.poll(() => ben.app.conversation.innerText()).toMatch(/Hello from Mia.*The plan/s);
   await expect.poll(() => ben.textsOf('.file-size')).toContain(t.files.size(8));
   await ben.look('unread');
   expect((await ada.snapshot()).status.mailbox.phonesNeedComputer).toBeUndefined();
@@ -360,8 +362,9 @@ async function sayAndClose(sender, text, close) {
 }
 
 /** Cleo's window is really closed, and takes her page and its worker along. */
-async function ringFromClosedTab(club, url, ben) {
+async function ringFromClosedTab(club, url, ben, ada) {
   const cleo = await club.joinInChromium('Cleo', url);
+  await letIn(ada.app);
   await cleo.app.untilOpen();
   await cleo.reads('The alto part');
   await ben.phone.close();

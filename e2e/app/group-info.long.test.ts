@@ -84,7 +84,7 @@ test('the date and the booking stay in sight, until one is unpinned or deleted',
   await inviteClass(ada, '192.0.2.7');
   phone = await Phone.open(launcher, await scanCode(ada));
   ben = phone.app;
-  await phone.join('Ben');
+  await phone.join('Ben', ada);
   await ada.page.keyboard.press('Escape');
   await ada.say(DATE);
   await phone.say(BOOKING);

@@ -60,7 +60,9 @@ test('a revoked invite admits no peer, and a join code does', async () => {
   await ada.page.getByRole('button', { name: t.invite.takeBack }).click();
   await ada.page.getByRole('button', { name: t.invite.renew }).waitFor();
   await eve.joinByLink(another);
-  await eve.page.getByText(t.form.inviteRevoked).waitFor();
+  await eve.page.getByText(t.mailbox.joining.ended.body('')).waitFor();
+  await eve.page.getByText(t.common.details).click();
+  await button(eve, t.joining.cancel).click();
 
   const read = ada.page.getByRole('dialog').getByRole('definition');
   await read.nth(1).waitFor();

@@ -68,7 +68,7 @@ export async function foundWithMailbox(world: MailWorld) {
   await ada.untilOpen();
   await workFromAnywhere(ada);
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();
-  await ada.page.getByText(t.mailbox.invite.anyTime, { exact: true }).waitFor();
+  await ada.page.getByText(t.mailbox.invite.anyTimeAsking, { exact: true }).waitFor();
   await ada.saveScreenshots('mailbox-invite');
   const link = await ada.page.getByLabel(t.invite.link, { exact: true }).inputValue();
   return { ada, link };

@@ -91,9 +91,13 @@ test.runIf(has('a network interface'))('a phone on the site connects to it by We
   const launcher = new AppLauncher();
   onTestFinished(() => launcher.close());
   const site = await serveSite(launcher, []);
-  await page?.getByText(t.mailbox.invite.anyTime, { exact: true }).waitFor();
+  await page?.getByText(t.mailbox.invite.anyTimeAsking, { exact: true }).waitFor();
   const link = await page?.getByLabel(t.invite.link, { exact: true }).inputValue();
-  const phone = await joinOnSite(launcher, invitationPageUrl(site.url, link ?? ''));
+  const phone = await joinOnSite(
+    launcher,
+    invitationPageUrl(site.url, link ?? ''),
+    page && { page },
+  );
   // Only a connection carries the whole picture.
   await pastePicture(phone.app, { type: 'image/png' });
   await phone.say('');

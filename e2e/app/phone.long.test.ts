@@ -83,7 +83,7 @@ describe('a phone at an app', () => {
     phone = await openPhone(url, { stays: true });
     ben = phone.app;
     expect(await ben.page.evaluate(() => isSecureContext)).toBe(false);
-    await phone.join('Ben');
+    await phone.join('Ben', ada);
     await ada.page.getByText(t.invite.newcomers(['Ben'])).waitFor();
     await ada.page.keyboard.press('Escape');
     await phone.say('Hello from the last row');
@@ -125,7 +125,7 @@ describe('a phone at an app', () => {
     await phone.tap(ben.page.getByRole('menuitem', { name: t.invite.title }));
     const cleos = await openPhone(await scanCode(ben));
     await ben.saveScreenshots('phone-invites');
-    await cleos.join('Cleo');
+    await cleos.join('Cleo', ben);
     await ben.page.getByText(t.invite.newcomers(['Cleo'])).waitFor();
     await ben.page.evaluate(() => history.back());
     await ben.page.getByRole('dialog').waitFor({ state: 'hidden' });

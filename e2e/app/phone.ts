@@ -11,6 +11,7 @@ import manifest from '../../web/peer/manifest.json' with { type: 'json' };
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 import { ANY, like } from './text-patterns.ts';
+import { letIn } from './window-steps.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
 
@@ -133,8 +134,8 @@ export class Phone {
     await page.waitForURL(/\/app\//);
   }
 
-  /** Types a name into the invitation's form, and waits for the conversation. */
-  async join(name: string): Promise<void> {
+  /** Types a name into the invitation's form, and waits for the conversation. If the link asks, `host` lets it in. */
+  async join(name: string, host?: AppDriver): Promise<void> {
     const { page } = this.app;
     await page.getByLabel(t.start.name).fill(name);
     await this.app.saveScreenshots('phone-invited');
@@ -147,6 +148,7 @@ export class Phone {
       .first()
       .waitFor();
     await this.tap(button);
+    if (host !== undefined) await letIn(host);
     await this.app.untilOpen();
   }
 

@@ -12,6 +12,7 @@ import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { type AppDriver, AppLauncher } from './electron-app.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 import { supported } from './story-texts.ts';
+import { letIn } from './window-steps.ts';
 
 /** Noah's photo. It is drawn, so that it needs no licence. */
 const PHOTO = 'lake.svg';
@@ -49,8 +50,8 @@ try {
 /** Builds Mia's final window and Sara's phone: Mia is in three groups, and three computers vote. */
 async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }> {
   const [mia, noah, dina] = [await desk.open(), await desk.open(), await desk.open()];
-  await follow(mia, 'Mia', await start(noah, 'Noah', 'Choir'));
-  await follow(mia, 'Mia', await start(dina, 'Dina', 'Lab bench'));
+  await follow(mia, 'Mia', await start(noah, 'Noah', 'Choir'), noah);
+  await follow(mia, 'Mia', await start(dina, 'Dina', 'Lab bench'), dina);
   await dina.say('The new sensor is calibrated.');
   await mia.conversation.getByText('calibrated').waitFor();
   const invitation = await start(mia, 'Mia', 'Hiking club');
@@ -58,8 +59,8 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
   await noah.say('The new sheets are in the cupboard.');
   await noah.say('Who has the key?');
   await mia.group('Choir').getByText('Who has the key?').waitFor();
-  await follow(noah, 'Noah', invitation);
-  await follow(dina, 'Dina', invitation);
+  await follow(noah, 'Noah', invitation, mia);
+  await follow(dina, 'Dina', invitation, mia);
   await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
   const sara = await joinByPhone(mia, 'Sara');
   await mia.page.getByRole('banner').getByText(t.health.members(4, 4)).waitFor();
@@ -92,7 +93,7 @@ async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
   await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await host.page.getByRole('button', { name: t.invite.qrCode }).click();
   const phone = await Phone.open(desk, await scanCode(host));
-  await phone.join(name);
+  await phone.join(name, host);
   await host.page.keyboard.press('Escape');
   return phone;
 }
@@ -129,9 +130,15 @@ async function start(app: AppDriver, name: string, groupName: string): Promise<s
 }
 
 /** Follows an invitation. */
-async function follow(app: AppDriver, name: string, invitation: string): Promise<void> {
+async function follow(
+  app: AppDriver,
+  name: string,
+  invitation: string,
+  host: AppDriver,
+): Promise<void> {
   await showCard(app, name, t.start.invite.door);
   await app.joinByLink(invitation);
+  await letIn(host);
   await app.untilOpen();
 }
 

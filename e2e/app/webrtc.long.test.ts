@@ -22,6 +22,7 @@ import { launcher } from './launcher-per-file.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
 import type { Phone } from './phone.ts';
 import { openPhone } from './phones-per-file.ts';
+import { letIn } from './window-steps.ts';
 
 const FILE_BYTES = 3_000_000;
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
@@ -30,9 +31,10 @@ const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as 
   readonly stun: string;
 } | null;
 
-async function joinAsBen(url: string): Promise<Phone> {
+async function joinAsBen(url: string, host?): Promise<Phone> {
   const phone = await openPhone(url, { args: WEBRTC_ARGS });
   await phone.accept('Ben');
+  if (host !== undefined) await letIn(host);
   await phone.app.untilOpen();
   return phone;
 }
@@ -46,7 +48,7 @@ test.runIf(has('a network interface'))(
     );
     onTestFinished(() => ada.kill());
     await ada.page.keyboard.press('Escape');
-    const phone = await joinAsBen(invitationPageUrl(site.url, link));
+    const phone = await joinAsBen(invitationPageUrl(site.url, link), ada);
     await phone.say('I am in');
     await ada.conversation.getByText('I am in').waitFor();
 

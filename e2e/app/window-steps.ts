@@ -11,6 +11,18 @@ export function button({ page }: AppDriver, name: string): Locator {
   return page.getByRole('button', { name, exact: true });
 }
 
+/** Waits until so many ask with a link, and lets them in. */
+export async function letIn({ page }: Pick<AppDriver, 'page'>, count = 1): Promise<void> {
+  const card = page.getByRole('region', { name: t.nearby.requests });
+  if (count > 1)
+    await card
+      .getByRole('listitem')
+      .nth(count - 1)
+      .waitFor();
+  const name = count > 1 ? t.nearby.letAllIn : t.nearby.letIn;
+  await card.getByRole('button', { name, exact: true }).click();
+}
+
 /** Headless peers that end with the test. */
 export function newCluster(): Cluster {
   const cluster = new Cluster();

@@ -104,6 +104,24 @@ test('stores that fail to open end it with a code after which systemd tries agai
   expect(run('--serve', origin)).toEqual({ code: 1, text: expect.stringContaining('relay.db') });
 });
 
+test('the server keeps a request by mail across a restart, until its operator answers', async () => {
+  const { group, run, serve, serversOf } = await setUp();
+  const first = serve();
+  await first.event('admin-invite');
+  const link = run('invite', '--uses', '30', '--asks').text.replaceAll(/&seed=[^&]*/g, '');
+  const args = ['--json', '--id', '7', '--port', '0', '--name', 'Mia', '--invite', link];
+  const mia = new PeerProcess({ home: group.home, args: [...args, ...serversOf(link)] });
+  onTestFinished(async () => void (await mia.kill()));
+  await mia.event('asking');
+  await first.kill();
+  await serve().statusWhere('Mia waits', ({ applicants }) => applicants?.length === 1);
+  const [, tag] = /^(\w{8}) "Mia"$/.exec(run('admit').text);
+  expect(run('admit', 'Mia')).toEqual({ code: 1, text: expect.stringContaining(tag) });
+  expect(run('admit', tag)).toEqual({ code: 0, text: `${tag} "Mia" is let in` });
+  await mia.event('ready');
+  expect(run('admit')).toEqual({ code: 0, text: 'nobody asks to join' });
+});
+
 test('the first guest becomes admin once, and the operator manages the members', async () => {
   const { group, run, serve, serversOf, stateFile } = await setUp();
   const first = serve();

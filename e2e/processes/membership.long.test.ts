@@ -21,6 +21,33 @@ describe('an invite', () => {
     });
   });
 
+  test('that asks waits for a program’s answer', async () => {
+    await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
+      const ada = group.peer(1);
+      const { asks, key: invite, link } = await ada.ask({ cmd: 'invite', uses: 50, asks: true });
+      expect(asks).toBe(true);
+      for (const [id, on, result] of [
+        [8, false, 'NOT_INVITED'],
+        [9, true, 'in'],
+      ] as const) {
+        const guest = startJoiningPeer(id, '--name', `Guest ${id}`, '--invite', link);
+        await guest.event('asking');
+        const { request, ...shown } = await ada.event('asks', ({ name }) => name === `Guest ${id}`);
+        expect(shown).toMatchObject({ invite, message: '', number: null });
+        expect(await ada.ask({ cmd: 'admit', request, on })).toMatchObject({ event: 'admit', on });
+        const { outcome } = await ada.event('ask-ended', (event) => event.request === request);
+        expect([outcome, await admissionResultOf(guest)]).toEqual([
+          on ? 'admitted' : 'declined',
+          result,
+        ]);
+        if (!on) expect(await guest.ended()).toMatchObject({ code: 1 });
+        expect(await ada.ask({ cmd: 'admit', request })).toMatchObject({
+          reason: 'unknown-request',
+        });
+      }
+    });
+  });
+
   test('admits no peer once it has expired or been revoked', async () => {
     await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
       const ada = group.peer(1);

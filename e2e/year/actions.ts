@@ -7,6 +7,7 @@ import type { Schedule } from '../../shared/record/schedule.ts';
 import { assertNever, must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
+import { answer, checkKeptOut, revokeInvite } from './applicants.ts';
 import { type Club, type Device, excludedAt } from './club.ts';
 import type { Action, Crash } from './events.ts';
 import type { App } from './app.ts';
@@ -94,7 +95,16 @@ function perform(visit: Visit, action: Action): Promise<void> {
     case 'move-event':
       return moveEvent(visit);
     case 'invite':
-      return invite(visit);
+      return invite(visit, action.asks);
+    case 'revoke':
+      return revokeInvite(visit);
+    case 'ask':
+      visit.device.owner.standing = 'asking';
+      return join(visit, null);
+    case 'answer':
+      return answer(visit, action.who, action.isAccepted);
+    case 'kept-out':
+      return Promise.resolve(checkKeptOut(visit, action.approval));
     case 'join':
       return join(visit, action.meets === undefined ? null : club.device(action.meets));
     case 'meet':
@@ -299,9 +309,9 @@ async function pick({ app, club, device }: Visit, option: number): Promise<void>
   club.waitingSince.delete(seat);
 }
 
-async function invite({ app, club, device }: Visit): Promise<void> {
+async function invite({ app, club, device }: Visit, asks = false): Promise<void> {
   const made = accepted(
-    await app.ask('makeInvite', { group: groupOf(device), until: 0, uses: 50 }),
+    await app.ask('makeInvite', { group: groupOf(device), until: 0, uses: 50, asks }),
   );
   club.inviteLink = made.link;
   club.inviter = device;

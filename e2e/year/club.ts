@@ -26,7 +26,7 @@ export interface Person {
   /** An heir takes the earlier person's. */
   name: string;
   key: PersonKey | null;
-  standing: 'member' | 'left' | 'removed';
+  standing: 'asking' | 'declined' | 'member' | 'left' | 'removed';
   /** Removed by the retirement of all devices, which then forget their groups. */
   isLockedOut?: true;
   isAdmin: boolean;

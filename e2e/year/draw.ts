@@ -67,6 +67,7 @@ export function* drawYear(club: Club, random: Random, seed: number): Events {
   const late = new Random(seed ^ LATE_STREAM);
   if (club.violations.size === 0 && late.chance(0.5)) yield* comingBack(club, late);
   if (club.violations.size === 0) yield* goingHome(club, late);
+  if (club.violations.size === 0) yield* asking(club, late);
 }
 
 /** Shows that the admins have kept their rights. */
@@ -113,6 +114,22 @@ function* goingHome(club: Club, random: Random): Events {
     yield { kind: 'carry', device: name, to: random.pick(['home', 'hotel'] as const) };
     yield everyday(club, random);
   }
+  yield SETTLE;
+}
+
+/** Somebody asks with a link, amid faults, and the admins answer as they like. */
+function* asking(club: Club, random: Random): Events {
+  const admins = usable(club).filter(({ owner }) => owner.isAdmin);
+  const who = NAMES[club.people.size];
+  if (who === undefined || admins.length === 0) return;
+  yield { kind: 'invite', on: random.pick(admins).name, asks: true };
+  yield { kind: 'ask', on: `${who}.phone` };
+  if (random.chance(0.5)) yield* fault(club, random);
+  yield SETTLE;
+  if (random.chance(0.3)) yield* blackout(club, random);
+  for (const { name: on } of admins)
+    yield { kind: 'answer', on, who, isAccepted: random.chance(0.6) };
+  if (random.chance(0.5)) yield { kind: 'revoke', on: random.pick(admins).name };
   yield SETTLE;
 }
 

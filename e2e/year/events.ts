@@ -27,7 +27,14 @@ export type Action = {
     /** Takes a seat, or gives it up. */
     | { readonly kind: 'pick'; readonly option: number }
     /** Makes an invite that doesn't expire. */
-    | { readonly kind: 'invite' }
+    | { readonly kind: 'invite'; readonly asks?: true }
+    /** Takes back the newest link that asks. */
+    | { readonly kind: 'revoke' }
+    /** Uses the newest invite, which asks. */
+    | { readonly kind: 'ask' }
+    | { readonly kind: 'answer'; readonly who: string; readonly isAccepted: boolean }
+    /** A visit of an applicant who is not let in. */
+    | { readonly kind: 'kept-out'; readonly approval: 'declined' | 'ended' }
     /** Uses the newest invite: by mail, or while the laptop `meets` is open. */
     | { readonly kind: 'join'; readonly meets?: DeviceName }
     /** `meet`: both laptops are open, and `device` quits first. */

@@ -70,7 +70,45 @@ const RACE_FOR_A_SEAT: readonly YearEvent[] = [
   SETTLE,
 ];
 
+/** Ada and Ben are admins, and both have seen the requests of Eva, Finn and Gus. */
+const THREE_ASK: readonly YearEvent[] = [
+  { kind: 'make-admin', on: 'Ada.phone', who: 'Ben' },
+  { kind: 'invite', on: 'Ada.phone', asks: true },
+  ...(['Eva', 'Finn', 'Gus'] as const).map((name): YearEvent => ({
+    kind: 'ask',
+    on: `${name}.phone`,
+  })),
+  { kind: 'pass', days: 5 },
+  { kind: 'crash', device: 'Ada.phone', after: 'start', ms: 300 },
+  SETTLE,
+];
+
+const ANSWERS: readonly YearEvent[] = [
+  { kind: 'answer', on: 'Ben.phone', who: 'Finn', isAccepted: false },
+  { kind: 'answer', on: 'Ada.phone', who: 'Eva', isAccepted: true },
+  { kind: 'revoke', on: 'Ben.phone' },
+  SETTLE,
+  { kind: 'kept-out', on: 'Finn.phone', approval: 'declined' },
+  { kind: 'kept-out', on: 'Gus.phone', approval: 'ended' },
+  { kind: 'write', on: 'Eva.phone' },
+  SETTLE,
+];
+
 export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
+  asking: [...THREE_PHONES, ...THREE_ASK, ...ANSWERS],
+  'asking-on-server': [...ON_SERVER, ...THREE_ASK, ...ANSWERS],
+  // Without a relay, neither admin hears what the other does.
+  'answers-cross': [
+    ...THREE_PHONES,
+    ...THREE_ASK,
+    ...([0, 1] as const).map((index): YearEvent => ({ kind: 'relay', index, does: 'stop' })),
+    { kind: 'answer', on: 'Ben.phone', who: 'Eva', isAccepted: false },
+    { kind: 'answer', on: 'Ada.phone', who: 'Eva', isAccepted: true },
+    { kind: 'revoke', on: 'Ben.phone' },
+    { kind: 'answer', on: 'Ada.phone', who: 'Finn', isAccepted: true },
+    SETTLE,
+    { kind: 'kept-out', on: 'Gus.phone', approval: 'ended' },
+  ],
   'quiet-week': [
     ...PHONES,
     { kind: 'ring', on: 'Ben.phone' },

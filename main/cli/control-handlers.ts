@@ -8,6 +8,7 @@ import type { PageHost } from '../platform/pages/page-host.ts';
 import type { ClubHost } from '../server/club-host.ts';
 import { clubUrlOf } from './invite-url.ts';
 import { logBatchOf } from './log-batch.ts';
+import { answerApplicants } from './terminal/applicants.ts';
 import { changeMember, INVITE_DEFAULTS } from './terminal/membership-commands.ts';
 
 export function controlHandlersOf(
@@ -17,14 +18,19 @@ export function controlHandlersOf(
 ): ControlHandlers {
   return {
     status: () => ({ ...statusToJson(peer.status()), ...(club && { disk: club.usage() }) }),
-    invite: async ({ hours, uses } = INVITE_DEFAULTS) => {
+    invite: async ({ asks, hours, uses } = INVITE_DEFAULTS) => {
       const until = Math.round(Date.now() + hours * HOUR_MS);
-      const made = await peer.membership.makeInvite({ uses, until });
+      const made = await peer.membership.makeInvite({ uses, until, asks });
       const link = made.ok ? made.value.link : null;
       const page = pages?.url ?? null;
       return link === null || page === null ? (clubUrlOf(link) ?? link) : `${page}#${link}`;
     },
-    member: ({ command, name }) => changeMember(peer, name, `/${command}`),
+    member: ({ command, name }) =>
+      (command === 'admit' || command === 'decline' ? answerApplicants : changeMember)(
+        peer,
+        name,
+        `/${command}`,
+      ),
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),

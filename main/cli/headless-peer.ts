@@ -12,17 +12,23 @@ import {
 import { badCommand } from '../peer/command-errors.ts';
 import type { AnnouncedFork, PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 import type { Logger } from '../util/logger.ts';
 import { forkRequestOf } from '../peer/data-folder/fork.ts';
 import { damageToHeal, restartAfter } from '../peer/data-folder/restart.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
+import { applicantEvents } from './applicant-events.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
 import type { CommandLine } from './options.ts';
 import type { BufferedStdout } from './output.ts';
 import type { HeadlessInterface } from './user-interface.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
-import { askForInvite, inviteRequestError } from '../peer/admission/ask-for-invite.ts';
+import {
+  approvalError,
+  askForInvite,
+  inviteRequestError,
+} from '../peer/admission/ask-for-invite.ts';
 import { type InviteRequester, InviteRequests } from '../peer/network/invite-requests.ts';
 import { parseAddressList } from '../util/addresses.ts';
 import { defaultNameOf } from '../../shared/names.ts';
@@ -97,6 +103,7 @@ export class HeadlessPeer {
   /** This peer's own invite request. It is `due` from the seeds' refusal until the peer has closed. */
   #ownRequest: 'possible' | 'due' | 'none';
   #requestedLink: string | null = null;
+  #shownApproval: Pick<PeerStatus, 'applicants' | 'approval'> = {};
   readonly #asking = new AbortController();
   /** Null until `quit` is called. */
   #quitStartedAt: number | null = null;
@@ -309,14 +316,34 @@ export class HeadlessPeer {
       case 'fork-announced':
       case 'pending':
       case 'mail-deliveries':
-      case 'status':
       case 'progress':
+        break;
+      case 'status':
+        this.#showApproval(event.status);
         break;
       case 'file':
         adjustHeapForDownload(event);
         break;
     }
     this.#interface?.show(event);
+  }
+
+  #showApproval(status: PeerStatus): void {
+    const { applicants = [], approval } = status;
+    const before = this.#shownApproval;
+    this.#shownApproval = { applicants, ...(approval && { approval }) };
+    if (this.#deps.takesRequests === true)
+      for (const event of applicantEvents(
+        before.applicants ?? [],
+        applicants,
+        this.#peer?.approvals,
+      ))
+        this.#interface?.showInviteRequest(event);
+    if (approval === undefined || approval === before.approval) return;
+    if (approval === 'recorded') return this.#interface?.showInviteRequest({ kind: 'applied' });
+    this.#interface?.showError(approvalError(approval));
+    this.markFailed();
+    this.quit();
   }
 
   #onClosed(): void {

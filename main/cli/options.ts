@@ -59,7 +59,7 @@ export interface CommandLine {
   /** Absent: no page server. */
   readonly pages?: PagesOption;
   readonly serve?: ServeOption;
-  /** Of `lockstep invite`; absent without `--uses` and `--hours`. */
+  /** Of `lockstep invite`; absent without `--uses`, `--hours` and `--asks`. */
   readonly inviteTerms?: typeof INVITE_DEFAULTS;
 }
 
@@ -67,6 +67,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep --data DIR --serve URL  hosts a club behind the HTTPS proxy at this address
        lockstep status --data DIR     how the peer stands that runs on this folder
        lockstep invite --data DIR     a link with which others can join: a secret
+       lockstep admit [TAG|all] --data DIR  lets in those who ask with a link, or lists them; also decline
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
        lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
@@ -108,6 +109,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                        also LOCKSTEP_DEVICE_LINK. Whoever runs this peer can speak as them
   --uses N             for lockstep invite: how many people can join with the link (1)
   --hours N            for lockstep invite: how long the link is valid (24)
+  --asks               for lockstep invite: its holders ask, and an admin lets them in
   --code CODE          join at that seed with a code that a member has read out
   --data DIR           data folder (one per id in your user folder)
   --name NAME          display name (peer_ID)
@@ -156,6 +158,7 @@ export const OPTIONS = {
   'serve-quota': { type: 'string' },
   uses: { type: 'string' },
   hours: { type: 'string' },
+  asks: { type: 'boolean' },
   'keep-files': { type: 'string' },
   quiet: { type: 'boolean' },
   json: { type: 'boolean' },
@@ -273,7 +276,7 @@ function parseOrThrow(
     dial: new Map((values.dial ?? []).map(dialRoute)),
     ...(serveOption(values.serve, values.pages, values['serve-quota']) ??
       pagesOption(values.pages, values['pages-url'])),
-    ...inviteTerms(values.uses, values.hours),
+    ...inviteTerms(values.uses, values.hours, values.asks),
   };
 }
 
@@ -338,11 +341,12 @@ function serveOption(
 function inviteTerms(
   uses: string | undefined,
   hours: string | undefined,
+  asks = false,
 ): Pick<CommandLine, 'inviteTerms'> {
-  if (uses === undefined && hours === undefined) return {};
+  if (uses === undefined && hours === undefined && !asks) return {};
   const term = (name: 'uses' | 'hours', text: string | undefined): number =>
     integer(`--${name}`, text, { min: 1, max: INVITE_MAXIMA[name] }) ?? INVITE_DEFAULTS[name];
-  return { inviteTerms: { uses: term('uses', uses), hours: term('hours', hours) } };
+  return { inviteTerms: { uses: term('uses', uses), hours: term('hours', hours), asks } };
 }
 
 /** The parsed value of an option. Throws the parser's error. */

@@ -10,7 +10,7 @@ export function asServiceLog(terminal: HeadlessInterface): HeadlessInterface {
     },
     showFinal: () => undefined,
     showInviteRequest(event) {
-      if (event.kind === 'asking' || event.kind === 'ask-lost') terminal.showInviteRequest(event);
+      if (['asking', 'ask-lost', 'applied'].includes(event.kind)) terminal.showInviteRequest(event);
     },
     showError: (error) => terminal.showError(error),
     showSaved: () => terminal.showSaved(),

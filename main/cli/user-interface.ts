@@ -5,6 +5,7 @@
 import type { PeerError } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import type { Applicant } from '../../shared/status/applicants.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
 import type { StopMode, Peer } from '../peer/assembly/peer.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
@@ -42,6 +43,14 @@ export type InviteRequestEvent =
   | {
       readonly kind: 'ask-ended';
       readonly request: InviteRequest<null>;
+      readonly outcome: InviteRequestOutcome;
+    }
+  /** A member has recorded this peer's request with an approval invite. */
+  | { readonly kind: 'applied' }
+  | { readonly kind: 'applicant'; readonly applicant: Applicant }
+  | {
+      readonly kind: 'applicant-gone';
+      readonly applicant: Applicant;
       readonly outcome: InviteRequestOutcome;
     };
 

@@ -2,7 +2,6 @@
 import { HAS_MAX, HISTORY_PARTS_MAX, WANTS_MAX } from '../../shared/mailbox/blob-section.ts';
 import { DEVICES_MAX } from '../../shared/mailbox/directory.ts';
 import { GREETINGS_BYTES_MAX } from '../../shared/mailbox/early-message.ts';
-import { decodeInvitePreview, encodeInvitePreview } from '../../shared/mailbox/invite-preview.ts';
 import { ACK_RANGES_MAX, type Letter } from '../../shared/mailbox/letter.ts';
 import { SUBSCRIPTIONS_BYTES } from '../../shared/mailbox/machine.ts';
 import { mentionCandidates, MENTIONS_MAX, resolveMentions } from '../../shared/mentions.ts';
@@ -367,15 +366,6 @@ test('links', () =>
       };
       expectSame(parseAnyLink(formatInvite(link)).link, ok(link));
     }
-  }));
-
-test('invite previews', () =>
-  forAll(({ letter, member: { name }, time }) => {
-    const description = longest(letter, (text) => descriptionProblem(text) === null);
-    const intro = { name, colour: 0, texts: [{ sentAt: time, text: letter }], isWhole: true };
-    const preview = { description, pins: [{ author: name, text: letter }], intro };
-    const dated = { preview, joinPushes: [], writtenAt: time };
-    expect(decodeInvitePreview(encodeInvitePreview(dated))).toEqual(dated);
   }));
 
 test('records', () =>

@@ -58,8 +58,11 @@ const inviteLimit = v.pipe(count, v.minValue(1), v.maxValue(INVITE_USES_MAX));
 /** The argument of each request, which follows its name as JSON. */
 const ARGUMENTS = {
   status: v.unknown(),
-  invite: v.optional(v.object({ uses: inviteLimit, hours: inviteLimit })),
-  member: v.object({ command: v.picklist(['admin', 'unadmin', 'remove']), name: v.string() }),
+  invite: v.optional(v.object({ uses: inviteLimit, hours: inviteLimit, asks: v.boolean() })),
+  member: v.object({
+    command: v.picklist(['admin', 'unadmin', 'remove', 'admit', 'decline']),
+    name: v.string(),
+  }),
   /** The first sequence number. */
   log: v.optional(count, 1),
   probe: v.unknown(),

@@ -157,15 +157,17 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     startGroup: () => answers.start,
     joinGroup: () => answers.join,
     getInvites: () => answers.invites,
-    makeInvite: ({ until, uses }) => {
+    makeInvite: ({ asks, until, uses }) => {
       const made = inviteView({
         key: keyOf(50 + requests.filter(({ name }) => name === 'makeInvite').length),
         until,
         uses,
+        asks,
       });
       answers.invites = [...answers.invites, made];
       return ok(made);
     },
+    answerApplicants: () => ok(null),
     revokeInvite: ({ inviteKey }) => {
       answers.invites = answers.invites.filter(({ key }) => key !== inviteKey);
       return ok('revocation');

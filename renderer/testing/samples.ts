@@ -184,6 +184,7 @@ export function inviteView(part: Partial<InviteView> = {}): InviteView {
     maker: keyOf(1),
     until: Date.now() + 7 * 86_400_000,
     uses: 50,
+    asks: true,
     used: 0,
     isRevoked: false,
     link: `lockstep://join?group=nUHH4guKT2wnUHH4guKT2w&invite=${'Zm9vYmFy'.repeat(23)}&seed=1:192.168.1.11:6001`,

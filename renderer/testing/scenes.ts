@@ -136,6 +136,21 @@ function joining(
   return { snapshot: snapshot({ status: null, phase }) };
 }
 
+function asked(approval?: JoiningPhase['approval'], mail?: JoiningPhase['mail']): Scene {
+  const invited = { inviterName: '', groupName: 'Lake weekend', asks: true } as const;
+  const replies = { ...(approval && { approval }), ...(mail && { mail }) };
+  const phase = { kind: 'joining', joinLabel: FAR, hint: null, invited, ...replies } as const;
+  return { ...waitingFor(''), snapshot: snapshot({ status: null, phase }) };
+}
+
+function withApplicants(names: readonly string[]): Scene {
+  const applicants = names.map((name, at) => {
+    const message = at % 2 === 0 ? 'Hi, we met at the lake on Sunday. May I come along?' : '';
+    return { key: keyOf(60 + at), invite: keyOf(50), name, message, askedAt: Date.now() };
+  });
+  return { ...talk(14), app: appView({ groups: [groupCard({ applicants })] }) };
+}
+
 /** A user invited over the internet while no member is online. */
 function waitingFor(inviterName: string, card: Partial<GroupCard> = {}): Scene {
   const invited = { inviterName, groupName: 'Lake weekend' };
@@ -752,15 +767,18 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   'joining-by-mail': () => {
     const invited = { inviterName: 'Ben', groupName: 'Lake weekend' };
-    const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
-    const preview = { description: 'Two days at the lake, in June.', pins };
     const phase = { kind: 'joining', joinLabel: FAR, hint: null, mail: 'posted' } as const;
     const hello = { text: 'Hello everybody!', sentAt: Date.now(), salt: '', isPosted: true };
     return {
       ...waitingFor('Ben', { earlyMessages: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
-      snapshot: snapshot({ status: null, phase: { ...phase, invited, preview } }),
+      snapshot: snapshot({ status: null, phase: { ...phase, invited } }),
     };
   },
+  'joining-asked': () => asked('recorded'),
+  'joining-declined': () => asked('declined'),
+  'joining-asked-by-mail': () => asked(undefined, 'posted'),
+  applicant: () => withApplicants(['Mia Rossi']),
+  applicants: () => withApplicants(['Mia Rossi', 'Maximilian von Hohenberg', 'Jo', 'Dev']),
   'joining-among-guests': () => {
     const scene = sceneOf('joining-by-mail');
     const otherGreetings = ['Cleo', 'Dev', 'Mia'].map((name, at) => ({

@@ -21,6 +21,7 @@ const PRIORITY = [
   'forked',
   'conflict',
   // Questions and news.
+  'applicants',
   'lost-device',
   'group-invitation',
   'turned-away',

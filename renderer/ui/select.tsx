@@ -28,8 +28,9 @@ export function Select<Choice extends string | number>(props: {
         open={isOpen}
         onOpenChange={setOpen}
         value={chosen}
-        onValueChange={(choice) => {
-          if (choice !== null) onChoose(choice);
+        onValueChange={(choice, { reason }) => {
+          // The library also goes back to its first value by itself, when the list of choices changes.
+          if (choice !== null && reason === 'item-press') onChoose(choice);
         }}
       >
         {!isInSentence && <Parts.Label>{label}</Parts.Label>}

@@ -29,6 +29,8 @@ export interface InviteLinkFields {
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
   readonly encodedInvite: string;
+  /** The link's holder can only ask to join. */
+  readonly asks: boolean;
   /** The names when the link was made. Neither is authenticated. */
   readonly groupName: string;
   readonly inviterName: string;
@@ -41,9 +43,9 @@ export interface InviteLinkFields {
 
 /** A group id of 16 bytes. The unused bits of the last character must be 0, so that each id has one encoding. */
 const GROUP = /^[\w-]{21}[AQgw]$/;
-/** For each kind of link, the query field with the invite and its pattern: 138 bytes, or 171 for a device. */
+/** For each kind of link, the query field with the invite and its pattern: 138 bytes, or 171 for approval or a device. */
 const INVITE_FIELDS = {
-  invite: { field: 'invite', form: /^[\w-]{184}$/ },
+  invite: { field: 'invite', form: /^(?:[\w-]{184}|[\w-]{228})$/ },
   pairing: { field: 'invite', form: /^[\w-]{184}$/ },
   device: { field: 'ticket', form: /^[\w-]{228}$/ },
 } as const;
@@ -70,6 +72,7 @@ export function readLinkFields({ kind, query }: LinkCandidate): Result<InviteLin
     groupId: group,
     origin: GROUP.test(origin) ? origin : null,
     encodedInvite,
+    asks: kind === 'invite' && encodedInvite.length > 184,
     groupName: groupNameIn(fields.get('name')),
     inviterName: inviterNameIn(fields.get('by')),
     people: kind !== 'device' ? parseInvitePeople(fields.get('people') ?? '') : null,

@@ -18,7 +18,8 @@ import type {
 import type { NotificationLevel } from '../mute.ts';
 import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
-import type { GuestGreeting, InvitePreview, MailDelivery } from '../status/mailbox.ts';
+import type { Applicant, OwnApproval } from '../status/applicants.ts';
+import type { GuestGreeting, MailDelivery } from '../status/mailbox.ts';
 import type { FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';
 import type { UiCommand } from '../ui-commands.ts';
@@ -160,6 +161,8 @@ export interface GroupCard {
   readonly topics?: TopicUnreadState;
   /** The devices of `ReachStatus.uninformed` whose notice the user has closed. */
   readonly knownUninformed?: readonly PeerKey[];
+  /** See `PeerStatus.applicants`. */
+  readonly applicants?: readonly Applicant[];
   /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   /**
@@ -356,6 +359,7 @@ export type GroupPhase =
         readonly until?: number;
         readonly people?: InvitePeople;
         readonly isByServer?: true;
+        readonly asks?: true;
       };
       readonly hint: string | null;
       /** A member's screen shows the user's invite request, with this number. Empty while the request is lost, and sent again. */
@@ -378,7 +382,8 @@ export type GroupPhase =
       readonly isFull?: true;
       /** This app or a member's must update first; `hint` says which. */
       readonly needsUpdate?: true;
-      readonly preview?: InvitePreview;
+      /** With an invite that asks: what a member has replied. */
+      readonly approval?: OwnApproval;
       readonly notified?: readonly string[];
       readonly willNotify?: true;
       readonly otherGreetings?: readonly GuestGreeting[];
@@ -410,6 +415,7 @@ export function isForOtherNetwork({ joinFailure, invited, isLocalProblem }: Join
 
 /** Whether joining needs a new invite, because the current invite was refused or is for another network. */
 export function needsInvitation(phase: JoiningPhase): boolean {
+  if (phase.approval !== undefined) return phase.approval !== 'recorded';
   return phase.mail === 'refused' || phase.isFull === true || isForOtherNetwork(phase);
 }
 

@@ -450,10 +450,26 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: groupRequest({ isAllowed: v.boolean() }, orError<MessageId>),
 };
 
+/** Handled by `Peer.approvals`. */
+export const APPROVAL_REQUESTS = {
+  /** Admits or declines some of `GroupCard.applicants`. */
+  answerApplicants: groupRequest(
+    {
+      applicants: v.pipe(v.array(key), v.maxLength(10_000), v.readonly()),
+      isAccepted: v.boolean(),
+    },
+    orError<null>,
+  ),
+};
+
 /** Invites to an open group; handled by main/groups/open-group/group-invites.ts. */
 export const INVITE_REQUESTS = {
   makeInvite: groupRequest(
-    { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
+    {
+      until: integer(0, TIME_MAX),
+      uses: integer(0, INVITE_USES_MAX),
+      asks: v.optional(v.boolean()),
+    },
     orError<InviteView>,
   ),
   /** All members' valid invites, oldest first; null while the group is not open. */
@@ -744,6 +760,7 @@ export const REQUESTS = {
   ...TOPIC_REQUESTS,
   ...GROUP_INFO_REQUESTS,
   ...MEMBERSHIP_REQUESTS,
+  ...APPROVAL_REQUESTS,
   ...INVITE_REQUESTS,
   ...SAFETY_NUMBER_REQUESTS,
   ...QUERY_REQUESTS,

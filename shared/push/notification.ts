@@ -37,6 +37,7 @@ export function payloadOfPush(
       { ...subscription, notice: admitted ?? notice, previews: false },
       { ...names, text: '' },
     );
+  if (shown.personal?.kind === 'approval-request') return guestPush(subscription, names.groupName);
   if (shown.personal !== undefined) {
     const words = (subscription.personal ?? t.rows.personal)[shown.personal.kind];
     return declarativePush(
@@ -85,6 +86,15 @@ export function directPush(
   return declarativePush(
     { ...subscription, navigate: address, tag: news.chat, notice: previews ? words : notice },
     { groupName: '', author: previews ? author : '', text, isDirect: true },
+  );
+}
+
+/** The push that says that somebody wants to join. It names nobody, since strangers choose their own names. */
+export function guestPush(subscription: Subscription, groupName: string): Uint8Array {
+  const notice = subscription.waiting ?? subscription.notice;
+  return declarativePush(
+    { ...subscription, notice, previews: false },
+    { groupName, author: '', text: '' },
   );
 }
 

@@ -8,6 +8,7 @@ import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
+import type { ApprovalRequest } from '../record/roster/approvals.ts';
 import { shortKeyOf } from '../short-key.ts';
 import type { Now } from '../util/durations.ts';
 import { ClaimLedger, type ClaimState, TEXTS_MAX } from './claim-ledger.ts';
@@ -72,8 +73,8 @@ export type PushAlert = {
       readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
-      /** The record is no message, but news for the mentioned person alone. `text` is then the question of the list that it is about. */
-      readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'>;
+      /** The record is no message, but news for the mentioned persons alone. `text` is then the question of the list that it is about. */
+      readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'> | ApprovalRequest;
     }
   | { readonly kind: 'direct'; readonly news: DirectNews }
   | { readonly kind: 'admission' }

@@ -16,6 +16,9 @@
  * 2 for a recovery file. The first byte of a time is 0, so readers can tell the two forms apart. An admission with such an
  * invite ends with a countersignature of 64 bytes by the joining peer's own key.
  *
+ * An approval invite has the byte 3 there, and an X25519 public key of 32 bytes after `uses`. Its record ends with the private key. Its
+ * maker signs it under another label, so that no admission with it is valid.
+ *
  * An admission repeats its invite, because the verifying peer may not have received the invite record yet.
  */
 import {
@@ -28,6 +31,7 @@ import {
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { ADMISSION, DEVICE_ADMISSION } from './record-types.ts';
 import { SIGNATURE_BYTES } from './record.ts';
 
@@ -37,6 +41,8 @@ export interface Invite {
   readonly key: InviteKey;
   /** Set if the joining peer becomes another device of the maker's person. */
   readonly device?: DeviceInviteKind;
+  /** Set if its holder can only ask: the X25519 key for which requests are sealed, hex. */
+  readonly approvalBox?: string;
   /** Expiry, milliseconds since 1970; 0 for never. */
   readonly until: number;
   /** How many people can join with it, at most `INVITE_USES_MAX`; 0 for any number. */
@@ -59,29 +65,37 @@ export interface Admission {
 export type RecordedInvite = Omit<Invite, 'maker'> & {
   /** Random bytes from which the maker derives the invite's private key: see `keys/invite.ts`. */
   readonly nonce: Uint8Array;
+  /** The private key of `approvalBox`. The log has it, and the link doesn't, so one holder can't read another's request. */
+  readonly approvalSecret?: Uint8Array;
 };
 
 export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
 
-/** An invite's `InviteTerms`, and its purpose if it is for a device. */
-export type SignedTerms = Pick<Invite, 'device' | 'until' | 'uses'>;
+/** An invite's `InviteTerms`, and its purpose if it is for a device or for approval. */
+export type SignedTerms = Pick<Invite, 'approvalBox' | 'device' | 'until' | 'uses'>;
 type KeyAndTerms = SignedTerms & Pick<Invite, 'key'>;
 
 /** The wire value is the index plus 1. */
 const DEVICE_KINDS: readonly DeviceInviteKind[] = ['link', 'recovery'];
+const APPROVAL_KIND = 3;
 
-export function writeInviteTerms(w: ByteWriter, { device, until, uses }: SignedTerms): void {
+export function writeInviteTerms(w: ByteWriter, terms: SignedTerms): void {
+  const { approvalBox, device, until, uses } = terms;
   if (device !== undefined) w.u8(DEVICE_KINDS.indexOf(device) + 1);
+  if (approvalBox !== undefined) w.u8(APPROVAL_KIND);
   w.u53(until);
   w.u16(uses);
+  if (approvalBox !== undefined) w.key(approvalBox);
 }
 
 export function readInviteTerms(r: ByteReader): SignedTerms {
+  const needsApproval = r.peek() === APPROVAL_KIND;
   const device = DEVICE_KINDS[r.peek() - 1];
-  if (device !== undefined) r.u8();
-  return { ...(device && { device }), until: r.u53(), uses: r.u16() };
+  if (device !== undefined || needsApproval) r.u8();
+  const terms = { ...(device && { device }), until: r.u53(), uses: r.u16() };
+  return needsApproval ? { ...terms, approvalBox: r.key() } : terms;
 }
 
 function writeKeyAndTerms(w: ByteWriter, terms: KeyAndTerms): void {
@@ -98,7 +112,8 @@ function readKeyAndTerms(r: ByteReader): KeyAndTerms {
 /** The bytes that an invite's maker signs. They omit the group id, because a peer has a different key in each group. */
 export function inviteSignedBytes(terms: KeyAndTerms): Uint8Array {
   writer.reset();
-  writer.bytes(encodeUtf8('lockstep invite\0'));
+  const label = terms.approvalBox === undefined ? 'invite' : 'approval invite';
+  writer.bytes(encodeUtf8(`lockstep ${label}\0`));
   writeKeyAndTerms(writer, terms);
   return writer.take();
 }
@@ -122,8 +137,13 @@ export function countersignedBytes({ key, maker }: Pick<Invite, 'key' | 'maker'>
 
 export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
 
-/** Verifies the maker's signature on the invite, the one made with the invite's private key, and a device's countersignature. */
+/** Whether the signatures are valid, and the invite is one that admits. */
 export function verifyAdmission(admission: Admission, verify: Verify): boolean {
+  return admission.invite.approvalBox === undefined && verifyHolder(admission, verify);
+}
+
+/** Verifies the maker's signature on the invite, the one made with the invite's private key, and a device's countersignature. */
+export function verifyHolder(admission: Admission, verify: Verify): boolean {
   const { countersignature = new Uint8Array(0), invite, signature, joiner } = admission;
   return (
     verify(invite.maker, inviteSignedBytes(invite), invite.signature) &&
@@ -142,16 +162,21 @@ export function encodeInvite(invite: RecordedInvite): Uint8Array {
   writeKeyAndTerms(writer, invite);
   writer.bytes(invite.nonce);
   writer.bytes(invite.signature);
+  if (invite.approvalSecret !== undefined) writer.bytes(invite.approvalSecret);
   return writer.take();
 }
 
 /** Null if malformed. */
 export function decodeInvite(content: Uint8Array): RecordedInvite | null {
-  return decodeWhole(content, (r) => ({
-    ...readKeyAndTerms(r),
-    nonce: r.bytes(INVITE_NONCE_BYTES),
-    signature: r.bytes(SIGNATURE_BYTES),
-  }));
+  return decodeWhole(content, (r) => {
+    const terms = readKeyAndTerms(r);
+    return {
+      ...terms,
+      nonce: r.bytes(INVITE_NONCE_BYTES),
+      signature: r.bytes(SIGNATURE_BYTES),
+      ...(terms.approvalBox !== undefined && { approvalSecret: r.bytes(KEY_BYTES) }),
+    };
+  });
 }
 
 export function writeAdmission(w: ByteWriter, admission: Admission): void {

@@ -78,6 +78,7 @@ import {
   decodeInvite,
   decodeKey,
   type RecordedInvite,
+  type SignedTerms,
 } from './membership.ts';
 import { decodeReach, type ReachChoice } from './reach.ts';
 import * as types from './record-types.ts';
@@ -307,11 +308,13 @@ export function decodeContent(type: number, content: Uint8Array): Payload {
 
 /** The records about the group and its members. */
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
-  // Only the device types link a device. An INVITE or an ADMISSION that names one is malformed.
-  const matchesType = ({ device }: Pick<RecordedInvite, 'device'>): boolean =>
-    (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION);
+  // Only the device types link a device, and only one type needs approval. An INVITE or an ADMISSION that says so is malformed.
+  const matchesType = ({ approvalBox, device }: SignedTerms): boolean =>
+    (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION) &&
+    (approvalBox !== undefined) === (type === types.APPROVAL_INVITE);
   switch (type) {
     case types.INVITE:
+    case types.APPROVAL_INVITE:
     case types.DEVICE_INVITE: {
       const invite = decodeInvite(content);
       return withKind('invite', invite && matchesType(invite) ? invite : null);

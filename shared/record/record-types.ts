@@ -84,6 +84,8 @@ export const NOTE = define(38, 'member');
 export const REDUCED_PICTURE = define(39, 'member', ['deleted-with-message']);
 /** Makes a list of the same author an event, or moves or cancels that event (schedule.ts). */
 export const SCHEDULE = define(40, 'member', ['deleted-with-message']);
+/** Who asks in the author's next record, an APPROVAL_REQUEST (roster/approvals.ts). */
+export const APPLICATION = define(41, 'member');
 
 // Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who
 // join later need them.
@@ -180,3 +182,7 @@ export const HEIR_CLAIM = define(104, 'custom');
 export const INHERITANCE = define(105, 'admin');
 /** An admin says where the group works: in one network only, or from anywhere (reach.ts). */
 export const REACH = define(106, 'admin', ['welcome']);
+/** An invite that admits nobody by itself, a request with it, and the answer to that (roster/approvals.ts). */
+export const APPROVAL_INVITE = define(107, 'custom', ['membership']);
+export const APPROVAL_REQUEST = define(108, 'custom', ['membership']);
+export const APPROVAL_ANSWER = define(109, 'custom', ['membership']);

@@ -1,29 +1,5 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
 
-export interface InvitePreviewPin {
-  /** The author's name. */
-  readonly author: string;
-  readonly text: string;
-}
-
-/** What the founder wrote before anybody else joined. */
-export interface Intro {
-  readonly name: string;
-  readonly colour: number;
-  /** The oldest first. */
-  readonly texts: readonly { readonly sentAt: number; readonly text: string }[];
-  /** The group has no other messages, and no other member. */
-  readonly isWhole: boolean;
-}
-
-export interface InvitePreview {
-  /** Empty if the group has none. */
-  readonly description: string;
-  /** The latest pin first. */
-  readonly pins: readonly InvitePreviewPin[];
-  readonly intro?: Intro;
-}
-
 /** A greeting of another guest who waits with the same invite. Guests choose their own names. */
 export interface GuestGreeting {
   /** The guest's key. */
@@ -148,8 +124,6 @@ export interface MailboxStatus {
   readonly isRequestRefused?: true;
   /** While `joining`: what the other waiting guests have written. */
   readonly otherGreetings?: readonly GuestGreeting[];
-  /** While `joining`: the invite preview. The JSON interface fixes the name of this field. */
-  readonly teaser?: InvitePreview;
 }
 
 /** The mailbox delivery state of one of the user's recent messages. */

@@ -1,5 +1,6 @@
 /** What a peer reports about its group, and about each file. */
 import type { PeerId, PeerKey, PersonKey, ReplicaStatus, TopicView } from '../model.ts';
+import type { Applicant, OwnApproval } from './applicants.ts';
 import type { GroupInfoView } from './group-info.ts';
 import type { FileServerState, MailboxStatus } from './mailbox.ts';
 import type { TurnedAway } from './turned-away.ts';
@@ -89,6 +90,10 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
+  /** Those who wait for an answer that this user may give, the oldest first; absent if there is none. */
+  readonly applicants?: readonly Applicant[];
+  /** While this peer joins with an approval invite, once a member has replied. */
+  readonly approval?: OwnApproval;
   readonly natTraversal: NatTraversalState;
   /** The devices that the user has removed or retired, while no relay and no other device knows of that. */
   readonly unsentExclusions?: readonly PeerKey[];

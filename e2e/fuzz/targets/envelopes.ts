@@ -19,10 +19,7 @@ import {
 } from '../../../main/peer/mailbox/joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../../../main/peer/sealing/mail-identity.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
-import {
-  decodeInvitePreview,
-  encodeInvitePreview,
-} from '../../../shared/mailbox/invite-preview.ts';
+import { decodeJoinPushes, encodeJoinPushes } from '../../../shared/push/join-push-codec.ts';
 import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import {
   chain,
@@ -119,18 +116,9 @@ export function envelopes(): FuzzTarget {
     letters.every((bytes) => receive(bytes) !== null),
     'a valid letter is refused',
   );
-  const pins = [{ author: 'Ada', text: 'At seven' }];
   const tokens = [{ expiresAt: 2, authorization: 'vapid' }];
   const joinPush = { name: 'Ada', endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
-  const preview = encodeInvitePreview({
-    preview: {
-      description: 'We sing',
-      pins,
-      intro: { name: 'Ada', colour: 1, texts: [{ sentAt: 1, text: 'Hi' }], isWhole: true },
-    },
-    joinPushes: [joinPush],
-    writtenAt: 1,
-  });
+  const joinPushes = encodeJoinPushes({ joinPushes: [joinPush], writtenAt: 1 });
   const layers = [
     mutatedInputs({ valid: [[sealer.seal(content, [ada.box, ben.box])]] }),
     mutatedInputs({
@@ -141,7 +129,7 @@ export function envelopes(): FuzzTarget {
     mutatedInputs({
       valid: [[request], [request.subarray(0, request.findLastIndex((byte) => byte !== 0) + 4)]],
     }),
-    mutatedInputs({ valid: [[preview.subarray(0, 80)]] }),
+    mutatedInputs({ valid: [[joinPushes.subarray(0, 80)]] }),
   ];
   return {
     draw: (random) => {
@@ -149,7 +137,7 @@ export function envelopes(): FuzzTarget {
       return [Uint8Array.of(layers.indexOf(draw)), ...draw(random)];
     },
     check: ([layer, ...parts]) =>
-      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest, checkInvitePreview][
+      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest, checkJoinPushes][
         layer?.[0] ?? 0
       ]?.(parts),
     shortRuns: 2_000,
@@ -207,12 +195,12 @@ function checkJoinRequest([plain = NOTHING]: FuzzInput): void {
   );
 }
 
-function checkInvitePreview([bytes = NOTHING]: FuzzInput): void {
-  const dated = decodeInvitePreview(bytes);
+function checkJoinPushes([bytes = NOTHING]: FuzzInput): void {
+  const dated = decodeJoinPushes(bytes);
   if (dated === null) return;
-  const again = decodeInvitePreview(encodeInvitePreview(dated));
+  const again = decodeJoinPushes(encodeJoinPushes(dated));
   assertInvariant(
-    again?.preview.description === dated.preview.description,
-    'an invite preview’s description changes when it is encoded again',
+    JSON.stringify(again) === JSON.stringify(dated),
+    'join pushes change when they are encoded again',
   );
 }

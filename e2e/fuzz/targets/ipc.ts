@@ -15,6 +15,7 @@ import {
   fakeListsAndTopics,
   fakeMembership,
   fakeMessages,
+  NO_APPLICANTS,
   NO_DEVICES,
   NO_FILES,
   NO_NOTES,
@@ -328,6 +329,7 @@ const openPeer = async (options, onEvent) => {
   const peer: Peer = {
     messages: fakeMessages(async () => ok(MESSAGE)),
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
+    approvals: NO_APPLICANTS,
     membership: fakeMembership(() => link),
     history: {
       find: () => Promise.resolve(null),

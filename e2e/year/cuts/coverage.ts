@@ -51,6 +51,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   makeInvite: cutBy('invite'),
   revokeInvite: cutBy('revoke-invite'),
   joinGroup: cutBy('join'),
+  answerApplicants: cutBy('approve'),
   queueEarlyMessage: cutBy('greet'),
   deleteEarlyMessage: cutBy('delete-greeting'),
   cancelJoin: cutBy('cancel-join'),

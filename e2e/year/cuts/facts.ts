@@ -46,7 +46,8 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
   const { phase, status } = screen;
   const early = (card.earlyMessages ?? []).map(({ text }) => `queues "${text}"`);
   const draft = screen.draft !== '' && `drafts "${screen.draft}"`;
-  if (status === null || phase.kind !== 'open') return [phase.kind, ...early, draft];
+  const isDeclined = phase.kind === 'joining' && phase.approval === 'declined' && 'is declined';
+  if (status === null || phase.kind !== 'open') return [phase.kind, ...early, draft, isDeclined];
   const devices = status.members.filter((member) => !isFormerMember(member));
   return [
     showsRemoval(screen) ? 'removed' : 'open',
@@ -59,6 +60,7 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
       ({ isClosed, isForAnnouncements, name }) =>
         `${isForAnnouncements ? 'announcement ' : isClosed ? 'closed ' : ''}topic ${name}`,
     ),
+    ...(card.applicants ?? []).map(({ name }) => `${name} asks to join`),
     ...(status.pins ?? []).map(() => 'a pin'),
     ...(status.formerGroupIds ?? []).map(() => 'a fork'),
     ...relayUrlsOf(status).map((url) => `relay ${new URL(url).host}`),

@@ -28,15 +28,16 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   return { code: 0, output: wantsJson(argv) ? jsonLine(persons) : lines.join('\n') };
 }
 
-/** `lockstep admin`, `unadmin` and `remove`: the terminal's commands of these names. */
+/** `lockstep admin`, `unadmin`, `remove`, `admit` and `decline`: the terminal's commands of these names. */
 export async function runMemberCommand(
   command: ControlArguments['member']['command'],
   argv: readonly string[],
 ): Promise<SubcommandResult> {
-  const usage = `Usage: lockstep ${command} NAME --data DIR`;
+  const isAnswer = command === 'admit' || command === 'decline';
+  const usage = `Usage: lockstep ${command} ${isAnswer ? '[TAG|all]' : 'NAME'} --data DIR`;
   const { others, positional: name } = splitPositional(argv);
   const folder = parseDataFolder(others, usage);
-  if (name === '') return { code: 2, output: usage };
+  if (name === '' && !isAnswer) return { code: 2, output: usage };
   if (!folder.ok) return { code: 2, output: folder.error };
   const lines = await queryControlSocket(folder.value, 'member', { command, name });
   if (!lines.ok) return { code: 1, output: lines.error };

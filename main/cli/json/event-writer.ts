@@ -119,6 +119,17 @@ export class JsonEventWriter {
   showInviteRequest(event: InviteRequestEvent): void {
     if (event.kind === 'asking') return this.reply('asking', { number: event.number }, undefined);
     if (event.kind === 'ask-lost') return this.reply('ask-lost', {}, undefined);
+    if (event.kind === 'applied') return this.reply('asking', { number: null }, undefined);
+    if (event.kind === 'applicant') {
+      const { key: request, ...applicant } = event.applicant;
+      return this.reply('asks', { request, ...applicant, number: null }, undefined);
+    }
+    if (event.kind === 'applicant-gone')
+      return this.reply(
+        'ask-ended',
+        { request: event.applicant.key, outcome: event.outcome },
+        undefined,
+      );
     const { id: request, name, number } = event.request;
     if (event.kind === 'asks') this.reply('asks', { request, name, number }, undefined);
     else this.reply('ask-ended', { request, outcome: event.outcome }, undefined);

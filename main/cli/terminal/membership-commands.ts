@@ -16,10 +16,11 @@ import { errorLine, type Lines, report, type SlashCommandTable, usageError } fro
 import { namesAtTerminal, printable, seedAddresses } from './status-lines.ts';
 
 /** Defaults of `/invite`: one use, valid for a day. */
-export const INVITE_DEFAULTS = { uses: 1, hours: 24 };
+export const INVITE_DEFAULTS = { uses: 1, hours: 24, asks: false };
 export const INVITE_MAXIMA = { uses: 1_000, hours: 8_760 };
 
-export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
+export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24);
+                     with asks at the end, each of them has to be let in
   /code              a code to read out; one person can join with it within ten minutes
   /invites           all invites, and how many have used them
   /revoke N          takes back invite N of that list
@@ -57,9 +58,10 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
 };
 
 async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
-  const [uses = INVITE_DEFAULTS.uses, hours = INVITE_DEFAULTS.hours, more] = argument
-    .split(/\s+/)
-    .filter(Boolean)
+  const words = argument.split(/\s+/).filter(Boolean);
+  const asks = words.at(-1) === 'asks';
+  const [uses = INVITE_DEFAULTS.uses, hours = INVITE_DEFAULTS.hours, more] = words
+    .slice(0, asks ? -1 : undefined)
     .map(Number);
   const isValid =
     Number.isInteger(uses) &&
@@ -70,7 +72,11 @@ async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
   if (!isValid || more !== undefined) {
     return usageError('/invite takes how many people (up to 1000) and how many hours (up to 8760)');
   }
-  const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
+  const made = await peer.membership.makeInvite({
+    uses,
+    until: Date.now() + hours * HOUR_MS,
+    asks,
+  });
   if (!made.ok) return [errorLine(made.error)];
   const link = made.value.link ?? '';
   const url = clubUrlOf(link);
@@ -99,7 +105,7 @@ function listInvites(peer: Peer): Lines {
 function describe(invite: InviteView, members: readonly MemberDevice[]): string {
   const maker = members.find(({ key }) => key === firstDeviceOf(invite.maker))?.name ?? 'somebody';
   const uses = invite.uses === 0 ? 'any number' : String(invite.uses);
-  return `by ${maker}, used by ${invite.used} of ${uses}, ${validityOf(invite)}`;
+  return `by ${maker}, used by ${invite.used} of ${uses}, ${validityOf(invite)}${invite.asks === true ? ', asks' : ''}`;
 }
 
 function validityOf({ isRevoked, until }: InviteView): string {

@@ -35,7 +35,7 @@ import { shellPath } from './shell-path.ts';
 import { addressLines, peerLines, printable, statusLines } from './status-lines.ts';
 import { HISTORY_SHOWN, type TerminalTranscript } from './transcript.ts';
 import type { FileState } from '../../../shared/status/peer.ts';
-import { answerInviteRequests } from './invite-requests.ts';
+import { answerRequests } from './invite-requests.ts';
 
 /** Most entries that one `/history` prints. */
 const HISTORY_MAX = 10_000;
@@ -102,10 +102,8 @@ export class SlashCommands {
       asNotices(
         [statusLines, mailboxLines, addressLines].flatMap((linesOf) => linesOf(peer.status())),
       ),
-    '/admit': (_, argument, name) =>
-      answerInviteRequests(this.#headless.inviteRequests, argument, name),
-    '/decline': (_, argument, name) =>
-      answerInviteRequests(this.#headless.inviteRequests, argument, name),
+    '/admit': (peer, argument, name) => answerRequests(this.#headless, peer, argument, name),
+    '/decline': (peer, argument, name) => answerRequests(this.#headless, peer, argument, name),
     '/mailbox': runMailboxCommand,
     '/peers': (peer) => asNotices(peerLines(peer.status())),
     '/history': (_, argument, name) => this.#history(argument, name),

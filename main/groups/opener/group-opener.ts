@@ -318,7 +318,7 @@ export class GroupOpener implements OpenerState {
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
     else if (ready !== null) await this.#load(attempt, peerHandle, ready);
     else {
-      attempt.joinProgress.applyMailboxStatus(peerHandle.status().mailbox);
+      attempt.joinProgress.applyStatus(peerHandle.status());
       this.#setPhase(attempt.joinProgress.phase);
     }
     return ok(null);
@@ -375,9 +375,9 @@ export class GroupOpener implements OpenerState {
     if (peerHandle !== null) this.guard(() => this.#load(attempt, peerHandle, ready));
   }
 
-  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
+  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, status: PeerStatus): void {
     const isWaiting = stage === 'seeking-group' && this.#phase.kind === 'joining';
-    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
+    if (isWaiting && joinProgress.applyStatus(status)) this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {

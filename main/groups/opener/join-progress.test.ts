@@ -5,7 +5,7 @@ const refused = { state: 'joining', isRequestRefused: true, isFull: true };
 
 test.each([
   ['on a connection', (progress) => progress.applyWarning({ code: 'GROUP_FULL' })],
-  ['by mail', (progress) => progress.applyMailboxStatus(refused)],
+  ['by mail', (progress) => progress.applyStatus({ mailbox: refused })],
 ])('a full group that refuses %s is not taken for a wrong address', (_, refuse) => {
   const progress = new JoinProgress({ kind: 'address', parsedLink: null, seeds: [] });
   expect(refuse(progress)).toBe(true);
@@ -17,13 +17,13 @@ test('a club server’s obstacle shows until a relay is usable', () => {
   const progress = new JoinProgress({ kind: 'address', parsedLink: null, seeds: [] });
   const url = `wss://club.test/lockstep-relay/${'a'.repeat(32)}`;
   const relays = [{ url, state: 'unreachable', obstacle: 'certificate' }];
-  expect(progress.applyMailboxStatus({ state: 'joining', relays })).toBe(true);
+  expect(progress.applyStatus({ mailbox: { state: 'joining', relays } })).toBe(true);
   progress.applyWarning({ code: 'UNREACHABLE', joinFailure: 'other-group' });
   expect(progress.phase.server).toMatchObject({
     origin: 'https://club.test',
     obstacle: 'certificate',
   });
-  progress.applyMailboxStatus({ state: 'joining', relays: [...relays, { state: 'ok' }] });
+  progress.applyStatus({ mailbox: { state: 'joining', relays: [...relays, { state: 'ok' }] } });
   expect(progress.phase.server).toBeUndefined();
 });
 

@@ -4,7 +4,9 @@ import { parseJoinText } from '../../../shared/invites/join-text.ts';
 import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
 import { hasUsableRelay, serverFindingOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError } from '../../../shared/model.ts';
+import type { OwnApproval } from '../../../shared/status/applicants.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
@@ -29,8 +31,9 @@ export class JoinProgress {
   /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
-    'mail' | 'hint' | 'isFull' | 'notified' | 'otherGreetings' | 'preview' | 'server' | 'willNotify'
+    'mail' | 'hint' | 'isFull' | 'notified' | 'otherGreetings' | 'server' | 'willNotify'
   > | null = null;
+  #approval: OwnApproval | undefined;
 
   constructor(target: JoinTarget) {
     this.#target = target;
@@ -43,27 +46,28 @@ export class JoinProgress {
       kind: 'joining',
       joinLabel: joinLabelOf(target),
       ...invited,
-      ...(this.#refusal ?? this.#byMail ?? this.#obstacle),
+      ...(this.#refusal ?? this.#byMail ?? (this.#approval ? { hint: null } : this.#obstacle)),
+      ...(this.#approval && this.#refusal === null && { approval: this.#approval }),
     };
   }
 
   /** Returns whether the phase has changed. */
-  applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
-    const before = this.#byMail;
+  applyStatus({ approval, mailbox }: Pick<PeerStatus, 'approval' | 'mailbox'>): boolean {
+    const before = [this.#byMail, this.#approval];
+    this.#approval = approval;
     const mail = mailRequestStateOf(mailbox);
-    const { notified, otherGreetings, teaser: preview, willNotify } = mailbox ?? {};
+    const { notified, otherGreetings, willNotify } = mailbox ?? {};
     this.#byMail = mail && {
       hint: null,
       mail,
       ...(mailbox?.isFull && { isFull: true }),
-      ...(preview && { preview }),
       ...(notified && { notified }),
       ...(willNotify && { willNotify }),
       ...(otherGreetings && mail === 'posted' && { otherGreetings }),
     };
     const server = mail === null ? serverFindingOf(mailbox) : null;
     this.#byMail ??= server && { hint: null, server };
-    return !isDeepEqual(this.#byMail, before);
+    return !isDeepEqual([this.#byMail, approval], before);
   }
 
   /** Returns whether the warning is about an obstacle to joining. */
@@ -123,6 +127,7 @@ function inviteSummary({
     groupName,
     ...(people && { people }),
     ...(isLinkByServer(parsedLink) && { isByServer: true }),
+    ...(bearerInvite.invite.approvalBox !== undefined && { asks: true }),
     until: bearerInvite.invite.until,
   };
 }

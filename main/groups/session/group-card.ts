@@ -81,6 +81,7 @@ export function groupCardOf(
     ...(settings?.isMarkedUnread === true && { isMarkedUnread: true }),
     ...(phase.kind === 'open' && status?.mailbox?.isFetching === true && { isFetching: true }),
     ...(settings?.knownUninformed && { knownUninformed: settings.knownUninformed }),
+    ...(phase.kind === 'open' && status?.applicants && { applicants: status.applicants }),
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: settings?.isMailboxDecided === true ? 'decided' : 'undecided',
@@ -129,6 +130,8 @@ function groupProblemOf(
   const self = selfMemberOf(status);
   if (self?.excluded === true) return t.health[retirementOf(status) ?? 'removed'].label;
   if (diverged) return t.health.diverged.label;
+  if (phase.kind === 'joining' && phase.approval === 'declined')
+    return t.joining.asking.declined.title;
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;
   if (phase.kind !== 'ended') return null;

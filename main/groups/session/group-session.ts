@@ -46,7 +46,7 @@ export interface GroupSessionDeps
   readonly views: Pick<ViewClient, 'open'>;
   /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
   readonly site: (clubSite: string | null) => string | null;
-  readonly notifier: Omit<Notifier, 'knownInvitations' | 'onInvitations' | 'onInviteRequest'>;
+  readonly notifier: Omit<Notifier, 'knownInvitations' | 'onInvitations'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];
 }

@@ -3,7 +3,9 @@ import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
@@ -33,13 +35,13 @@ export interface SessionParts {
 export class PeerEventHandler implements GroupOpenerListener {
   readonly #context: SessionContext;
   readonly #parts: SessionParts;
-  readonly #notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed'>;
+  readonly #notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest'>;
   readonly #pollThrottle = new StatusPollThrottle();
 
   constructor(
     context: SessionContext,
     parts: SessionParts,
-    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed'>,
+    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest'>,
   ) {
     this.#context = context;
     this.#parts = parts;
@@ -77,6 +79,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
     const isAppointed = hasBecomeAdmin(context.lastStatus, status);
+    const applicant = newApplicantIn(context.lastStatus, status);
     context.setStatus(status);
     if (hasTopicCountChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
@@ -86,6 +89,12 @@ export class PeerEventHandler implements GroupOpenerListener {
     const name = selfMemberOf(status)?.name ?? null;
     if (title !== null) context.updateSettingsLater({ title });
     if (name !== null) context.updateSettingsLater({ name });
+    if (applicant !== undefined)
+      this.#notifier.onInviteRequest(
+        context.ref,
+        title ?? 'Lockstep',
+        sanitizeLine(applicant.name),
+      );
     if (context.phase.kind === 'open') {
       if (isAppointed) this.#notifier.onAppointed(context.ref, title ?? 'Lockstep');
       mailboxSetup.onStatus(status);
@@ -164,6 +173,14 @@ export class PeerEventHandler implements GroupOpenerListener {
 function hasBecomeAdmin(before: PeerStatus | null, now: PeerStatus): boolean {
   if (before === null || before.commit === 0 || before.progress !== null) return false;
   return selfMemberOf(before)?.admin !== true && selfMemberOf(now)?.admin === true;
+}
+
+/** An applicant who is worth a notification: a new one, unless they come right after another. */
+function newApplicantIn(before: PeerStatus | null, now: PeerStatus): Applicant | undefined {
+  const known = before?.applicants ?? [];
+  return now.applicants?.find(({ askedAt, key }) =>
+    known.every((other) => other.key !== key && Math.abs(askedAt - other.askedAt) > RING_PAUSE_MS),
+  );
 }
 
 /** Members that are online but connected only to other peers. */

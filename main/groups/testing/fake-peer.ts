@@ -93,6 +93,7 @@ export class FakePeer {
     return ok({
       messages: fakeMessages(() => this.outcome, this.sentTexts),
       ...fakeListsAndTopics(() => this.outcome),
+      approvals: NO_APPLICANTS,
       membership: fakeMembership(() => this.invite),
       history: {
         find: () => Promise.resolve(null),
@@ -150,6 +151,11 @@ export const UNDECIDED_REACH: Peer['reach'] = {
   turnSwitchesOff: async () => {},
   inheritNatTraversal: async () => {},
   wake: () => {},
+};
+
+export const NO_APPLICANTS: Peer['approvals'] = {
+  answerApplicants: async () => ok(null),
+  outcomeFor: () => null,
 };
 
 /** The device commands of a peer whose user has one device, and gets no other. */

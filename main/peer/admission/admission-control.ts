@@ -5,7 +5,7 @@
  */
 import { hasLearnerFlag } from '../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { InviteKey, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -13,19 +13,30 @@ import {
   type Admission,
   admissionTypeOf,
   encodeAdmission,
+  verifyHolder,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
+import { type Application, approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
+import { verifySignature } from '../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import { type Credentials, verifyInviteChain } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
-import { GROUP_FULL_REFUSAL, NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
+import {
+  APPROVAL_REFUSALS,
+  type ApprovalVerdict,
+  ASKING_ENDED,
+  GROUP_FULL_REFUSAL,
+  NOT_INVITED,
+  REFUSALS,
+  WAIT,
+} from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeExclusionEvidence, VOUCHERS_MAX } from './exclusion-evidence.ts';
 
@@ -58,7 +69,16 @@ export const EVIDENCE_BYTES_MAX = 60 * 1024;
 
 export type ReadonlyRoster = Omit<Roster, `apply${string}`>;
 
+export interface ReceivedApplication {
+  readonly invite: InviteKey;
+  readonly application: Application;
+  /** The applicant has sent the join pushes. */
+  readonly hasRung: boolean;
+}
+
 export interface AdmissionDeps {
+  /** Takes a request with an approval invite that is open, and that the applicant holds. */
+  readonly onApplication: (received: ReceivedApplication) => Promise<ApprovalVerdict>;
   readonly roster: ReadonlyRoster;
   readonly protocol: number;
   readonly commitIndex: () => Seq;
@@ -128,6 +148,9 @@ export class AdmissionControl {
     const { key } = peer;
     const removed = this.refusalIfExcluded(key);
     if (removed !== null || this.#roster.isAuthorisedByFinalLog(key)) return removed;
+    const isApplicant = credentials.kind === 'invited' && credentials.admission.invite.approvalBox;
+    if (isApplicant && !this.#roster.isAuthorised(key))
+      return this.#refusalForApplicant(remote, credentials);
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       const isOtherProtocol = remote.protocol !== this.#deps.protocol;
@@ -155,6 +178,34 @@ export class AdmissionControl {
     return refusal !== null || isOtherFork
       ? refusal
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
+  }
+
+  /** Has the request recorded. The connection is refused in any case, before this peer has identified itself. */
+  async #refusalForApplicant(
+    { features = 0, peer: { id, key, name } }: AuthenticatedPeer,
+    { admission, firstMessage = '' }: Extract<Credentials, { kind: 'invited' }>,
+  ): Promise<Refusal> {
+    const invite = admission.invite.key;
+    if (admission.joiner !== key || !verifyHolder(admission, verifySignature)) return NOT_INVITED;
+    const isRecorded = this.#roster.approvals.has(approvalKeyOf({ invite, applicant: key }));
+    const at = wallNow() - (isRecorded ? INVITE_GRACE_MS : 0);
+    const problem = this.#roster.unverifiedAdmissionProblem(admission, at);
+    if (problem !== null) {
+      this.#deps.onTurnedAway(admission, name, this.#deps.protocol);
+      // No evidence: it would end the applicant's attempt for good, although a yes may have crossed the revocation.
+      return problem === 'unknown' ? this.#refusalWithoutEvidence(problem) : ASKING_ENDED;
+    }
+    if (!this.#roster.invites.has(invite)) return WAIT;
+    const member = { id, key, name, address: '' };
+    const application = {
+      member,
+      isLearner: hasLearnerFlag(features),
+      firstMessage,
+      greetings: [],
+    };
+    return APPROVAL_REFUSALS[
+      await this.#deps.onApplication({ invite, application, hasRung: false })
+    ];
   }
 
   /** Admits a peer again, as of the date of the member's record that it shows. Null if its invite doesn't allow that. */
@@ -291,7 +342,8 @@ export class AdmissionControl {
     const now = wallNow();
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
     const isKnown = this.#roster.admittedDevices.has(admission.joiner);
-    if (isKnown || this.#roster.unverifiedAdmissionProblem(admission, sentAt) !== null)
+    const admits = admission.invite.approvalBox === undefined;
+    if (isKnown || !admits || this.#roster.unverifiedAdmissionProblem(admission, sentAt) !== null)
       return 'refused';
     if (this.#lacksRoomFor(admission)) return 'full';
     return this.#rateLimit.tryTake(1, monotonicNow()) ? { sentAt } : 'later';

@@ -35,6 +35,18 @@ export function isGroupFullRefusal({ code, evidence }: Refusal): boolean {
   return code === GROUP_FULL_REFUSAL.code && evidence?.length === 1 && evidence[0] === MAILBOX;
 }
 
+/** What became of a request with an approval invite. `later`: this peer could not record it now. */
+export type ApprovalVerdict = 'recorded' | 'declined' | 'full' | 'later';
+
+export const ASKING_ENDED: Refusal = { code: 'ASKING_ENDED', message: 'the invite has ended' };
+
+export const APPROVAL_REFUSALS: Readonly<Record<ApprovalVerdict, Refusal>> = {
+  recorded: { code: 'ASKED', message: 'the request waits for an answer' },
+  declined: { code: 'DECLINED', message: 'the request was declined' },
+  full: GROUP_FULL_REFUSAL,
+  later: WAIT,
+};
+
 /** The refusal for each reason why the roster rejects an admission. */
 export const REFUSALS: Readonly<Record<AdmissionProblem, Refusal>> = {
   invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },

@@ -46,6 +46,14 @@ export function groupInviteIn(answer: string): string | null {
   return formatInvite({ ...parsed.value, relays: [] });
 }
 
+/** The error of a headless peer whose request with an approval invite has ended. */
+export function approvalError(state: 'declined' | 'ended'): PeerError {
+  const message = 'This invite takes no request any more. Ask a member for a new one.';
+  return state === 'declined'
+    ? inviteRequestError(state)
+    : { ...inviteRequestError('closed'), message };
+}
+
 export function inviteRequestError(requestFailure: InviteRequestFailure): PeerError {
   return {
     code: 'NOT_INVITED',

@@ -3,7 +3,7 @@
  * full, or their app has another protocol number. They are reported in the status, and the app stores them.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
+import { type Admission, verifyHolder } from '../../../shared/record/membership.ts';
 import {
   isWorthAdding,
   ofLatestInvites,
@@ -44,7 +44,7 @@ export class TurnedAwayLog {
     if (why === null) return;
     const guest: TurnedAway = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
-    if (!isWorthAdding(this.#all, guest) || !verifyAdmission(admission, verifySignature)) return;
+    if (!isWorthAdding(this.#all, guest) || !verifyHolder(admission, verifySignature)) return;
     this.#all = ofLatestInvites([...this.#all, guest]);
     this.#deps.onChange();
   }

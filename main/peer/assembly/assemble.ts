@@ -75,6 +75,7 @@ import { RecordApplier } from './record-applier.ts';
 import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
 import { StateWriter } from '../../util/state-writer.ts';
+import { Approvals } from '../commands/approvals.ts';
 
 export interface PeerInputs {
   readonly options: PeerOptions;
@@ -162,11 +163,16 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...runtimeParts,
     inviteStore,
     isMailboxFull: () => directories.mail.isFull(group.roster),
+    onApplication: (received) => approvals.receive(received),
     protocol: checkedOptions.protocol,
     onStatusChange: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalAfterHandshake(peer) !== null,
   });
-  const authoriser = new ConnectionAuthoriser({ ...runtimeParts, group });
+  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({
+    ...runtimeParts,
+    group,
+    firstMessage: () => greetings.takeFirst(),
+  });
   const detachedMessages: DetachedMessages = new DetachedMessages({
     ...runtimeParts,
     folder,
@@ -261,6 +267,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const greetings = new Greetings(services);
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
+  const approvals: Approvals = new Approvals({
+    ...services,
+    onNews: (news) => mailbox.tellApplicants(news),
+  });
   const devices = new DeviceCommands({ ...services, membership });
   const reducedPictures = new ReducedPictures({
     ...services,
@@ -272,6 +282,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const pushSender = new LazyPushSender({ ...services, transport, mayEndAbruptly });
   const mailbox: Mailbox = new Mailbox({
     ...services,
+    approvals,
     folder,
     greetings,
     parsedLink: checkedOptions.parsedLink,
@@ -293,12 +304,15 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   status.register(debts);
   status.register(services.healing);
   status.register(infoIndex);
+  status.register(approvals);
   status.register(mailbox);
+  status.register(services.refusalHandler);
   status.register(reach);
   status.register(stance);
   status.register(succession);
   const parts: TopLayerParts = {
     ...services,
+    approvals,
     cascadingDeletion,
     greetings,
     infoIndex,

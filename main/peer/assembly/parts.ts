@@ -1,4 +1,5 @@
 /** The top layer of a peer, above services/. */
+import type { Approvals } from '../commands/approvals.ts';
 import type { DeviceCommands } from '../commands/device-commands.ts';
 import type { DeviceDeletions } from '../commands/device-deletions.ts';
 import type { PersonCommands } from '../commands/person-commands.ts';
@@ -25,6 +26,7 @@ import type { Succession } from '../succession/succession.ts';
 
 /** `ServiceParts`, plus the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
 export interface TopLayerParts extends ServiceParts {
+  readonly approvals: Approvals;
   readonly cascadingDeletion: CascadingDeletion;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;

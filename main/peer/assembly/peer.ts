@@ -119,6 +119,7 @@ interface PublicParts extends Pick<
   | 'persons'
   | 'topics'
 > {
+  readonly approvals: Only<'approvals', 'answerApplicants' | 'outcomeFor'>;
   readonly greetings: Only<'greetings', 'whenStored'>;
   readonly history: Only<
     'history',
@@ -185,6 +186,7 @@ function publicApiOf(parts: AssembledPeer) {
   // Listed one by one: the other parts hold the private key and the secrets of invites.
   const publicParts: PublicParts = {
     messages: parts.messages,
+    approvals: parts.approvals,
     greetings: parts.greetings,
     lists: parts.lists,
     topics: parts.topics,

@@ -44,6 +44,7 @@ export class RecordApplier {
       deps.deviceDeletions,
       deps.voidErasures,
       deps.notes,
+      deps.approvals,
       deps.detachedMessages,
       deps.recentSource,
       deps.cascadingDeletion,
@@ -54,6 +55,7 @@ export class RecordApplier {
     this.#afterTurnListeners = [
       deps.detachedMessages,
       deps.accessEnforcer,
+      deps.approvals,
       deps.onlinePeers,
       deps.featureAnnouncer,
       deps.succession,

@@ -36,6 +36,13 @@ export class Greetings {
     this.#replaceFirst(this.#fittingGreetings());
   }
 
+  /** The first text, for those who answer a request. It leaves this device, so it becomes a greeting, which can't be withdrawn. */
+  takeFirst(): string {
+    const [first] = this.#fittingGreetings();
+    if (first !== undefined && this.#greetings().length === 0) this.#replaceFirst([first]);
+    return first?.text ?? '';
+  }
+
   /** Returns all greetings as signed records. */
   sign(origin: Uint8Array): readonly Message[] {
     const { identity } = this.#deps;

@@ -27,9 +27,11 @@ import {
   encodeAppointment,
   encodeInvite,
   encodeKey,
+  type RecordedInvite,
 } from '../../../shared/record/membership.ts';
 import {
   APPOINTMENT,
+  APPROVAL_INVITE,
   BROWSER_POLICY,
   INHERITANCE,
   INVITE,
@@ -53,7 +55,10 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { humansOf, isServerMember, SERVER_NAME } from '../../../shared/mailbox/server-member.ts';
+import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
 const REQUESTED_INVITE_MS = 10 * 60_000;
@@ -108,8 +113,10 @@ export class MembershipCommands {
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
-    const invite = createInvite(identity, terms);
-    if (!(await outbox.sendWithoutEvent(INVITE, encodeInvite(invite))))
+    const { asks = false, until, uses } = terms;
+    const approvalKeys = asks ? await createApprovalKeys() : {};
+    const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
+    if (!(await outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
@@ -151,6 +158,7 @@ export class MembershipCommands {
       maker: group.personOf(maker),
       until,
       uses,
+      ...(invite.approvalBox !== undefined && { asks: true }),
       used,
       isRevoked,
       ...(madeAt !== undefined && { madeAt }),
@@ -231,10 +239,12 @@ export class MembershipCommands {
    */
   #revokeInvitesOf(person: PersonKey, revokesInvites: boolean): void {
     const roster = this.#deps.group.roster;
-    const usedInvite = roster.admittedDevices.get(firstDeviceOf(person))?.admission?.invite.key;
+    const device = firstDeviceOf(person);
+    const usedInvite = roster.admittedDevices.get(device)?.admission?.invite.key;
     for (const invite of roster.invites.values()) {
       const mayHaveLink =
         invite.key === usedInvite ||
+        roster.approvals.has(approvalKeyOf({ invite: invite.key, applicant: device })) ||
         (revokesInvites && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
@@ -285,12 +295,14 @@ export class MembershipCommands {
     const others = members
       .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
-    const inviterName = isServerMember(status, status.key)
-      ? SERVER_NAME
-      : (selfMemberOf(status)?.name ?? '');
+    // An approval invite names no person.
+    const isAnonymous = bearerInvite.invite.approvalBox !== undefined;
+    const ownName = isAnonymous ? '' : (selfMemberOf(status)?.name ?? '');
+    const inviterName = isServerMember(status, status.key) ? SERVER_NAME : ownName;
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
-    const people = roster.direct ? null : peopleIn(status, this.#deps.group.selfPerson);
+    const people =
+      roster.direct || isAnonymous ? null : peopleIn(status, this.#deps.group.selfPerson);
     return formatInvite({
       groupId: group.id,
       origin: group.origin,
@@ -303,6 +315,14 @@ export class MembershipCommands {
       seeds: usefulSeeds(seedsFor(own, others, relays.length > 0), relays),
     });
   }
+}
+
+async function createApprovalKeys(): Promise<
+  Pick<RecordedInvite, 'approvalBox' | 'approvalSecret'>
+> {
+  const { x25519PublicKeyOf } = await import('../sealing/note-sealer.ts');
+  const approvalSecret = secureRandomBytes(KEY_BYTES);
+  return { approvalBox: x25519PublicKeyOf(approvalSecret), approvalSecret };
 }
 
 /** A club server's peer listens on loopback, which only the guests of a trial on plain http can reach. */

@@ -15,6 +15,8 @@ export interface ConnectionAuthoriserDeps extends Pick<
   'inviteCredentials' | 'recovery' | 'runner'
 > {
   readonly group: GroupState;
+  /** What the user has written first while waiting for admission; empty if nothing. */
+  readonly firstMessage: () => string;
 }
 
 export class ConnectionAuthoriser {
@@ -33,7 +35,12 @@ export class ConnectionAuthoriser {
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
     const { group } = this.#deps;
-    if (group.knownGroup === null) return group.createJoinCredentials(knock);
+    if (group.knownGroup === null) {
+      const joining = group.createJoinCredentials(knock);
+      if (joining.kind !== 'invited' || joining.admission.invite.approvalBox === undefined)
+        return joining;
+      return { ...joining, firstMessage: this.#deps.firstMessage() };
+    }
     const own =
       group.knownGroup.admissionControl.credentialsOf(group.self) ?? group.joinCredentials;
     return must(own, 'a member has founded the group, or has joined with credentials');

@@ -14,7 +14,11 @@ import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { Roster } from '../../../shared/record/roster/roster.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
+import {
+  AdmissionControl,
+  type AdmissionDeps,
+  type ReadonlyRoster,
+} from '../admission/admission-control.ts';
 import { ForkEvidence } from '../admission/fork-evidence.ts';
 import { TurnedAwayLog } from '../admission/turned-away-log.ts';
 import {
@@ -44,6 +48,7 @@ export interface GroupStateDeps extends Pick<
 > {
   readonly inviteStore: InviteStore;
   readonly isMailboxFull: () => boolean;
+  readonly onApplication: AdmissionDeps['onApplication'];
   readonly protocol: number;
   /** A joining peer was turned away, or a member has named another protocol number. */
   readonly onStatusChange: () => void;
@@ -272,6 +277,7 @@ export class GroupState {
       leads: () => (runner.replica?.inspect().leading ?? null) !== null,
       isCatchingUp: () => !runner.isCaughtUp,
       isMailboxFull: this.#deps.isMailboxFull,
+      onApplication: this.#deps.onApplication,
       wouldBeRefused: this.#deps.wouldBeRefused,
       writeRecord: (type, content, sentAt) => outbox.sendWithoutEvent(type, content, sentAt),
       protocol: this.#deps.protocol,

@@ -81,12 +81,13 @@ export interface ParsedInviteLink {
 /** Creates an invite in the form that is recorded in the log. {@link bearerInviteOf} derives its private key again. */
 export function createInvite(
   maker: Identity,
-  { device, until, uses }: SignedTerms,
+  { approvalBox, device, until, uses }: SignedTerms,
 ): RecordedInvite {
   const nonce = secureRandomBytes(INVITE_NONCE_BYTES);
   const terms = {
     key: deriveInviteKeyPair(maker, nonce).publicKey,
     ...(device && { device }),
+    ...(approvalBox !== undefined && { approvalBox }),
     until,
     uses,
   };
@@ -115,8 +116,9 @@ export function createRecoveryInvite(
  * maker's private key and the invite's random `nonce`.
  */
 export function bearerInviteOf(maker: Identity, made: RecordedInvite): BearerInvite {
-  const { device, key, signature, until, uses } = made;
-  const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
+  const { approvalBox, device, key, signature, until, uses } = made;
+  const purpose = approvalBox === undefined ? device && { device } : { approvalBox };
+  const invite = { maker: maker.publicKey, key, ...purpose, until, uses, signature };
   return { invite, privateKey: deriveInviteKeyPair(maker, made.nonce).privateKey };
 }
 
@@ -305,7 +307,9 @@ export function parseInviteAllowingNoSeeds(text: string): Result<ParsedInviteLin
 
 function decodeLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
   const secret = decodeBearerInvite(bytesOfBase64Url(link.encodedInvite));
-  if (secret === null) return err('the secret in the invite link is damaged or missing');
+  // A device's invite is as long as an approval invite, and must not pass for one.
+  if (secret === null || link.asks !== (secret.bearerInvite.invite.approvalBox !== undefined))
+    return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const groupId = bytesOfBase64Url(link.groupId);

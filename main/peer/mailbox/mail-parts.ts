@@ -1,6 +1,7 @@
 /** Builds the parts of a running mailbox, and connects them. `RunningMailbox` decides when each of them acts. */
 import type { PeerError } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { Approvals } from '../commands/approvals.ts';
 import type { Greetings } from '../commands/greetings.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
@@ -12,7 +13,7 @@ import { Sealer } from '../sealing/envelope.ts';
 import { ExclusionNotices } from './exclusion-notices.ts';
 import { FileServerTransfers, type FileServerTransfersDeps } from './file-servers/transfers.ts';
 import { Introductions } from './introductions.ts';
-import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
+import { JoinPushPoster } from './guests/join-push-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
 import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
@@ -38,6 +39,7 @@ export interface RunningMailboxDeps
     ServiceParts,
     Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'>,
     Pick<MailedLogDeps, 'commitLimit'> {
+  readonly approvals: Pick<Approvals, 'receive'>;
   readonly greetings: Greetings;
   /** A member has just posted a letter, so its app is probably open. */
   readonly onFreshLetter: () => void;
@@ -62,7 +64,7 @@ export interface MailContext {
 }
 
 interface MailPartsOwner {
-  /** Aborted when the running mailbox closes, which withdraws the waiting refusals and previews. */
+  /** Aborted when the running mailbox closes, which withdraws the waiting refusals and join pushes. */
   readonly closed: AbortSignal;
   /** Schedules a refresh of the running mailbox. */
   readonly wake: () => void;
@@ -81,7 +83,7 @@ interface CommonDeps
 /** The parts that answer joining and excluded peers. */
 interface AdmissionParts {
   readonly admitter: MailAdmitter;
-  readonly previewPoster: InvitePreviewPoster;
+  readonly joinPushPoster: JoinPushPoster;
   readonly refusalPoster: RefusalPoster;
   readonly bans: BrowserBanMail;
   readonly refusals: JoinRefusalMail;
@@ -206,23 +208,24 @@ function assembleAdmission(
   const refusals = new JoinRefusalMail({ ...common, refusalPoster });
   const admitter = new MailAdmitter({
     ...common,
-    onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
+    onAdmitted: (device, { signed, subscription }, isByThisPeer) => {
       if (signed !== undefined) pushSubscriptions.merge([signed]);
-      if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
+      if (isByThisPeer) pushSender.onAdmitted(device, subscription);
     },
     onBrowserBanned: () => bans.post(),
+    onApplied: (request, verdict) => refusals.add(request, request.groupId, verdict),
     onTurnedAway: (request, why) => {
       refusals.add(request, request.groupId, why);
       common.group.turnedAway.track(request.admission, request.keys.member.name, request.protocol);
     },
   });
-  const previewPoster = new InvitePreviewPoster({
+  const joinPushPoster = new JoinPushPoster({
     ...common,
     joinPushes: pushSender.joinPushes,
     onChange,
   });
   const exclusionNotices = new ExclusionNotices(common);
-  return { admitter, exclusionNotices, previewPoster, refusalPoster, bans, refusals };
+  return { admitter, exclusionNotices, joinPushPoster, refusalPoster, bans, refusals };
 }
 
 /** Null for a member, and for a peer that has nothing to put into a join request, such as one that came with a join code. */
@@ -234,7 +237,10 @@ export function joinerOf(
   const stage = context.topology.relays.length === 0 ? joinStageOf(deps) : null;
   const { joinPushes } = context.pushSender;
   const onWarning = (error: PeerError): void => deps.lifecycle.emit({ kind: 'error', error });
-  return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, onWarning, stage });
+  const isRecorded = (): boolean => deps.status.current().approval !== undefined;
+  return (
+    stage && new MailJoiner({ ...deps, ...context, isRecorded, joinPushes, keys, onWarning, stage })
+  );
 }
 
 function joinStageOf(deps: RunningMailboxDeps): JoinStage | null {

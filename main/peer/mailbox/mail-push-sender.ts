@@ -9,6 +9,7 @@ import type { PushClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailState } from '../../../shared/mailbox/state.ts';
+import type { Invite } from '../../../shared/record/membership.ts';
 
 export interface PendingClaim {
   readonly claim: PushClaim;
@@ -24,9 +25,8 @@ export interface PendingClaim {
 /** The push notifications of a guest: the prepared ones, which tell members that the guest is waiting, and those to other guests. */
 export interface JoinPushes {
   /** Changes whenever they must be rebuilt. Null if no phone wants one. */
-  readonly cacheKey: () => string | null;
-  /** For an invite that expires at `inviteUntil`, or never if that is 0. */
-  readonly make: (inviteUntil: number) => readonly JoinPush[];
+  readonly cacheKey: (invite: Invite) => string | null;
+  readonly make: (invite: Invite) => readonly JoinPush[];
   /** Resolves with those that their push services have accepted. */
   readonly send: (pushes: readonly JoinPush[]) => Promise<readonly JoinPush[]>;
   /** Notifies other waiting guests of a greeting. A failed push is not retried. */

@@ -92,12 +92,14 @@ const STATE = v.object({
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
       isFull: v.optional(v.literal(true)),
+      /** What refusal mail has said of a request with an approval invite. */
+      approval: v.optional(v.picklist(['recorded', 'declined'])),
       notified: v.optional(v.array(v.string())),
       /** See `JoinRequest.pushedAt`. */
       pushedAt: v.optional(count),
     }),
   ),
-  /** See {@link MailStore.invitePreviews}. */
+  /** See {@link MailStore.postedJoinPushes}. */
   teasers: v.optional(v.record(key, v.object({ digest: hex, writtenAt: count })), () => ({})),
   /** The evidence of a fork that a member has announced. */
   fork: hex,
@@ -446,12 +448,12 @@ export class MailStore {
     if (!this.#data.hasAnnouncedFork) this.#update({ hasAnnouncedFork: true, receipt: 'due' });
   }
 
-  /** The last invite preview that a relay has stored, by invite. */
-  get invitePreviews(): Readonly<MailData['teasers']> {
+  /** The last join pushes that a relay has stored, by invite. */
+  get postedJoinPushes(): Readonly<MailData['teasers']> {
     return this.#data.teasers;
   }
 
-  setInvitePreview(invite: InviteKey, posted: MailData['teasers'][string] | null): void {
+  setPostedJoinPushes(invite: InviteKey, posted: MailData['teasers'][string] | null): void {
     if (posted === null) Reflect.deleteProperty(this.#data.teasers, invite);
     else this.#data.teasers[invite] = posted;
     this.scheduleSave();

@@ -108,14 +108,13 @@ function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): 
 
 function joinStatusOf({ isOn, running, mailStore }: StatusSources): Partial<MailboxStatus> {
   const { joining } = mailStore.data;
-  const { isUnanswered, otherGreetings = [], preview, willNotify } = running?.joiner ?? {};
+  const { isUnanswered, otherGreetings = [], willNotify } = running?.joiner ?? {};
   return {
     ...(!isOn && joining?.isRefused === true && { isRequestRefused: true }),
     ...(!isOn && joining?.notified && { notified: joining.notified }),
     ...(willNotify === true && { willNotify }),
     ...(isUnanswered === true && { isUnanswered: true }),
     ...(otherGreetings.length > 0 && { otherGreetings }),
-    ...(preview && { teaser: preview }),
     ...(!isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
   };
 }

@@ -17,6 +17,7 @@ import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { ApprovalNews } from '../commands/approvals.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { OwnDeparture } from '../services/departure-proof.ts';
@@ -55,7 +56,9 @@ export class Mailbox implements StatusExtension {
     if (this.#status === null) return status;
     const numberedAt = this.#running?.numberedAt ?? 0;
     const isLately = !status.established && wallNow() - numberedAt < NUMBERED_LATELY_MS;
-    return { ...status, mailbox: isLately ? { ...this.#status, numberedAt } : this.#status };
+    const approval = this.#running?.joiner?.approval;
+    const mailbox = isLately ? { ...this.#status, numberedAt } : this.#status;
+    return { ...status, mailbox, ...(approval && { approval }) };
   }
 
   /** Null while the mailbox does not run. */
@@ -127,6 +130,10 @@ export class Mailbox implements StatusExtension {
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;
     this.#running?.renewSubscription();
+  }
+
+  tellApplicants(news: ApprovalNews): void {
+    this.#running?.tellApplicants(news);
   }
 
   /** The user has written an early message. It goes out with the join request if it fits. */
@@ -308,7 +315,9 @@ export class Mailbox implements StatusExtension {
     const before = this.#reported;
     this.#reported = {
       // `lacksHistory` shows in `PeerStatus.succession`.
-      status: JSON.stringify(this.#status && [this.#status, this.lacksHistory]),
+      status: JSON.stringify(
+        this.#status && [this.#status, this.lacksHistory, running?.joiner?.approval],
+      ),
       deliveries: JSON.stringify(deliveries),
     };
     if (this.#reported.deliveries !== before.deliveries)

@@ -6,6 +6,7 @@ import type { Debt } from '../../../shared/status/debt.ts';
 import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
+import type { ApprovalNews } from '../commands/approvals.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import type { MailJoiner } from './joining/mail-joiner.ts';
 import {
@@ -95,10 +96,10 @@ export class RunningMailbox {
     if (this.#parts.groupSync.awaitsHeartbeat) this.wake();
   }
 
-  /** Whether work is under way that no record shows: a join request, a welcome's push, an upload, or the first preview of an invite. */
+  /** Whether work is under way that no record shows: a join request, a welcome's push, an upload, or the first join pushes of an invite. */
   get debt(): Debt | null {
     const { pushSender } = this.#context;
-    if (pushSender.isOwing || this.#parts.previewPoster.isPostingFirst || this.#joiner?.isOwing)
+    if (pushSender.isOwing || this.#parts.joinPushPoster.isPostingFirst || this.#joiner?.isOwing)
       return 'actions';
     const { isTransferring, unposted } = this.transfers.status;
     return isTransferring === true && unposted > 0 ? 'messages' : null;
@@ -127,6 +128,12 @@ export class RunningMailbox {
     this.#context.relays.retrySoon(this.#parts.feed.relays);
   }
 
+  tellApplicants(news: ApprovalNews): void {
+    if (news.kind === 'admitted') this.#parts.admitter.onApproved(news.applications);
+    else this.#parts.refusals.postOutcome(news.kind, news.requests);
+    this.wake();
+  }
+
   postGreetings(): void {
     this.retryRelays();
     this.#deps.guard(() => this.#joiner?.requester.postIfDue());
@@ -150,7 +157,7 @@ export class RunningMailbox {
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
     const { pushSender } = this.#context;
-    const { exclusionNotices, introductions, refusalPoster, poster, previewPoster } = this.#parts;
+    const { exclusionNotices, introductions, refusalPoster, poster, joinPushPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await runner.whenDurable();
@@ -161,7 +168,7 @@ export class RunningMailbox {
     await Promise.all([pushSender.flush(), poster.flush()]);
     await pushSender.flush();
     if ((await pushSender.claimUrgency()) === 'own') await poster.flush();
-    const posters = [exclusionNotices, introductions, refusalPoster, previewPoster];
+    const posters = [exclusionNotices, introductions, refusalPoster, joinPushPoster];
     await Promise.all(posters.map((each) => each.flush()));
   }
 
@@ -281,7 +288,7 @@ export class RunningMailbox {
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
     const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
-    const { admitter, bans, transfers, poster, previewPoster, mailedLog, refusals } = this.#parts;
+    const { admitter, bans, transfers, poster, joinPushPoster, mailedLog, refusals } = this.#parts;
     const { groupSync, pushSubscriptions } = this.#parts;
     this.#isBacklogApplied = true;
     onBacklogApplied();
@@ -302,7 +309,7 @@ export class RunningMailbox {
     refusals.post();
     transfers.wake();
     poster.wake();
-    previewPoster.wake();
+    joinPushPoster.wake();
     onChange();
   }
 }

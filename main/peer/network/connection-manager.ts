@@ -35,7 +35,12 @@ import {
   protocolRefusal,
 } from './connection/handshake.ts';
 import { SUBPROTOCOL, subprotocolFrame } from './connection/subprotocol.ts';
-import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
+import {
+  APPROVAL_STATES,
+  type AuthenticatedPeer,
+  type ConnectionManagerDeps,
+  type Refusal,
+} from './connections.ts';
 import {
   INDIRECT_PROBE_MS,
   INDIRECT_KEEP_ALIVE_MS,
@@ -611,7 +616,7 @@ export class ConnectionManager {
     this.#deps.logger.debug('connection-ended', { peer, address, why: ending.why });
     if (refusal === null || (BENIGN_REFUSALS.has(refusal.code) && refusal.code !== 'WAIT')) return;
     const { code, evidence, message } = refusal;
-    const level = code === 'WAIT' ? 'debug' : 'warn';
+    const level = code === 'WAIT' || code in APPROVAL_STATES ? 'debug' : 'warn';
     this.#deps.logger[level]('connection-refused', { code, message, by, peer, address });
     const isInboundHandshake =
       by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';

@@ -9,6 +9,7 @@ import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
+import type { OwnApproval } from '../../../shared/status/applicants.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -54,8 +55,20 @@ export type ConnectionRefusalCode =
   | 'REMOVED'
   /** The admission is pending; worth retrying at once. */
   | 'WAIT'
+  /** The peer's request with an approval invite is recorded, and waits for an answer. */
+  | 'ASKED'
+  | 'DECLINED'
+  /** The approval invite takes no request any more. */
+  | 'ASKING_ENDED'
   /** The group has forked without this peer, which may follow; the evidence is the new group's roots. */
   | 'GONE_ON';
+
+/** What a refusal tells a peer that has asked with an approval invite. */
+export const APPROVAL_STATES: Readonly<Partial<Record<ConnectionRefusalCode, OwnApproval>>> = {
+  ASKED: 'recorded',
+  DECLINED: 'declined',
+  ASKING_ENDED: 'ended',
+};
 
 /** The content of a REFUSE frame. The other side logs `message`, but never shows it to its user. */
 export interface Refusal {

@@ -17,6 +17,8 @@ import { monotonicNow } from '../../util/clock.ts';
 import {
   DIAL_TURN_MS,
   DIALS_AT_ONCE,
+  REDIAL_APPROVAL_MAX_MS,
+  REDIAL_APPROVAL_SHARE,
   REDIAL_FIRST_MS,
   REDIAL_INDIRECT_FIRST_MS,
   REDIAL_INDIRECT_MAX_MS,
@@ -190,6 +192,16 @@ export class Dialler {
     state.attempts++;
     this.#endTurn(state);
     this.#schedule(state, refused ? REDIAL_REFUSED_MS : this.#nextDelayMs(state));
+  }
+
+  /** A member has replied to this peer's request for approval, which may wait for days. */
+  onAwaitingApproval(target: DialTarget): void {
+    const state = target as DialState;
+    const shareMs = (monotonicNow() - (state.triedSince ?? monotonicNow())) * REDIAL_APPROVAL_SHARE;
+    const ceilingMs = Math.min(REDIAL_APPROVAL_MAX_MS, Math.max(REDIAL_MAX_MS, shareMs));
+    state.busy = false;
+    this.#endTurn(state);
+    this.#schedule(state, ceilingMs * (0.5 + this.#owner.random() / 2));
   }
 
   /** An attempt that was reported as failed went on, and was refused: the retry that is waiting waits longer. */

@@ -322,6 +322,10 @@ export const REDIAL_SPARING_TRIED_MS = 30_000;
 /** Then the delay is this many milliseconds per offline peer, and at least three times as many. */
 export const REDIAL_SPARING_EACH_MS = 10 * 60_000;
 
+/** A peer that waits for approval asks again after this share of the time that it has waited, from {@link REDIAL_MAX_MS} up to the limit. */
+export const REDIAL_APPROVAL_SHARE = 1 / 30;
+export const REDIAL_APPROVAL_MAX_MS = 30_000;
+
 /** The delay after a refusal that only a user can resolve. */
 export const REDIAL_REFUSED_MS = 10_000;
 

@@ -21,7 +21,11 @@ import {
 } from '../../util/addresses.ts';
 import type { CircuitRelay } from './circuit-relay.ts';
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
-import type { ConnectionManagerDeps, ConnectionRefusalCode } from './connections.ts';
+import {
+  APPROVAL_STATES,
+  type ConnectionManagerDeps,
+  type ConnectionRefusalCode,
+} from './connections.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import { RELAYS_PER_DIAL } from './limits.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
@@ -364,7 +368,9 @@ export class OutboundConnections {
     const { hello } = connection;
     const isOtherPeer = !target.seed && hello !== null && hello.id !== target.id;
     if (isOtherPeer) this.#owner.deps.guard(() => this.#dialThroughRelay(target, address));
-    if (!isOverdue) this.#dialler.onDialFailed(target, refused || isOtherPeer);
+    if (!isOverdue && (ending.refusal?.code ?? '') in APPROVAL_STATES)
+      this.#dialler.onAwaitingApproval(target);
+    else if (!isOverdue) this.#dialler.onDialFailed(target, refused || isOtherPeer);
     else if (refused || isOtherPeer) this.#dialler.onRefusedLate(target);
   }
 
@@ -407,6 +413,7 @@ function joinFailureOf(
 ): JoinFailureCause | null {
   if (refusal === null) return stage === 'knock' ? 'silent' : null;
   if (refusal.code === 'JOINING') return 'joining';
+  if (refusal.code in APPROVAL_STATES) return null;
   if (refusal.code === 'BAD_FRAME') return stage === 'knock' ? 'no-peer' : null;
   return isJoining && !BENIGN_REFUSALS.has(refusal.code) ? 'other-group' : null;
 }

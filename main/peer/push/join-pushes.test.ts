@@ -14,13 +14,13 @@ test('members who have opened the chat come before those who have not', () => {
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({
-    group: { roster: {}, self: keyOf(1), devicesOf: () => [] },
+    group: { roster: {}, self: keyOf(1), devicesOf: () => [], personOf: (key) => key },
     mail,
     status: { current: () => ({ members, groupName: '' }) },
     subscribers: {
       signedBy: (key) => mail.subscriptions[key] && { waiting: 'A guest', level: 'all' },
     },
   });
-  const [chosen] = JSON.parse(pushes.cacheKey());
+  const [chosen] = JSON.parse(pushes.cacheKey({}));
   expect(chosen.map(({ name }) => name)).toEqual(['Eva', 'Ben', 'Cleo']);
 });

@@ -1,14 +1,15 @@
 /**
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
- * them into the invite's preview, and the joining peer sends them. The joining peer also notifies the other guests of its greetings.
+ * them on the relays, and the joining peer sends them. The joining peer also notifies the other guests of its greetings.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
-import { declarativePush, greetingPush } from '../../../shared/push/notification.ts';
+import { greetingPush, guestPush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { Invite } from '../../../shared/record/membership.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -26,7 +27,7 @@ export interface JoinPushesDeps extends Pick<PushRecipientsDeps, 'group' | 'mail
 }
 
 interface Addressee {
-  /** The person's display name, which is unique in the group. */
+  /** The person's display name, which is unique in the group; empty for an approval invite. */
   readonly name: string;
   readonly subscription: Subscription;
 }
@@ -48,9 +49,9 @@ export function createJoinPushes({
 
   /**
    * The recipients of join pushes, one device per person: the inviter first, then the most recently active members whose level is `all`,
-   * since any member can admit. Activity is rounded to days, because each change of the list costs a post.
+   * since any member can admit. For an approval invite only those who may answer, without names. Activity is rounded to days, because each change of the list costs a post.
    */
-  function addressees(): readonly Addressee[] {
+  function addressees({ approvalBox, key }: Invite): readonly Addressee[] {
     // A direct chat needs no join push: its acceptance is notified by a separate push (`notifyDirect`).
     if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
@@ -60,25 +61,30 @@ export function createJoinPushes({
       (a, b) => hasJoined(b) - hasJoined(a) || dayOf(b) - dayOf(a),
     );
     const names = windowNamesOf(status.current().members);
+    const answerers = approvalBox === undefined ? null : group.roster.answerersOf(key);
     const phones = [
       ...[group.self, ...group.devicesOf(group.self)].flatMap(recipientIfSubscribed),
       ...others
         .flatMap(recipientIfSubscribed)
-        .filter(({ subscription }) => subscription.level === 'all'),
-    ].map(({ device, subscription }) => ({ subscription, name: names.get(device) ?? '' }));
+        .filter(({ subscription }) => answerers !== null || subscription.level === 'all'),
+    ].map(({ device, subscription }) => ({ device, subscription, person: group.personOf(device) }));
     return phones
-      .filter((phone) => phone === phones.find(({ name }) => name === phone.name))
-      .slice(0, JOIN_PUSHES_MAX);
+      .filter((phone) => phone === phones.find(({ person }) => person === phone.person))
+      .filter(({ person }) => answerers?.includes(person) ?? true)
+      .slice(0, JOIN_PUSHES_MAX)
+      .map(({ device, subscription }) => {
+        return { subscription, name: answerers === null ? (names.get(device) ?? '') : '' };
+      });
   }
 
   return {
-    cacheKey() {
-      const chosen = addressees();
+    cacheKey(invite) {
+      const chosen = addressees(invite);
       return chosen.length === 0 ? null : JSON.stringify([chosen, status.current().groupName]);
     },
-    make: (inviteUntil) =>
-      addressees().flatMap(
-        (addressee) => seal(addressee, status.current().groupName, inviteUntil) ?? [],
+    make: (invite) =>
+      addressees(invite).flatMap(
+        (addressee) => seal(addressee, status.current().groupName, invite.until) ?? [],
       ),
     send: async (pushes) => (await client?.sendJoinPushes(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
     async notifyGuests(guests, greeting) {
@@ -98,14 +104,11 @@ function seal(
   groupName: string,
   inviteUntil: number,
 ): JoinPush | null {
-  const { navigate, target, waiting = '' } = subscription;
+  const { navigate, target } = subscription;
   const aud = originOf(target.endpoint);
   const sub = originOf(navigate);
   if (aud === null || sub === null) return null;
-  const payload = declarativePush(
-    { ...subscription, notice: waiting, previews: false },
-    { groupName, author: '', text: '' },
-  );
+  const payload = guestPush(subscription, groupName);
   try {
     const tokens = tokenExpiries(wallNow(), inviteUntil).map((expiresAt) => ({
       expiresAt,

@@ -1,7 +1,7 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { parseInvite } from '../keys/invite.ts';
-import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
+import { joinPushTagOf } from '../mailbox/guests/sealed-join-pushes.ts';
 import {
   DAY_MS,
   earlyStore,
@@ -225,7 +225,7 @@ test('a used-up invite rings nobody', async () => {
   await quit(inviter);
   const asGuest = { ...asPhone, inviteLink: invite };
   await requestToJoin(world.person(8, 'Mia'), invite, { ...asGuest, pushTransport: null });
-  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).bearerInvite);
+  const tag = joinPushTagOf(valueOf(parseInvite(invite)).bearerInvite);
   const previews = () =>
     world.relays.flatMap(({ events }) => events.filter(({ tags }) => tags.flat().includes(tag)));
   const copies = previews().length;

@@ -107,9 +107,10 @@ export class PushRecipients {
       ),
       knows: (alert) => {
         const { author, id } = alert;
-        // The leader writes a seat notice unasked, so it is news to its own user too.
-        const isSeatNotice = alert.kind === 'text' && alert.personal?.kind === 'seat-notice';
-        const isOwn = !isSeatNotice && group.personOf(author) === person;
+        // A peer writes a seat notice or a request for approval unasked, so it is news to its own user too.
+        const personal = alert.kind === 'text' ? alert.personal?.kind : undefined;
+        const isUnasked = personal === 'seat-notice' || personal === 'approval-request';
+        const isOwn = !isUnasked && group.personOf(author) === person;
         const ackRange = ackRanges.find((range) => range.author === author);
         const isDelivered = (): boolean =>
           mail.own.some((own) => own.id === id && own.deliveredTo.includes(shortKeyOf(key)));

@@ -1,5 +1,5 @@
 /**
- * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment and seat notice among them into an alert (a reason for a push
+ * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice and request for approval among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it.
  */
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
@@ -8,6 +8,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
+import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
 import { withoutDateLine } from '../../../shared/record/schedule.ts';
 import type { GroupState } from '../group/group-state.ts';
 import type { History } from '../group/history.ts';
@@ -117,6 +118,9 @@ export class PushRecordTracker {
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
     if (payload.kind === 'seat-notice' || (payload.kind === 'appointment' && payload.isAdmin))
       tracked.alert = this.#personalAlertOf(record, payload);
+    const approval = approvalRecordIn(record.body);
+    if (approval?.kind === 'approval-request' && approval.rings)
+      tracked.alert = this.#personalAlertOf(record, approval);
     if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
     if (!history.isTrusted(record)) return;
@@ -135,6 +139,8 @@ export class PushRecordTracker {
     const { group, status } = this.#deps;
     const isEntitled = (): boolean => {
       if (personal.kind === 'appointment') return group.roster.admins.has(record.author);
+      if (personal.kind === 'approval-request')
+        return (group.roster.approvals.get(approvalKeyOf(personal))?.answer ?? null) === null;
       const { members, voters } = status.current();
       return members.some(({ id, key }) => key === record.author && voters.includes(id));
     };
@@ -143,7 +149,10 @@ export class PushRecordTracker {
       { text: '' },
       { sources: new Set() },
     );
-    const mentioned = [group.personOf(personal.who)];
+    const mentioned =
+      personal.kind === 'approval-request'
+        ? [...group.roster.answerersOf(personal.invite)]
+        : [group.personOf(personal.who)];
     const alert = { ...plain, personal, mentioned, isValid: () => isEntitled() && plain.isValid() };
     if (personal.kind === 'seat-notice') this.#lookUpLater(alert, personal.message);
     return alert;

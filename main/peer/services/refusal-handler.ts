@@ -11,10 +11,16 @@ import {
   type PeerKey,
 } from '../../../shared/model.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
+import type { OwnApproval } from '../../../shared/status/applicants.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { isBrowserBanRefusal, isGroupFullRefusal } from '../admission/admission-refusals.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { ConnectionRefused, ConnectionRefusalCode } from '../network/connections.ts';
+import {
+  APPROVAL_STATES,
+  type ConnectionRefused,
+  type ConnectionRefusalCode,
+} from '../network/connections.ts';
 
 /** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;
@@ -73,7 +79,7 @@ export const BROWSERS_FORBIDDEN: PeerError = {
   fatal: false,
 };
 
-const GROUP_FULL: PeerError = {
+export const GROUP_FULL: PeerError = {
   code: 'GROUP_FULL',
   message: `This group is full: its mailbox serves ${DEVICES_MAX} devices. Ask an admin to make room.`,
   fatal: false,
@@ -171,6 +177,7 @@ export class RefusalHandler {
   /** When the current series of proven refusals began; null if there was none, or if a WAIT has ended it. */
   #refusedSince: number | null = null;
   readonly #reportedWarnings = new Set<PeerError>();
+  #approval: OwnApproval | undefined;
 
   constructor(deps: RefusalHandlerDeps) {
     this.#deps = deps;
@@ -187,6 +194,7 @@ export class RefusalHandler {
       if (by === 'them' && runner.replica === null) this.#warnOnce(GROUP_FULL);
       return;
     }
+    if (this.#isApplying && by === 'them') this.#trackApproval(APPROVAL_STATES[code]);
     if (code === 'WAIT') this.#refusedSince = null;
     else if (isVerifiedMember) this.#refusedSince ??= monotonicNow();
     const error = this.#isEverySeedWrong(refused)
@@ -199,6 +207,27 @@ export class RefusalHandler {
     else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (code === 'DIVERGED' && by === 'them' && isVerifiedMember && peer !== null)
       runner.queueAndSchedule({ kind: 'refused-as-diverged', by: peer });
+  }
+
+  get #isApplying(): boolean {
+    const { checkedOptions, group } = this.#deps;
+    const invite = checkedOptions.parsedLink?.bearerInvite.invite;
+    return group.knownGroup === null && invite?.approvalBox !== undefined;
+  }
+
+  /** A member that has not heard of the answer yet doesn't take it back. */
+  #trackApproval(heard: OwnApproval | undefined): void {
+    if (heard === undefined || heard === this.#approval) return;
+    if (heard === 'recorded' && this.#approval !== undefined) return;
+    this.#approval = heard;
+    this.#deps.lifecycle.emit({ kind: 'status', status: this.#deps.status.current() });
+  }
+
+  /** The mailbox may have heard of the request too; an answer goes before `recorded`. */
+  extend(status: PeerStatus): PeerStatus {
+    const approval = this.#isApplying ? this.#approval : undefined;
+    if (approval === undefined || (status.approval ?? 'recorded') !== 'recorded') return status;
+    return { ...status, approval };
   }
 
   #warnOnce(error: PeerError): void {

@@ -28,7 +28,6 @@ import { AddressToType, JoinCodeSection, useJoinCode } from './join-code.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PhoneInvite } from './phone-invite.tsx';
-import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
 import { defaultInviteTerms, type InviteWithLink, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
@@ -65,9 +64,14 @@ export function InviteDialog(props: {
           {clockWarning}
         </p>
       )}
-      {/* A link that is copied while the relays are being chosen would lack them. */}
+      {/* A link that is copied while the relays are being chosen would lack them, and one that is being replaced has other terms. */}
       {own !== null && (
-        <Invitation of={invites} invite={own} self={self} isHeldBack={reach.isBusy} />
+        <Invitation
+          of={invites}
+          invite={own}
+          self={self}
+          isHeldBack={reach.isBusy || invites.isMaking}
+        />
       )}
       {!isClub && <AddressToType />}
       <div className="invite-reach">
@@ -179,8 +183,7 @@ function Invitation(props: {
       )}
       <TermsLine invite={invite} onChange={invites.make} />
       <InviteAccessHint invite={invite} />
-      <PreviewPrompt link={link} look="link" />
-      {isByMail && <OfflineJoinOptions link={link} isInviteCopied={copied === 'yes'} />}
+      {isByMail && <OfflineJoinOptions invite={invite} isInviteCopied={copied === 'yes'} />}
       {!isByMail && !isLanOnlyLink(link) && !isOnlyHere && (
         <p className="field-hint">
           <Hosts link={link} self={self.id} />
@@ -215,7 +218,9 @@ export function InviteOptions(props: {
         <div className="invite-more">
           {first}
           {own !== null && own.until !== 0 && isMailLink(own.link) && (
-            <p className="field-hint">{t.mailbox.invite.grace}</p>
+            <p className="field-hint">
+              {own.asks === true ? t.mailbox.invite.graceAsking : t.mailbox.invite.grace}
+            </p>
           )}
           {children}
           {invites !== null && invites.length > 0 && (

@@ -1,10 +1,10 @@
 /** The banner for the people who ask to join any of the user's groups. */
 import { UserPlus } from 'lucide-react';
-import { type FocusEvent, useEffect, useState } from 'react';
+import { type FocusEvent, type ReactNode, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { IncomingRequest } from '../../../shared/ipc/contract.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { bidiIsolate } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -22,6 +22,10 @@ function setPlace(element: HTMLElement | null): void {
   usePlace.setState({ element });
 }
 
+export function useRequestPlace(): HTMLElement | null {
+  return usePlace(({ element }) => element);
+}
+
 /** A screen with a composer mounts this just above it, where the keyboard is. */
 export function InviteRequestPlace() {
   return <div ref={setPlace} className="requests-place" />;
@@ -30,11 +34,20 @@ export function InviteRequestPlace() {
 /** Renders inside the topmost modal dialog, since everything outside is inert; else at the {@link InviteRequestPlace}, if there is one. */
 export function InviteRequestNotice() {
   const pending = useChat((state) => state.app.nearby.incomingRequests);
-  const place = usePlace(({ element }) => element);
+  const { answerInviteRequests } = useActions();
+  const place = useRequestPlace();
   const parent = useTopDialog() ?? place;
   useReportInviting();
   if (pending.length === 0) return null;
-  const notice = <Requests pending={pending} />;
+  const notice = (
+    <Requests
+      pending={pending}
+      hint={(isOne) => (isOne ? t.nearby.compare : t.nearby.compareAll)}
+      onAnswer={(requests, isAccepted) =>
+        void answerInviteRequests({ requests: requests.map(({ id }) => id), isAccepted })
+      }
+    />
+  );
   return (
     <Banner kind="invite-request">{parent === null ? notice : createPortal(notice, parent)}</Banner>
   );
@@ -53,8 +66,24 @@ function useReportInviting(): void {
   }, [setInviting, to]);
 }
 
+/** A request without a link has a number to compare; one with a link may have a first message. */
+export interface ShownRequest<Id> {
+  readonly id: Id;
+  readonly group: GroupRef;
+  readonly name: string;
+  readonly number?: string;
+  readonly message?: string;
+}
+
 /** Under the pointer or the keyboard's focus the list stands still: an ended request keeps its place, and new ones wait behind a button. */
-function Requests({ pending }: { readonly pending: readonly IncomingRequest[] }) {
+export function Requests<Id extends number | string>(props: {
+  readonly pending: readonly ShownRequest<Id>[];
+  readonly hint: (isOne: boolean) => string;
+  readonly onAnswer: (requests: readonly ShownRequest<Id>[], isAccepted: boolean) => void;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}) {
+  const { children, hint, onAnswer, pending } = props;
   const groups = useChat((state) => state.app.groups);
   const [held, setHeld] = useState(pending);
   const [isHovered, setHovered] = useState(false);
@@ -71,11 +100,13 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
   }, [shownIds]);
   const [first] = shown;
   if (first === undefined) return null;
-  const pendingAmong = (requests: readonly IncomingRequest[]): number[] =>
-    requests.map(({ id }) => id).filter((id) => pending.some((request) => request.id === id));
-  const answerable = (requests: readonly IncomingRequest[]): number[] =>
-    isArmed ? pendingAmong(requests) : [];
-  const groupOf = ({ group }: IncomingRequest): string =>
+  const pendingAmong = (requests: typeof pending): typeof pending =>
+    requests.filter(({ id }) => pending.some((request) => request.id === id));
+  const answerFor = (requests: typeof pending): ((isAccepted: boolean) => void) | null => {
+    const open = isArmed ? pendingAmong(requests) : [];
+    return open.length === 0 ? null : (isAccepted) => onAnswer(open, isAccepted);
+  };
+  const groupOf = ({ group }: ShownRequest<Id>): string =>
     groups.find(({ ref }) => ref === group)?.name ?? '';
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
@@ -98,7 +129,7 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
             ? t.nearby.wantsIn(bidiIsolate(nameOf(first)), groupOf(first))
             : t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}
         </strong>{' '}
-        <p>{isOne ? t.nearby.compare : t.nearby.compareAll}</p>
+        <p>{hint(isOne)}</p>
         {hiddenCount > 0 && (
           <Button
             look="link"
@@ -113,18 +144,22 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
         )}
       </div>
       {isOne ? (
-        <strong className="request-number">{first.number}</strong>
+        <>
+          {first.number && <strong className="request-number">{first.number}</strong>}
+          {first.message && <FirstMessage text={first.message} />}
+        </>
       ) : (
         <ul className="request-list">
           {shown.map((request) => (
             <li key={request.id}>
-              <strong>{request.number}</strong>
+              {request.number && <strong>{request.number}</strong>}
               <span className="truncate" id={`request-${request.id}`} title={request.name}>
                 <bdi>{nameOf(request)}</bdi>
                 {!isOneGroup && <bdi className="field-hint">{groupOf(request)}</bdi>}
+                {request.message && <FirstMessage text={request.message} />}
               </span>
               <Answers
-                ids={answerable([request])}
+                onAnswer={answerFor([request])}
                 look="plain"
                 describedBy={`request-${request.id}`}
               />
@@ -132,8 +167,18 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
           ))}
         </ul>
       )}
-      <Answers ids={answerable(shown)} look="primary" isForAll={!isOne} />
+      <Answers onAnswer={answerFor(shown)} look="primary" isForAll={!isOne}>
+        {children}
+      </Answers>
     </section>
+  );
+}
+
+function FirstMessage({ text }: { readonly text: string }) {
+  return (
+    <q className="request-message" dir="auto">
+      {text}
+    </q>
   );
 }
 
@@ -141,27 +186,28 @@ function staysWithin({ currentTarget, relatedTarget }: FocusEvent): boolean {
   return currentTarget.contains(relatedTarget);
 }
 
-function nameOf({ name }: IncomingRequest): string {
+function nameOf({ name }: ShownRequest<unknown>): string {
   return name.trim() || t.common.somebody;
 }
 
 function Answers(props: {
-  readonly ids: number[];
+  /** Null while it takes no answer. */
+  readonly onAnswer: ((isAccepted: boolean) => void) | null;
+  readonly children?: ReactNode;
   readonly look: 'primary' | 'plain';
   readonly isForAll?: boolean;
   readonly describedBy?: string;
 }) {
-  const { describedBy, ids, isForAll = false, look } = props;
-  const { answerInviteRequests } = useActions();
+  const { children, describedBy, isForAll = false, look, onAnswer } = props;
   const dialog = useTopDialog();
   const answer = (isAccepted: boolean): void => {
-    if (ids.length === 0) return;
+    if (onAnswer === null) return;
     // The focused button is about to unmount.
     dialog?.focus();
-    void answerInviteRequests({ requests: ids, isAccepted });
+    onAnswer(isAccepted);
   };
   // A `disabled` button would lose the focus.
-  const common = { 'aria-disabled': ids.length === 0, 'aria-describedby': describedBy };
+  const common = { 'aria-disabled': onAnswer === null, 'aria-describedby': describedBy };
   return (
     <div className="request-answers">
       <Button {...common} look={look} onClick={() => answer(true)}>
@@ -170,6 +216,7 @@ function Answers(props: {
       <Button {...common} onClick={() => answer(false)}>
         {isForAll ? t.nearby.declineAll : t.nearby.decline}
       </Button>
+      {children}
     </div>
   );
 }

@@ -3,6 +3,8 @@ import { useState, type ComponentProps } from 'react';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { InviteTerms, InviteView } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isAdmin } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { Select } from '../../ui/select.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
@@ -28,7 +30,15 @@ export function TermsLine(props: {
   const uses = props.invite.uses === 0 ? 0 : props.invite.uses - used;
   const isPartlyUsed = uses !== 0 && used > 0;
   const [now] = useState(() => Date.now());
-  const change = (part: Partial<InviteTerms>) => void props.onChange({ until, uses, ...part });
+  const mayOpen = useChat(({ status }) => isAdmin(status));
+  const isOpenToMany = props.invite.asks !== true && props.invite.uses !== 1;
+
+  /** A link for many asks, unless an admin has chosen otherwise. */
+  function change(part: Partial<InviteTerms>): void {
+    const terms = { until, uses, asks: !isOpenToMany, ...part };
+    void props.onChange({ ...terms, asks: terms.asks === true && terms.uses !== 1 });
+  }
+
   return (
     <p className="invite-terms">
       <RichSentence
@@ -50,7 +60,16 @@ export function TermsLine(props: {
             onChoose={(chosen) => change({ until: chosen })}
           />,
         )}
-      />
+      />{' '}
+      {mayOpen && props.invite.uses !== 1 && (
+        <Choice
+          label={t.invite.entry}
+          chosen={Number(isOpenToMany)}
+          choices={[0, 1]}
+          describe={(isOpen) => (isOpen === 1 ? t.invite.withoutAsking : t.invite.asking)}
+          onChoose={(isOpen) => change({ asks: isOpen === 0 })}
+        />
+      )}
     </p>
   );
 }

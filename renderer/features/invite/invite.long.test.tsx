@@ -40,7 +40,7 @@ test('with a site, the limit is in sight, the QR code a click away, and the invi
   const limit = screen.getByRole('combobox', { name: t.invite.people });
   expect(limit.closest('details')).toBeNull();
   expect(limit.textContent).toBe('50 people');
-  screen.getByText(t.mailbox.invite.trustWithoutPreview);
+  screen.getByText(t.invite.trustAsking);
   await press(t.invite.copy);
   expect(asked(fake, 'copyText')).toMatchObject([
     { args: { text: `Join “Choir” in Lockstep, on your phone or computer:\n\n${onSite}` } },
@@ -220,4 +220,60 @@ test.each([
   await screen.findByText(t.invite.all(1 + made));
   await act(async () => undefined);
   expect(asked(fake, 'makeInvite')).toHaveLength(made);
+});
+
+async function choose(label: string, option: string) {
+  await userEvent.click(await screen.findByRole('combobox', { name: label }));
+  await userEvent.click(await screen.findByRole('option', { name: option }));
+}
+
+const termsMade = (fake) =>
+  asked(fake, 'makeInvite').map(({ args: { asks, uses } }) => ({ asks, uses }));
+
+test('a link for many that admits unasked is not offered again, and only an admin’s choice makes one', async () => {
+  const fake = createFakeBridge({ invites: [inviteView({ asks: false })] });
+  const members = status().members.map((one) => ({ ...one, admin: true }));
+  fake.answers.snapshot = { ...fake.answers.snapshot, status: status({ members }) };
+  renderApp(fake);
+  await press(t.header.invite);
+  await screen.findByText(t.invite.trustAsking);
+  await choose(t.invite.entry, t.invite.withoutAsking);
+  await screen.findByText(t.invite.trust);
+  await choose(t.invite.people, t.invite.uses(1));
+  await waitFor(() => expect(screen.queryByLabelText(t.invite.entry)).toBeNull());
+  await choose(t.invite.people, t.invite.uses(10));
+  await screen.findByText(t.invite.trustAsking);
+  expect(termsMade(fake)).toEqual([
+    { asks: true, uses: 50 },
+    { asks: false, uses: 50 },
+    { asks: false, uses: 1 },
+    { asks: true, uses: 10 },
+  ]);
+});
+
+test('after somebody has joined with the dialog open, “one person” is what is copied', async () => {
+  const fake = await inviteElsewhere({});
+  await screen.findByText(t.invite.uses(50));
+  fake.answers.invites = [inviteView({ used: 1 })];
+  act(() => fake.emit('status-changed', status({ commit: 99 })));
+  await screen.findByText(t.invite.usesLeft(49));
+  await choose(t.invite.people, t.invite.uses(1));
+  await screen.findByText(t.invite.trust);
+  await act(async () => undefined);
+  expect(termsMade(fake)).toEqual([{ asks: false, uses: 1 }]);
+});
+
+test('those who ask are let in with one tap, and can be put off until another comes', async () => {
+  const fake = createFakeBridge(sceneOf('applicant'));
+  renderApp(fake);
+  await screen.findByText(/May I come along/);
+  await press(t.nearby.later);
+  expect(screen.queryByText(/May I come along/)).toBeNull();
+  await act(async () => fake.change(sceneOf('applicants').app));
+  const letIn = await screen.findByRole('button', { name: t.nearby.letAllIn });
+  await waitFor(() => expect(letIn.getAttribute('aria-disabled')).toBe('false'));
+  await userEvent.click(letIn);
+  expect(asked(fake, 'answerApplicants')).toMatchObject([
+    { args: { applicants: { length: 4 }, isAccepted: true } },
+  ]);
 });

@@ -5,13 +5,14 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { hasServerMember } from '../mailbox/use-mailbox.ts';
+import type { InviteWithLink } from './use-invites.ts';
 
 /** Once the invitation is copied, adding a phone becomes the primary action. */
 export function OfflineJoinOptions({
   isInviteCopied,
-  link,
+  invite: { asks, link },
 }: {
-  readonly link: string;
+  readonly invite: InviteWithLink;
   readonly isInviteCopied: boolean;
 }) {
   const { createPairingLink, openDialog } = useActions();
@@ -21,8 +22,8 @@ export function OfflineJoinOptions({
       devices.list.every(({ kind }) => kind === 'computer'),
   );
   if (useChat(hasServerMember)) return null;
-  if (!isOffered || !isSiteLink(link))
-    return <p className="field-hint">{t.mailbox.invite.anyTime}</p>;
+  const anyTime = asks === true ? t.mailbox.invite.anyTimeAsking : t.mailbox.invite.anyTime;
+  if (!isOffered || !isSiteLink(link)) return <p className="field-hint">{anyTime}</p>;
   const add = (): void => {
     void createPairingLink({ medium: 'site' });
     openDialog({ kind: 'devices', returnTo: 'invite' });
@@ -30,7 +31,7 @@ export function OfflineJoinOptions({
   return (
     <div className="invite-hosts">
       <h3 className="field-label">{t.mailbox.invite.nextStep}</h3>
-      <p>{t.mailbox.invite.anyTime}</p>
+      <p>{anyTime}</p>
       <Button look={isInviteCopied ? 'primary' : 'plain'} onClick={add}>
         <Smartphone size={16} aria-hidden />
         {t.mailbox.invite.addPhone}

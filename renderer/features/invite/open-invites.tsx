@@ -27,7 +27,12 @@ export function OpenInvites(props: {
               <span>
                 <span>{isOwn ? t.invite.byYou : t.invite.by(authorName(status, maker))}</span>
                 <span className="field-hint">
-                  {[people, time, t.invite.joined(used)].join(' · ')}
+                  {[
+                    people,
+                    time,
+                    ...(invite.asks === true ? [t.invite.asking] : []),
+                    t.invite.joined(used),
+                  ].join(' · ')}
                 </span>
               </span>
               {(isOwn || isAdmin(status)) && (

@@ -22,7 +22,6 @@ import { FullGroupHint } from './full-group-hint.tsx';
 import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { TermsLine } from './invite-terms.tsx';
-import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
 import { type InviteWithLink, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
@@ -58,7 +57,7 @@ function MailboxFirst() {
 
 function Invitations() {
   const invites = useInvites();
-  const { markCopied, make, own } = invites;
+  const { isMaking, markCopied, make, own } = invites;
   const hasServer = useChat(hasServerMember);
   const hint = use(HostInviteHint);
   return (
@@ -66,9 +65,9 @@ function Invitations() {
       {own !== null && (
         <div className="page-invite">
           {isLanOnlyLink(own.link) && <p>{t.browser.invite.near}</p>}
-          <ShareButton key={own.link} invite={own} onShare={markCopied} />
+          <ShareButton key={own.link} invite={own} isHeldBack={isMaking} onShare={markCopied} />
           <TermsLine invite={own} onChange={make} />
-          {isMailLink(own.link) && !hasServer && hint}
+          {isMailLink(own.link) && (!hasServer || own.asks === true) && hint}
           {/* Expanded for a LAN-only link, whose guests are near enough to scan the QR code. */}
           <details className="invites" open={isLanOnlyLink(own.link)}>
             <summary>{t.phones.showCode}</summary>
@@ -88,9 +87,12 @@ function urlOf(link: string): string {
 
 function ShareButton({
   invite,
+  isHeldBack,
   onShare,
 }: {
   readonly invite: InviteWithLink;
+  /** A link with other terms is about to replace this one. */
+  readonly isHeldBack: boolean;
   readonly onShare: () => void;
 }) {
   const { link } = invite;
@@ -99,19 +101,19 @@ function ShareButton({
   const { Icon, isCopied, share } = useShare(canShare);
   const outcome = isCopied ? t.common.copied : t.browser.invite.notCopied;
 
-  function passOn(): Promise<void> {
+  async function passOn(): Promise<void> {
+    if (isHeldBack) return;
     onShare();
-    return share({ text: invitationWith(urlOf(link), null, true) });
+    await share({ text: invitationWith(urlOf(link), null, true) });
   }
 
   return (
     <div className="invite-link">
-      <Button look="primary" onClick={() => void passOn()}>
+      <Button look="primary" aria-disabled={isHeldBack} onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
       </Button>
       <InviteAccessHint invite={invite} outcome={isCopied === null ? null : outcome} />
-      <PreviewPrompt link={link} />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The open invites of the selected group, and the one to share. That is the invite created in this dialog, or else the user's
- * newest one with at least the default use limit and half of its lifetime left. If there is none, one is created.
+ * newest one that asks, with at least the default use limit and half of its lifetime left. If there is none, one is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { DAY_MS } from '../../../shared/util/durations.ts';
@@ -36,7 +36,9 @@ export function useInvites() {
     isAtLeastAsWide(until, openedAt + (openedAt - madeAt));
   const isSuitable = (invite: InviteView): boolean =>
     createdKey === null
-      ? isAtLeastAsWide(invite.uses, DEFAULT_USES) && hasHalfItsLifetimeLeft(invite)
+      ? invite.asks === true &&
+        isAtLeastAsWide(invite.uses, DEFAULT_USES) &&
+        hasHalfItsLifetimeLeft(invite)
       : invite.key === createdKey;
   const own = invites?.filter(isOwn).findLast(isSuitable) ?? null;
   const [problem, setProblem] = useState<string | null>(null);
@@ -44,9 +46,13 @@ export function useInvites() {
   const hasMade = useRef(false);
   /**
    * The invites created in this dialog and not copied. They are revoked if the user tightens the use limit or expiry. They stay
-   * valid if the user relaxes them, since a QR code may have been scanned.
+   * valid if the user relaxes them, since a QR code may have been scanned, and once somebody asks with them.
    */
   const uncopied = useRef(new Map<InviteKey, InviteView>());
+
+  useEffect(() => {
+    for (const { invite } of status?.applicants ?? []) uncopied.current.delete(invite);
+  }, [status]);
 
   const make = useCallback(
     async (terms: InviteTerms) => {
@@ -98,10 +104,11 @@ export function useInvites() {
 }
 
 export function defaultInviteTerms(): InviteTerms {
-  return { uses: DEFAULT_USES, until: Date.now() + DEFAULT_LIFETIME_MS };
+  return { uses: DEFAULT_USES, until: Date.now() + DEFAULT_LIFETIME_MS, asks: true };
 }
 
 function isNarrower(terms: InviteTerms, other: InviteTerms): boolean {
+  if (terms.asks === true && other.asks !== true && other.uses !== 1) return true;
   return !isAtLeastAsWide(terms.uses, other.uses) || !isAtLeastAsWide(terms.until, other.until);
 }
 

@@ -8,7 +8,7 @@ import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { COLOUR_COUNT, GUEST_COLOUR, preferredColourOf } from '../../store/colours.ts';
+import { GUEST_COLOUR, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -22,7 +22,6 @@ import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DayDivider } from '../conversation/conversation-row.tsx';
 import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
-import { pinnedIntroTexts } from './invite-preview-list.tsx';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -31,8 +30,8 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
 }
 
 /**
- * The messages that the user has written before admission, among those of other waiting guests. They follow the founder's intro or, in a
- * direct chat, the other person's opening messages.
+ * The messages that the user has written before admission, among those of other waiting guests. In a direct chat they
+ * follow the other person's opening messages.
  */
 export function EarlyMessageList() {
   const { deleteEarlyMessage, markGreetingsRead } = useActions();
@@ -46,14 +45,9 @@ export function EarlyMessageList() {
   const partnerTexts = chat?.texts ?? [];
   const guestGreetings =
     useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
-  const preview = useChat(({ phase }) =>
-    phase.kind === 'joining' && phase.mail !== 'refused' ? phase.preview : undefined,
-  );
-  const intro = preview?.intro;
   const today = useToday();
   const list = useRef<HTMLDivElement>(null);
-  const count =
-    own.length + partnerTexts.length + guestGreetings.length + (intro?.texts.length ?? 0);
+  const count = own.length + partnerTexts.length + guestGreetings.length;
   useEffect(() => {
     // Scroll to the end of the parent, because an explanation may follow the messages.
     list.current?.parentElement?.scrollIntoView({ block: 'end' });
@@ -84,18 +78,6 @@ export function EarlyMessageList() {
   ];
   if (guestGreetings.length > 0)
     rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
-  if (preview !== undefined && intro !== undefined) {
-    const profile = { name: intro.name, colour: intro.colour % COLOUR_COUNT };
-    const pinned = pinnedIntroTexts(preview);
-    rows.unshift(
-      ...intro.texts.map((message) => ({
-        ...message,
-        profile,
-        tick: null,
-        isPinned: pinned.has(message.text),
-      })),
-    );
-  }
   const lastOwn = rows.findLastIndex(({ tick }) => tick !== null);
   return (
     <div ref={list} className="list-sizer">
@@ -209,7 +191,9 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
             {wantsFiles ? (
               <TextOnlyHint wantsInvitation={wantsInvitation} />
             ) : (
-              !wantsInvitation && phase.mail === undefined && <GreetingHint />
+              !wantsInvitation &&
+              phase.mail === undefined &&
+              !phase.invited?.asks && <GreetingHint />
             )}
           </p>
         )}

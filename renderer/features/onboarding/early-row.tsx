@@ -8,7 +8,6 @@ import { pictureUrlOf, shownDirectChat } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
-import { PinCaption } from '../group-info/pin-parts.tsx';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -26,7 +25,6 @@ export interface EarlyRowProps {
   readonly sentAt?: number;
   /** Null for another person's message. */
   readonly tick: 'sending' | 'sent' | null;
-  readonly isPinned?: boolean;
   readonly onDelete?: () => void;
 }
 
@@ -59,7 +57,6 @@ export function EarlyRow(
           <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
         )}
       </div>
-      {props.isPinned === true && <PinCaption text={t.pins.pinned} />}
       {!isTouch && delivery}
     </div>
   );

@@ -89,19 +89,14 @@ test('a guest whose request is about to ring a member is not asked to chase that
 test.each([
   ['checking', false],
   ['posted', true],
-])(
-  'a guest with the whole intro, whose request is %s, is told to wait: %s',
-  async (mail, waits) => {
-    const intro = { name: 'Ada', colour: 0, texts: [{ sentAt: 1, text: 'Hi' }], isWhole: true };
-    const preview = { description: '', pins: [], intro };
-    const phase = { kind: 'joining', joinLabel: '', hint: null, mail, preview, notified: ['Ada'] };
-    renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
-    await screen.findByText('Hi');
-    const { next, notified } = t.mailbox.joining;
-    const words = screen.getByRole('main').querySelector('.joining-step').textContent;
-    expect(words).toBe(waits ? `${notified(['Ada'])} ${next('')}` : '');
-  },
-);
+])('a guest whose request is %s, is told to wait: %s', async (mail, waits) => {
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail, notified: ['Ada'] };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByText(t.common.details);
+  const { next, notified } = t.mailbox.joining;
+  const words = screen.getByRole('main').querySelector('.joining-step').textContent;
+  expect(words).toBe(waits ? `${notified(['Ada'])} ${next('')}` : '');
+});
 
 test('a guest who looks for photos is told when they will work', async () => {
   renderApp(createFakeBridge(sceneOf('joining-by-mail')));

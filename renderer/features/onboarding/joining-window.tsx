@@ -28,7 +28,6 @@ import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { EarlyComposer, EarlyMessageList, selectEarlyMessages } from './early-messages.tsx';
-import { InvitePreviewList } from './invite-preview-list.tsx';
 import { InvitedPeople } from './invited-people.tsx';
 import { RestoreOffer } from './restore-offer.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
@@ -42,7 +41,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
   const hostHint = use(HostHint);
-  const isByMail = phase.mail !== undefined && phase.mail !== 'refused';
+  const isByMail = phase.mail !== undefined && !needsInvitation(phase);
   return (
     <div className="window">
       <div className="window-centre">
@@ -66,9 +65,6 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
                   <Advice phase={phase} />
                   <Details phase={phase} />
                 </div>
-              )}
-              {phase.preview && phase.mail !== 'refused' && (
-                <InvitePreviewList preview={phase.preview} />
               )}
               <EarlyMessageList />
             </div>
@@ -95,7 +91,9 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
 }
 
 function describeState(phase: JoiningPhase): string {
+  if (phase.approval === 'declined') return t.joining.asking.declined.title;
   if (needsInvitation(phase)) return t.joining.needsInvitation;
+  if (phase.approval === 'recorded') return '';
   if (phase.mail === undefined) return t.joining.waiting;
   // Say “fetching” until the relays have been read, because a welcome may already be stored on them.
   return phase.mail === 'posted' ? '' : t.mailbox.fetching;
@@ -117,7 +115,13 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const [isFirstVisit] = useState(phase.mail === 'posting');
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   const notifiesNobody = names.length === 0 && phase.willNotify !== true;
-  const isWhole = phase.preview?.intro?.isWhole === true;
+  if (phase.invited?.asks === true)
+    return (
+      <p className="joining-step" role="status">
+        {(isPosted || phase.approval === 'recorded') && <strong>{t.nearby.asked}. </strong>}
+        {t.joining.asking.next}
+      </p>
+    );
   if (phase.invited?.isByServer === true)
     return (
       <p className="joining-step" role="status">
@@ -130,7 +134,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
         {isPosted && names.length > 0 && <strong>{notified(names)} </strong>}
         {(isPosted || isFirstVisit) && next(by)}
       </p>
-      {isPosted && notifiesNobody && !isWhole && (
+      {isPosted && notifiesNobody && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>
@@ -155,7 +159,9 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
     >
       <summary>{t.common.details}</summary>
       {!isLocalProblem && <p>{mail === undefined ? (hint ?? joinLabel) : t.mailbox.explained}</p>}
-      {mail === 'posted' && <p>{t.mailbox.joining.comeBack}</p>}
+      {mail === 'posted' && (
+        <p>{invited?.asks === true ? t.joining.asking.comeBack : t.mailbox.joining.comeBack}</p>
+      )}
       {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
       <div className="joining-buttons">
         {mail !== undefined && <DiagnosticsButton />}
@@ -192,8 +198,26 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
   }
   if (phase.isFull === true)
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.full} />;
-  if (phase.mail === 'refused')
+  if (phase.approval === 'declined') {
+    const { body, title } = t.joining.asking.declined;
+    return (
+      <AdviceHeading sign={<DoorClosed size={24} />} title={title}>
+        {body}
+      </AdviceHeading>
+    );
+  }
+  if (phase.mail === 'refused' || phase.approval === 'ended')
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
+  if (phase.approval === 'recorded') {
+    return (
+      <>
+        <AdviceHeading sign={<Clock size={24} />} title={t.nearby.asked}>
+          {t.joining.asking.next}
+        </AdviceHeading>
+        <BackgroundJoinHint />
+      </>
+    );
+  }
   if (phase.server !== undefined) {
     return (
       <AdviceHeading sign={<CircleAlert size={24} />} title={t.diagnostics.noServer}>
@@ -301,7 +325,8 @@ function adviceFor(phase: JoiningPhase): string {
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
   if (joinFailure === 'kept-away') return t.joining.leads['kept-away'];
   if (phase.invited === undefined) return t.nearby.nobodyAt(joinLabel);
-  if (phase.invited.isByServer === true) return t.club.admits;
+  if (phase.invited.isByServer === true)
+    return phase.invited.asks === true ? t.joining.asking.next : t.club.admits;
   return t.joining.needed[addressScopeOf([joinLabel])](inviterIn(phase));
 }
 

@@ -49,7 +49,12 @@ export const invite = {
     stayOnline: 'Lockstep mit diesem Computer starten',
     hosts: (others: readonly string[]) =>
       `Sie können beitreten, solange jemand von euch online ist: ${or(['du', ...others])}.`,
-    trust: 'Wer beitritt, kann alles lesen, was hier gesagt wurde.',
+    trust: 'Wer den Link hat, kann beitreten und alles lesen, was hier gesagt wurde.',
+    trustAsking:
+      'Wer den Link hat, kann nur anfragen. Wen du oder ein Admin hereinlässt, kann alles lesen, was hier gesagt wurde.',
+    entry: 'Wie sie hereinkommen',
+    asking: 'auf Anfrage',
+    withoutAsking: 'ohne Anfrage',
     more: 'Weitere Möglichkeiten',
     all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,
     by: (name: string) => `Von ${name}`,
@@ -180,6 +185,8 @@ export const invite = {
     letIn: 'Hereinlassen',
     letAllIn: 'Alle hereinlassen',
     decline: 'Ablehnen',
+    unproven: 'Angefragt über den Link der Gruppe. Den Namen kann sich jeder aussuchen.',
+    later: 'Später',
     declineAll: 'Alle ablehnen',
     visible: 'Diese Gruppe 15 Minuten lang den Leuten in diesem Netz zeigen',
     visibleHint: (group: string) => `Sie sehen „${group}“ in Lockstep und fragen an.`,

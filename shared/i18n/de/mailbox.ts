@@ -144,15 +144,12 @@ export const mailbox = {
     invite: {
       anyTime:
         'Gäste können sofort schreiben, warten aber auf den Beitritt, solange kein Mitglied die App offen hat.',
-      trust:
-        'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
-      trustWithIntro:
-        'Wer den Link hat, sieht Beschreibung, angeheftete und deine ersten Nachrichten, kann beitreten und alles lesen.',
-      trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
-      welcome: 'Begrüßung für Gäste schreiben',
+      anyTimeAsking:
+        'Gäste können jederzeit anfragen. Du siehst ihre Anfragen, wenn du Lockstep öffnest.',
       nextStep: 'Als Nächstes: Nimm die Gruppe mit',
       addPhone: 'Mein Handy hinzufügen und Gäste dort hereinlassen',
-      welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
+      graceAsking:
+        'Anfragen warten nach dem Ende der Einladung noch drei Tage, außer du nimmst sie zurück.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',
       privacy:

@@ -240,6 +240,15 @@ export const onboarding = {
     elseByHand: 'Sonst musst du Lockstep nach einem Neustart wieder öffnen.',
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
+    asking: {
+      next: 'Jemand aus der Gruppe muss dich hereinlassen. Dort sieht man deinen Namen und deine erste Nachricht.',
+      comeBack:
+        'Deine Anfrage wartet, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',
+      declined: {
+        title: 'Nicht hereingelassen',
+        body: 'Die Gruppe hat deine Anfrage abgelehnt. Falls das ein Versehen ist, bitte um eine neue Einladung.',
+      },
+    },
     early: {
       guest: 'Gast',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',

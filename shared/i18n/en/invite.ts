@@ -51,7 +51,12 @@ export const invite = {
     stayOnline: 'Start Lockstep with this computer',
     hosts: (others: readonly string[]) =>
       `They can join while ${or(['you', ...others])} is online.`,
-    trust: 'Whoever joins can read everything that was said here.',
+    trust: 'Whoever has the link can join, and read everything that was said here.',
+    trustAsking:
+      'Whoever has the link can only ask. Those whom you or an admin let in can read everything that was said here.',
+    entry: 'How they get in',
+    asking: 'after asking',
+    withoutAsking: 'without asking',
     more: 'More options',
     all: (invites: number) => `All open invitations (${count(invites)})`,
     by: (name: string) => `By ${name}`,
@@ -186,6 +191,8 @@ export const invite = {
     letIn: 'Let in',
     letAllIn: 'Let all in',
     decline: 'Decline',
+    unproven: 'They have your group’s link. Anybody can choose any name.',
+    later: 'Later',
     declineAll: 'Decline all',
     visible: 'Show this group to people in this network for 15 minutes',
     visibleHint: (group: string) => `They see “${group}” in Lockstep, and ask to join.`,

@@ -139,15 +139,11 @@ export const mailbox = {
     },
     invite: {
       anyTime: 'Guests can write at once, but wait to join while every member’s app is closed.',
-      trust:
-        'Whoever has the link sees the description and the pins, and can join and read everything.',
-      trustWithIntro:
-        'Whoever has the link sees the description, the pins and your first messages, and can join and read everything.',
-      trustWithoutPreview: 'Whoever has the link can join and read everything.',
-      welcome: 'Write a welcome for guests',
+      anyTimeAsking: 'Guests can ask at any time. You see their requests when you open Lockstep.',
       nextStep: 'Next: take the group with you',
       addPhone: 'Add my phone, and let guests in from there',
-      welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
+      graceAsking:
+        'Requests wait for three more days after the invitation’s end, unless you take it back.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
       privacy:

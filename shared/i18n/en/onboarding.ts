@@ -231,6 +231,16 @@ export const onboarding = {
     cancel: 'Cancel joining',
     cancelAndDelete: 'Cancel and delete',
     /** Messages written before admission. */
+    /** With an invitation that asks. */
+    asking: {
+      next: 'Somebody in the group has to let you in. They see your name and your first message.',
+      comeBack:
+        'Your request waits, also while you are offline. Open Lockstep again in the next days.',
+      declined: {
+        title: 'Not let in',
+        body: 'The group has declined your request. If that is a mistake, ask for a new invitation.',
+      },
+    },
     early: {
       guest: 'guest',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',

@@ -15,6 +15,12 @@ import {
 } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
+import {
+  approvalKeyOf,
+  type ApprovalRecord,
+  approvalRecordIn,
+  type ApprovalState,
+} from './approvals.ts';
 import { decodeDirectTerms, type DirectTerms } from '../direct.ts';
 import type { Admission, Appointment, Invite, RecordedInvite } from '../membership.ts';
 import { payloadOf } from '../payload.ts';
@@ -36,6 +42,7 @@ export interface AdmittedDevice {
 export interface InviteState extends Invite {
   /** See {@link RecordedInvite}; null if the invite is known only from admissions that used it. */
   readonly nonce: Uint8Array | null;
+  readonly approvalSecret?: Uint8Array;
   /** The `sentAt` of the invite's record. */
   readonly madeAt?: number;
   readonly used: number;
@@ -67,6 +74,7 @@ type State = Pick<
   RosterState,
   | 'adminRights'
   | 'admittedDevices'
+  | 'approvals'
   | 'direct'
   | 'evidence'
   | 'excluded'
@@ -92,6 +100,8 @@ export class RosterState {
   /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
   readonly excluded: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
+  /** The requests with approval invites, by {@link approvalKeyOf}, the oldest first. */
+  readonly approvals: Map<string, ApprovalState>;
   /** The record that revoked each invite or appointed each admin, retained as proof for other peers. */
   readonly evidence: Map<string, Message>;
   /** Computed lazily. */
@@ -104,6 +114,7 @@ export class RosterState {
     this.adminRights = from.adminRights.copy((device) => this.personOf(device));
     this.excluded = new Map(from.excluded);
     this.invites = new Map(from.invites);
+    this.approvals = new Map(from.approvals);
     this.evidence = new Map(from.evidence);
     this.direct = from.direct;
     this.isDirect = from.isDirect;
@@ -153,6 +164,8 @@ export class RosterState {
   apply(message: Message, seq: Seq, isSigned: AdmissionSignatureCheck): void {
     if (!this.isAuthorised(message.author)) return;
     if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
+    const approval = approvalRecordIn(message.body);
+    if (approval !== null) return this.#applyApproval(message, approval, seq);
     const payload = payloadOf(message.body);
     switch (payload.kind) {
       case 'invite':
@@ -191,12 +204,15 @@ export class RosterState {
   }
 
   #applyInvite({ author, sentAt }: Message, recorded: RecordedInvite): void {
-    const { device, key, nonce, signature, until, uses } = recorded;
+    const { approvalBox, approvalSecret, device, key, nonce, signature, until, uses } = recorded;
     const known = this.invites.get(key);
-    // Ignore a record that would overwrite a device invite, so that no member can take the invite over or undo its revocation.
+    // Ignore a record that would overwrite a device or approval invite, so that no member can take the invite over or undo its revocation.
     const isOwnUnrecorded = known?.nonce === null && known.maker === author && !known.isRevoked;
     if (known?.device !== undefined && !isOwnUnrecorded) return;
-    const invite = { maker: author, key, until, uses, signature, ...(device && { device }) };
+    if (known?.approvalBox !== undefined) return;
+    const purpose =
+      approvalBox && approvalSecret ? { approvalBox, approvalSecret } : device && { device };
+    const invite = { maker: author, key, until, uses, signature, ...purpose };
     const used = known?.used ?? 0;
     this.invites.set(key, { ...invite, madeAt: sentAt, nonce, used, isRevoked: false });
   }
@@ -218,6 +234,39 @@ export class RosterState {
     if (firstDeviceOf(person) === joiner) return;
     this.linkedDevices.set(person, [...(this.linkedDevices.get(person) ?? []), joiner]);
     this.#admins = null;
+  }
+
+  /** Any member may record a request. An answer that admits counts as a use of the invite. */
+  #applyApproval({ after, author, sentAt }: Message, record: ApprovalRecord, seq: Seq): void {
+    const invite = this.invites.get(record.invite);
+    if (invite?.approvalBox === undefined) return;
+    const key = approvalKeyOf(record);
+    const subject = { invite: invite.key, applicant: record.applicant };
+    const known = this.approvals.get(key) ?? {
+      ...subject,
+      askedAt: sentAt,
+      applications: [],
+      answer: null,
+    };
+    if (record.kind === 'approval-request') {
+      if (after !== null)
+        this.approvals.set(key, { ...known, applications: [...known.applications, after] });
+      return;
+    }
+    if (
+      known.answer === 'admitted' ||
+      !this.answerersOf(invite.key, seq).includes(this.personOf(author))
+    )
+      return;
+    this.approvals.set(key, { ...known, answer: record.isAdmitted ? 'admitted' : 'declined' });
+    if (record.isAdmitted) this.invites.set(invite.key, { ...invite, used: invite.used + 1 });
+  }
+
+  /** Who may answer the requests with an approval invite: its maker first, and the admins. */
+  answerersOf(key: InviteKey, seq: Seq): readonly PersonKey[] {
+    const invite = this.invites.get(key);
+    if (invite === undefined) return [];
+    return [...new Set([this.personOf(invite.maker), ...this.adminRights.all(seq)])];
   }
 
   #revoke(by: Message, key: InviteKey, seq: Seq): void {

@@ -17,6 +17,7 @@ import {
 } from '../../model.ts';
 import type { Message, MessageId } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
+import type { ApprovalState } from './approvals.ts';
 import { Departures } from './departures.ts';
 import { Inheritances, isInheritanceRecord } from './inheritances.ts';
 import type { DirectTerms } from '../direct.ts';
@@ -111,6 +112,7 @@ export class Roster {
       adminRights: Admins.of(founders.map(personKeyFrom), this.#forks),
       excluded: new Map(),
       invites: new Map(),
+      approvals: new Map(),
       evidence: new Map(),
       direct: null,
       isDirect,
@@ -513,6 +515,16 @@ export class Roster {
 
   get invites(): ReadonlyMap<InviteKey, InviteState> {
     return this.#current.invites;
+  }
+
+  /** See {@link RosterState.approvals}. */
+  get approvals(): ReadonlyMap<string, ApprovalState> {
+    return this.#current.approvals;
+  }
+
+  /** See {@link RosterState.answerersOf}. */
+  answerersOf(invite: InviteKey): readonly PersonKey[] {
+    return this.#current.answerersOf(invite, PENDING_SEQ);
   }
 
   /**

@@ -11,6 +11,7 @@ import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
 import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { readInviteTerms } from '../../../shared/record/membership.ts';
 import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 
@@ -51,14 +52,14 @@ function showUnusable(reason: '#damaged' | '#expired', isOnPhone: boolean): void
   find(reason).hidden = false;
 }
 
-/** An encoded invite begins with its maker's key and its expiry (main/peer/keys/invite.ts). */
+/** An encoded invite begins with its maker's key and its terms (main/peer/keys/invite.ts). */
 export function hasExpired(
   { encodedInvite }: Pick<InviteLinkFields, 'encodedInvite'>,
   now: number,
 ): boolean {
   const reader = new ByteReader(bytesOfBase64Url(encodedInvite));
   reader.key();
-  const until = reader.u53();
+  const { until } = readInviteTerms(reader);
   return until !== 0 && until < now;
 }
 

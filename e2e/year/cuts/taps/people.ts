@@ -39,8 +39,41 @@ function isRequestPosted(screen: ChatState): boolean {
   if (isOwing(screen)) return false;
   return (
     phase.kind === 'open' ||
+    (phase.kind === 'joining' && phase.approval === 'recorded') ||
     (phase.kind === 'joining' && ['checking', 'posted'].includes(phase.mail ?? ''))
   );
+}
+
+/** From now on the club's link asks. */
+function withAskingLink(scene: Scene): Promise<unknown> {
+  scene.device('Eva');
+  return scene.visit('Ada', async (visit) => {
+    const made = await visit.ask(
+      'makeInvite',
+      await inClub({ until: 0, uses: 50, asks: true })(visit),
+    );
+    scene.club.inviteLink = made.link;
+  });
+}
+
+async function adaSeesEva(scene: Scene): Promise<void> {
+  await withAskingLink(scene);
+  await evaJoins(scene);
+  await scene.settle();
+}
+
+function answerEva(isAccepted: boolean): Tap {
+  return {
+    by: 'Ada',
+    worlds: ['phones', 'browser', 'server'],
+    prepare: adaSeesEva,
+    request: 'answerApplicants',
+    async args(visit) {
+      const group = await visit.group();
+      const card = (await visit.ask('getApp', {})).groups.find(({ ref }) => ref === group);
+      return { group, applicants: (card?.applicants ?? []).map(({ key }) => key), isAccepted };
+    },
+  };
 }
 
 const inBothGroups = { by: 'Ada', prepare: withCommittee, probe: cleoWrites('Club', 'Committee') };
@@ -108,6 +141,17 @@ export const PEOPLE_TAPS = {
     looksDone: () => false,
     witnesses: ['Eva'],
   },
+  ask: {
+    by: 'Eva',
+    hasNoFile: true,
+    worlds: ['phones', 'server'],
+    prepare: withAskingLink,
+    request: 'joinGroup',
+    args: (visit) => joinForm(visit, visit.club.inviteLink),
+    looksDone: isRequestPosted,
+  },
+  approve: answerEva(true),
+  decline: answerEva(false),
   found: {
     by: 'Ada',
     worlds: ['phones', 'browser'],

@@ -43,11 +43,12 @@ export function jsonMembershipCommands(): JsonCommandTable {
       v.object({
         uses: v.optional(v.pipe(inviteLimit(INVITE_USES_MAX), v.integer(BAD_LIMITS)), 1),
         hours: v.optional(inviteLimit(HOURS_MAX), 24),
+        asks: v.optional(v.boolean('"asks" is true or false'), false),
       }),
-      ({ hours, uses }, context) => {
+      ({ asks, hours, uses }, context) => {
         const until = hours === 0 ? 0 : Math.round(Date.now() + hours * HOUR_MS);
         const invite = context.peer.membership
-          .makeInvite({ uses, until })
+          .makeInvite({ uses, until, asks })
           .then((made) => (made.ok ? ok(withUrl(made.value)) : made));
         return replyWith('invite', invite, context);
       },

@@ -4,6 +4,8 @@
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · unsigned subscription · has greetings 1 · greetings ·
  *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · padding)
+ *
+ * With an approval invite the secretbox holds an envelope for the invite's `approvalBox` around those bytes, so only members can read it.
  */
 import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
@@ -29,14 +31,14 @@ import {
 import {
   type Admission,
   readAdmission,
-  verifyAdmission,
+  verifyHolder,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { TEXT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
-import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
+import { openWithKey, type Sealer, sealWithKey } from '../../sealing/envelope.ts';
 
 const TIME_BYTES = 8;
 const UNUSED_BYTES = 4;
@@ -102,6 +104,11 @@ export function fullIdOf(refusalId: Uint8Array): Uint8Array {
   return derive(refusalId, 'full', '');
 }
 
+/** The identifier that refusal mail lists in place of `refusalId` to say what became of a request with an approval invite. */
+export function approvalIdOf(refusalId: Uint8Array, state: 'recorded' | 'declined'): Uint8Array {
+  return derive(refusalId, state, '');
+}
+
 /** The identifier that refusal mail lists in place of `refusalId` if the app `outdated` must update before a request with `protocol` is answered. */
 export function mismatchIdOf(
   refusalId: Uint8Array,
@@ -128,6 +135,7 @@ export function sealJoinRequest(
     signed,
   }: Omit<JoinRequest, 'subscription'>,
   key: Uint8Array,
+  sealer: Pick<Sealer, 'seal'>,
 ): Uint8Array {
   const w = new ByteWriter();
   writeAdmission(w, admission);
@@ -144,12 +152,22 @@ export function sealJoinRequest(
   w.u16(protocol);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
-  return sealWithKey(key, padded);
+  const { approvalBox } = admission.invite;
+  return sealWithKey(key, approvalBox === undefined ? padded : sealer.seal(padded, [approvalBox]));
 }
 
-/** Null unless the joining peer has signed its keys. The admission and the greetings' signatures are for the caller to check. */
-export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinRequest | null {
-  const opened = openWithKey(key, sealed);
+/**
+ * Null unless the joining peer has signed its keys. The admission and the greetings' signatures are for the caller to check. `approval` has
+ * the private key of an approval invite.
+ */
+export function openJoinRequest(
+  sealed: Uint8Array,
+  key: Uint8Array,
+  approval?: Pick<Sealer, 'open'>,
+): JoinRequest | null {
+  const outer = openWithKey(key, sealed);
+  const inner = outer && approval?.open(outer);
+  const opened = inner?.ok === true ? inner.value.content : approval === undefined ? outer : null;
   if (opened === null || opened.length > REQUEST_BYTES) return null;
   const r = new ByteReader(opened);
   const admission = readAdmission(r);
@@ -173,7 +191,7 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
     : null;
 }
 
-/** Whether the request has a valid admission with this invite, and was posted under its own Nostr key, `author`. */
+/** Whether the request is from a holder of this invite, and was posted under its own Nostr key, `author`. */
 export function isAuthenticRequest(
   { admission, keys }: JoinRequest,
   invite: InviteKey,
@@ -182,6 +200,6 @@ export function isAuthenticRequest(
   return (
     admission.invite.key === invite &&
     keys.nostr === author &&
-    verifyAdmission(admission, verifySignature)
+    verifyHolder(admission, verifySignature)
   );
 }

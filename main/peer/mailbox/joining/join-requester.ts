@@ -10,6 +10,7 @@ import type { Greetings } from '../../commands/greetings.ts';
 import type { PeerNetwork } from '../../group/network.ts';
 import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
 import type { CheckedOptions } from '../../peer-options.ts';
+import { Sealer } from '../../sealing/envelope.ts';
 import { type MailIdentity, signedMailKeys } from '../../sealing/mail-identity.ts';
 import type { MailStore } from '../mail-store.ts';
 import { postStamped } from '../stamped-post.ts';
@@ -130,7 +131,7 @@ export class JoinRequester {
         protocol: this.#deps.checkedOptions.protocol,
         pushedAt: mailStore.data.joining?.pushedAt,
       };
-      return { signer: keys.signer, tag, content: sealJoinRequest(request, key) };
+      return { signer: keys.signer, tag, content: sealJoinRequest(request, key, new Sealer(keys)) };
     };
     const result = await postStamped(this.#deps, {
       relays,

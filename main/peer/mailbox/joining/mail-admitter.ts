@@ -8,11 +8,16 @@ import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import type { Application } from '../../../../shared/record/roster/approvals.ts';
+import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
+import type { Approvals } from '../../commands/approvals.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import { lineageOf } from '../../keys/group-id.ts';
 import type { RelayEvent } from '../../network/nostr-relays.ts';
+import { Sealer } from '../../sealing/envelope.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { MailRefusal } from './join-refusal-mail.ts';
@@ -37,20 +42,29 @@ export interface MailAdmitterDeps extends Pick<
   GroupParts,
   'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner'
 > {
+  readonly approvals: Pick<Approvals, 'receive'>;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
   readonly mailStore: Pick<MailStore, 'data' | 'trackInvitedTo'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBrowserBanned: () => void;
   /** A request was refused. */
   readonly onTurnedAway: (request: ReceivedRequest, why: MailRefusal) => void;
-  /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
-  readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
+  /** A request with an approval invite waits for an answer, or is declined. */
+  readonly onApplied: (request: ReceivedRequest, state: 'recorded' | 'declined') => void;
+  /** The device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
+  readonly onAdmitted: (
+    device: PeerKey,
+    request: Pick<JoinRequest, 'signed' | 'subscription'>,
+    isByThisPeer: boolean,
+  ) => void;
 }
 
 /** An invite's link carries the id that the group had when it was shown, so each invite has a rendezvous for every id. */
 type WatchedRendezvous = Rendezvous & {
   readonly inviteKey: InviteKey;
   readonly groupId: Uint8Array;
+  /** Opens the requests with an approval invite. */
+  readonly approval: Sealer | undefined;
 };
 
 type ReceivedRequest = JoinRequest & {
@@ -60,6 +74,12 @@ type ReceivedRequest = JoinRequest & {
   readonly firstAt: number;
   readonly dueAt: number;
 };
+
+type Greeter = Pick<Application, 'greetings' | 'member'>;
+
+function isLive({ createdAt }: Pick<ReceivedRequest, 'createdAt'>): boolean {
+  return Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
+}
 
 /** Merges two requests of one peer. A joining peer reposts for each greeting or subscription, and relays serve events in any order. */
 function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
@@ -110,10 +130,17 @@ export class MailAdmitter {
     const newest = hasHistory
       ? [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)]
       : [];
-    const rendezvousFor = (inviteKey: InviteKey): readonly WatchedRendezvous[] =>
-      this.#rendezvousByInvite.get(inviteKey) ??
-      lineage.map(({ id }) => ({ ...rendezvousOf(id, inviteKey), inviteKey, groupId: id }));
-    this.#rendezvousByInvite = new Map(newest.map(({ key }) => [key, rendezvousFor(key)]));
+    const rendezvousFor = (invite: InviteState): readonly WatchedRendezvous[] => {
+      const { approvalBox: box, approvalSecret: boxSecret, key: inviteKey } = invite;
+      return (
+        this.#rendezvousByInvite.get(inviteKey) ??
+        lineage.map(({ id }) => {
+          const approval = box && boxSecret ? new Sealer({ box, boxSecret }) : undefined;
+          return { ...rendezvousOf(id, inviteKey), inviteKey, groupId: id, approval };
+        })
+      );
+    };
+    this.#rendezvousByInvite = new Map(newest.map((invite) => [invite.key, rendezvousFor(invite)]));
     const watched = [...this.#rendezvousByInvite.values()].flat();
     this.#rendezvousByTag = new Map(watched.map((rendezvous) => [rendezvous.tag, rendezvous]));
     return [...this.#rendezvousByTag.keys()];
@@ -133,14 +160,14 @@ export class MailAdmitter {
     const waiting = [...this.#requests.values()].filter(
       ({ admission }) => admission.invite.key === rendezvous.inviteKey,
     );
-    const request = waiting.length < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
+    const { approval, key } = rendezvous;
+    const request = waiting.length < REQUESTS_MAX ? openJoinRequest(content, key, approval) : null;
     if (request === null) return true;
     const { admission, keys } = request;
     const isValid = isAuthenticRequest(request, rendezvous.inviteKey, author);
     if (!isValid || isLowOrderKey(keys.box)) return true;
-    const isLive =
-      this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
-    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
+    const isStaggered = this.#hasReadBacklog && isLive({ createdAt });
+    const dueAt = monotonicNow() + (isStaggered ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
     const received = {
       ...request,
       createdAt,
@@ -164,7 +191,7 @@ export class MailAdmitter {
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
-    const admitted: JoinRequest[] = [];
+    const admitted: Greeter[] = [];
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.firstAt - b.firstAt)) {
       const { admission, isLearner, dueAt } = request;
@@ -183,6 +210,10 @@ export class MailAdmitter {
         onTurnedAway(request, mismatch);
         continue;
       }
+      if (this.#needsApproval(request)) {
+        await this.#apply(request);
+        continue;
+      }
       const verdict = this.#openInvites.has(admission.invite.key)
         ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
@@ -195,7 +226,7 @@ export class MailAdmitter {
         continue;
       }
       this.#deps.mailStore.trackInvitedTo(admission.joiner, request.groupId);
-      onAdmitted(request, !isAdmitted);
+      onAdmitted(admission.joiner, request, !isAdmitted);
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
@@ -205,12 +236,47 @@ export class MailAdmitter {
           verdict.sentAt,
         );
       const needsKeys = !isAdmitted || this.#lacksKeys(admission.joiner);
-      if (!needsKeys || (await this.#publishKeys(request))) admitted.push(request);
+      if (!needsKeys || (await this.#publishKeys(request)))
+        admitted.push({ ...request, member: request.keys.member });
     }
     // The greetings follow all admissions, so that the UI can merge the consecutive admissions into one row.
     this.#deliverGreetings(admitted);
     this.#isAdmitting = false;
     return nextDueAt;
+  }
+
+  #needsApproval({ admission: { invite, joiner } }: JoinRequest): boolean {
+    const isAdmitted = this.#deps.group.roster.admittedDevices.has(joiner);
+    return invite.approvalBox !== undefined && !isAdmitted && this.#openInvites.has(invite.key);
+  }
+
+  /** Has a request for approval recorded. If that is not possible now, it stays for the next call. */
+  async #apply(request: ReceivedRequest): Promise<void> {
+    const { approvals, mailStore, onApplied, onTurnedAway } = this.#deps;
+    const { admission, isLearner, keys, pushedAt = 0, signed } = request;
+    const greetings = request.greetings.every(this.#isGenuine) ? request.greetings : [];
+    const first = greetings[0] && payloadOf(greetings[0].body);
+    const firstMessage = first?.kind === 'text' ? first.text : '';
+    const verdict = await approvals.receive({
+      invite: admission.invite.key,
+      application: { member: keys.member, isLearner, firstMessage, keys, signed, greetings },
+      hasRung: pushedAt > 0,
+    });
+    if (verdict === 'later') return;
+    if (this.#requests.get(admission.joiner) === request) this.#requests.delete(admission.joiner);
+    if (verdict === 'recorded') mailStore.trackInvitedTo(admission.joiner, request.groupId);
+    if (verdict === 'full') onTurnedAway(request, verdict);
+    // Saying that it is recorded only spares the phones the applicant's join push.
+    else if (verdict === 'declined' || (pushedAt === 0 && isLive(request)))
+      onApplied(request, verdict);
+  }
+
+  /** This peer's user has admitted these applicants. Their welcomes follow from the log. */
+  onApproved(applications: readonly Application[]): void {
+    const byMail = applications.filter(({ keys }) => keys !== undefined);
+    for (const application of byMail)
+      this.#deps.onAdmitted(application.member.key, application, true);
+    this.#deliverGreetings(byMail);
   }
 
   /** Which app must update before a guest with an open invite is admitted; null if neither. The guest then repeats its request. */
@@ -243,11 +309,11 @@ export class MailAdmitter {
    * Passes the messages in the join requests (their greetings) to the replica like any mail, so duplicates have no effect (M2). They are
    * merged by time, the order in which the waiting guests saw them.
    */
-  #deliverGreetings(requests: readonly JoinRequest[]): void {
+  #deliverGreetings(requests: readonly Greeter[]): void {
     const { group, runner } = this.#deps;
     const valid = requests.filter((request) => this.#hasValidGreetings(request));
     if (valid.length === 0) return;
-    const members = valid.map(({ keys }) => keys.member);
+    const members = valid.map(({ member }) => member);
     const context = { self: group.self, personOf: group.personOf, now: wallNow() };
     const greetings = valid.flatMap((request) => request.greetings);
     const messages = orderBacklog(greetings, context);
@@ -256,12 +322,13 @@ export class MailAdmitter {
     runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 
-  #hasValidGreetings({ greetings, keys: { member } }: JoinRequest): boolean {
+  readonly #isGenuine = (greeting: Message): boolean =>
+    this.#deps.group.isIntact(greeting) && this.#deps.group.hasValidSignature(greeting);
+
+  #hasValidGreetings({ greetings, member }: Greeter): boolean {
     const { group, topology } = this.#deps;
-    const isGenuine = (greeting: Message): boolean =>
-      group.isIntact(greeting) && group.hasValidSignature(greeting);
     const mayWrite =
       group.roster.isAuthorised(member.key) && !topology.isForbiddenBrowser(member.key);
-    return greetings.length > 0 && mayWrite && greetings.every(isGenuine);
+    return greetings.length > 0 && mayWrite && greetings.every(this.#isGenuine);
   }
 }

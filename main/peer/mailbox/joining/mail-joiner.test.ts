@@ -4,7 +4,7 @@ import { freshState } from '../../../../shared/mailbox/state.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, bearerInviteOf } from '../../keys/invite.ts';
-import { sealInvitePreview } from '../invite-preview/sealed-preview.ts';
+import { sealJoinPushes } from '../guests/sealed-join-pushes.ts';
 import { mailIdentityOf } from '../../sealing/mail-identity.ts';
 import { MailJoiner } from './mail-joiner.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -19,9 +19,9 @@ const joinPush = {
   body: 'AAAA',
   tokens,
 };
-const dated = { preview: { description: '', pins: [] }, joinPushes: [joinPush], writtenAt: 1 };
+const dated = { joinPushes: [joinPush], writtenAt: 1 };
 
-/** The relays store a request at once. The preview is read from `a` and `b` when the test says so, and `c` is down. */
+/** The relays store a request at once. The join pushes are read from `a` and `b` when the test says so, and `c` is down. */
 function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -32,6 +32,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
   const [send, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
     guard: (work) => void work(),
+    isRecorded: () => false,
     joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
     stage: { kind: 'invited', parsedLink: { groupId: new Uint8Array(32), relays, bearerInvite } },
@@ -51,18 +52,18 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
     onChange: vi.fn(),
   });
   onTestFinished(() => joiner.close());
-  const read = async (relay, preview?) => {
+  const read = async (relay, pushes?) => {
     const [[, listener], [, otherGuests]] = subscribe.mock.calls;
     for (const one of answering) otherGuests.synced(one);
     await vi.advanceTimersByTimeAsync(100);
-    if (preview) listener.event(sealInvitePreview(preview, bearerInvite, ada));
+    if (pushes) listener.event(sealJoinPushes(pushes, bearerInvite, ada));
     listener.synced(relay);
     await vi.advanceTimersByTimeAsync(0);
   };
   return { joiner, read, send };
 }
 
-test('a flush waits for the invite preview, and sends the push', async () => {
+test('a flush waits for the join pushes, and sends them', async () => {
   const { joiner, read, send } = guest();
   const sentAtEnd = joiner.flush().then(() => send.mock.calls.length);
   await read('a');
@@ -70,7 +71,7 @@ test('a flush waits for the invite preview, and sends the push', async () => {
   expect(await sentAtEnd).toBe(1);
 });
 
-test('a flush ends if no relay has an invite preview', async () => {
+test('a flush ends if no relay has join pushes', async () => {
   const { joiner, read, send } = guest();
   await Promise.all([joiner.flush(), read('a').then(() => read('b'))]);
   expect(send).not.toHaveBeenCalled();

@@ -1,5 +1,5 @@
 /**
- * The joining peer's side of joining by mail: has its request posted, reads the invite preview, detects a refusal, and authenticates the
+ * The joining peer's side of joining by mail: has its request posted, reads the join pushes, detects a refusal, and authenticates the
  * welcome. It runs until the peer has stored the group's relays, so a peer that was stopped halfway through its welcome asks again.
  */
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
@@ -8,7 +8,8 @@ import { invitingPersonOf } from '../../../../shared/mailbox/server-member.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
-import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
+import type { OwnApproval } from '../../../../shared/status/applicants.ts';
+import type { GuestGreeting } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
@@ -20,16 +21,16 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
 import { mismatchError } from '../../services/refusal-handler.ts';
-import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
-import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
+import { JoinPushReader } from '../guests/join-push-reader.ts';
+import { WaitingGuests } from '../guests/waiting-guests.ts';
 import type { JoinPushes } from '../mail-push-sender.ts';
-import { fullIdOf, mismatchIdOf, refusalIdOf, refusalTagOf } from './join-request.ts';
+import { approvalIdOf, fullIdOf, mismatchIdOf, refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './join-refusal-mail.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
-/** After the invite preview, a slow relay gets this long to list the other guests. */
+/** After the join pushes, a slow relay gets this long to list the other guests. */
 const GUESTS_READ_MS = 1_500;
 /** No join push is sent if another guest has sent one since this long before startup. `later`: an earlier run has posted a request. */
 const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
@@ -44,6 +45,8 @@ export interface MailJoinerDeps extends Pick<
   'checkedOptions' | 'greetings' | 'guard' | 'keys' | 'network' | 'mailStore'
 > {
   readonly stage: JoinStage;
+  /** Whether a member has replied to a request for approval. That member notifies the phones. */
+  readonly isRecorded: () => boolean;
   readonly joinPushes: Pick<JoinPushes, 'notifyGuests' | 'send'>;
   readonly relays: Relays;
   readonly onChange: () => void;
@@ -59,7 +62,7 @@ export class MailJoiner {
   readonly refusalTag: string | null;
   readonly #deps: MailJoinerDeps;
   readonly #inviteLink: ParsedInviteLink | null;
-  readonly #previewReader: InvitePreviewReader | null;
+  readonly #joinPushReader: JoinPushReader | null;
   readonly #otherGuests: WaitingGuests | null;
   readonly #relaysRead: Promise<void>;
   readonly #pushAlarm = new Alarm(() => this.#deps.guard(() => this.#sendJoinPush()));
@@ -85,10 +88,12 @@ export class MailJoiner {
     this.#deps = deps;
     this.#inviteLink = inviteLink;
     this.refusalTag = inviteLink && refusalTagOf(inviteLink.groupId);
-    this.#previewReader = inviteLink && new InvitePreviewReader(relays, inviteLink, onChange);
+    this.#joinPushReader = inviteLink && new JoinPushReader(relays, inviteLink, onChange);
     const self = deps.keys.identity.publicKey;
-    const isMultiUseInvite = inviteLink !== null && inviteLink.bearerInvite.invite.uses !== 1;
-    this.#otherGuests = isMultiUseInvite
+    const invite = inviteLink?.bearerInvite.invite;
+    const isOpenToMany =
+      inviteLink !== null && invite?.uses !== 1 && invite?.approvalBox === undefined;
+    this.#otherGuests = isOpenToMany
       ? new WaitingGuests({ guard: deps.guard, inviteLink, onChange, relays, self })
       : null;
     this.#relaysRead = this.#whenRelaysRead();
@@ -105,8 +110,12 @@ export class MailJoiner {
     if (mailStore.machine.pacing.isPageHidden) this.#deps.guard(() => this.flush());
   }
 
-  get preview(): InvitePreview | null {
-    return this.#previewReader?.preview ?? null;
+  /** Undefined unless the invite needs approval, and refusal mail says anything. A welcome goes before that, so the relays are read first. */
+  get approval(): OwnApproval | undefined {
+    const { approval, isFull, isRefused } = this.#deps.mailStore.data.joining ?? {};
+    const needsApproval = this.#inviteLink?.bearerInvite.invite.approvalBox !== undefined;
+    if (!needsApproval || !this.#isUnanswered) return undefined;
+    return isRefused === true && isFull !== true && approval !== 'declined' ? 'ended' : approval;
   }
 
   /** The other guests' greetings, while this peer's own request is posted and unanswered. */
@@ -151,6 +160,10 @@ export class MailJoiner {
     this.#hasRefusalMail ||= listsRefusal(content, refusalId);
     if (listsRefusal(content, fullIdOf(refusalId)))
       this.#deps.mailStore.updateJoin({ isFull: true });
+    const isDeclined = this.#deps.mailStore.data.joining?.approval === 'declined';
+    for (const approval of isDeclined ? [] : (['recorded', 'declined'] as const))
+      if (listsRefusal(content, approvalIdOf(refusalId, approval)))
+        this.#deps.mailStore.updateJoin({ approval });
     const { protocol } = this.#deps.checkedOptions;
     const inviter = invitingPersonOf(this.#inviteLink) || this.#inviteLink.groupName;
     for (const outdated of ['guest', 'member'] as const)
@@ -174,7 +187,7 @@ export class MailJoiner {
   close(): void {
     this.#isClosed = true;
     this.requester.close();
-    this.#previewReader?.close();
+    this.#joinPushReader?.close();
     this.#otherGuests?.close();
     this.#pushAlarm.clear();
   }
@@ -183,6 +196,7 @@ export class MailJoiner {
   get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.mailStore.data;
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
+    if (this.#deps.isRecorded()) return false;
     if (this.#hasRefusalMail || joining.notified !== undefined || joining.isRefused === true)
       return false;
     return this.#isFirstRequest || this.#isUnanswered;
@@ -195,7 +209,7 @@ export class MailJoiner {
 
   /** Whether join pushes are due, and no attempt to send them has ended yet. */
   get willNotify(): boolean {
-    const hasPushes = (this.#previewReader?.joinPushes ?? []).length > 0;
+    const hasPushes = (this.#joinPushReader?.joinPushes ?? []).length > 0;
     return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestPushed;
   }
 
@@ -231,7 +245,7 @@ export class MailJoiner {
 
   /** Resolves once the join pushes are known, and whether another guest has sent them. */
   async #whenRelaysRead(): Promise<void> {
-    await this.#previewReader?.whenRead();
+    await this.#joinPushReader?.whenRead();
     if (this.#otherGuests !== null) await waitAtMost(this.#otherGuests.whenRead(), GUESTS_READ_MS);
     this.#areRelaysRead = true;
     if (!this.#isClosed) this.#deps.onChange();
@@ -240,7 +254,7 @@ export class MailJoiner {
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#relaysRead;
-    const pushes = this.#previewReader?.joinPushes ?? [];
+    const pushes = this.#joinPushReader?.joinPushes ?? [];
     if (this.#maySendJoinPush && !this.#hasOtherGuestPushed && pushes.length > 0)
       this.#pushing ??= this.#sendJoinPushes(pushes);
     await this.#pushing;

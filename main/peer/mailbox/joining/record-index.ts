@@ -159,11 +159,6 @@ export class RecordIndex {
       : records;
   }
 
-  /** Null if the message is deleted or hidden. */
-  currentContentOf(message: Message): Content | null {
-    return this.#contentOf(message, this.#allChangesOf(message));
-  }
-
   #allChangesOf(message: Message, hasValidSignature?: SignatureCheck): readonly RecordedChange[] {
     return [
       ...this.#changesOf(message, (record) => !this.#isDeleted(record), hasValidSignature),

@@ -15,6 +15,7 @@ import {
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
+import { readFirstMessage, writeFirstMessage } from '../../../../shared/record/roster/approvals.ts';
 import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
@@ -30,8 +31,15 @@ export type Credentials =
       /** The record by which a member admitted it, for peers that don't have it in their log yet. */
       readonly voucher?: Message;
     }
-  /** A joining peer with an invite link. `person` comes from a device link; the peer keeps it until its own log confirms it. */
-  | { readonly kind: 'invited'; readonly admission: Admission; readonly person?: PersonKey }
+  /** A joining peer with an invite link. */
+  | {
+      readonly kind: 'invited';
+      readonly admission: Admission;
+      /** From a device link; the peer keeps it until its own log confirms it. */
+      readonly person?: PersonKey;
+      /** With an approval invite, for those who answer. It is sent, but not stored. */
+      readonly firstMessage?: string;
+    }
   /**
    * A joining peer with a join code. Only the code's maker has the invite, so this is just the signature by the
    * invite's private key.
@@ -58,6 +66,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
     case 'invited':
       writeAdmission(w, credentials.admission);
       if (credentials.person !== undefined) w.key(credentials.person);
+      if (credentials.firstMessage !== undefined) writeFirstMessage(w, credentials.firstMessage);
       return;
     case 'join-code':
       w.bytes(credentials.signature);
@@ -95,6 +104,8 @@ function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials 
     }
     case 'invited': {
       const admission = readAdmission(r);
+      if (admission.invite.approvalBox !== undefined && r.remaining > 0)
+        return { kind, admission, firstMessage: readFirstMessage(r) };
       const hasPerson = admission.invite.device !== undefined && r.remaining > 0;
       return { kind, admission, ...(hasPerson && { person: r.key() }) };
     }

@@ -253,6 +253,9 @@ const CODES: readonly ConnectionRefusalCode[] = [
   'REMOVED',
   'WAIT',
   'GONE_ON',
+  'ASKED',
+  'DECLINED',
+  'ASKING_ENDED',
 ];
 
 /** Truncates a message that is too long. */

@@ -1,9 +1,7 @@
-/** The inviter's side of invite previews: keeps a current one on the relays for each of this device's open invites. */
-import { isEmptyInvitePreview } from '../../../../shared/mailbox/invite-preview.ts';
+/** Keeps current join pushes on the relays for each of this device's open invites. */
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
-import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -14,60 +12,55 @@ import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { JoinPushes } from '../mail-push-sender.ts';
-import { type ComposePreviewDeps, composePreviews } from './compose-preview.ts';
-import { sealInvitePreview } from './sealed-preview.ts';
+import { sealJoinPushes } from './sealed-join-pushes.ts';
 
-/** The maximum number of invites with a preview; the newest are chosen. Every change costs one rate-limit token per invite. */
+/** The maximum number of invites with join pushes; the newest are chosen. Every change costs one rate-limit token per invite. */
 const INVITES_MAX = 4;
-/** Relays expire events, so an unchanged preview is posted again after this long. */
+/** Relays expire events, so unchanged pushes are posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
-/** After this long, the next `wake` also checks the pinned messages and the intro for changes, and retries a failed post. */
+/** After this long, the next `wake` retries a failed post. */
 const CHECK_MS = 60_000;
 
-export interface InvitePreviewPosterDeps
-  extends ComposePreviewDeps, Pick<ServiceParts, 'guard' | 'identity'> {
+export interface JoinPushPosterDeps extends Pick<ServiceParts, 'group' | 'guard' | 'identity'> {
   readonly closed: AbortSignal;
   /** `isPostingFirst` may have changed. */
   readonly onChange: () => void;
   readonly joinPushes: Pick<JoinPushes, 'cacheKey' | 'make'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
-  readonly mailStore: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
+  readonly mailStore: Pick<MailStore, 'postedJoinPushes' | 'setPostedJoinPushes'>;
 }
 
 type DerivableInvite = InviteState & { readonly nonce: Uint8Array };
 
-export class InvitePreviewPoster {
-  readonly #deps: InvitePreviewPosterDeps;
+export class JoinPushPoster {
+  readonly #deps: JoinPushPosterDeps;
   #updating: Promise<void> = Promise.resolve();
   #isUpdateQueued = false;
   #firstPosts = 0;
   #checked = { cacheKey: '', at: -Infinity };
 
-  constructor(deps: InvitePreviewPosterDeps) {
+  constructor(deps: JoinPushPosterDeps) {
     this.#deps = deps;
   }
 
-  /**
-   * Updates the previews if their inputs have changed. A change of a message is detected only after {@link CHECK_MS} or by a flush,
-   * because reading the messages scans the log.
-   */
+  /** Posts anew if the invites or the phones to ring have changed. */
   wake(): void {
-    const { description, members, pins } = this.#deps.status.current();
-    const invites = this.#usableInvites.map(({ key }) => key);
-    const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.cacheKey();
-    const cacheKey = JSON.stringify([invites, description, pins, members.length > 1, pushVersion]);
+    const { joinPushes } = this.#deps;
+    const cacheKey = JSON.stringify(
+      this.#usableInvites.map((invite) => [invite.key, joinPushes.cacheKey(invite)]),
+    );
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { cacheKey, at: monotonicNow() };
     this.#deps.guard(() => this.flush());
   }
 
-  /** A link without its preview lets a guest ring nobody. */
+  /** A link without its join pushes lets a guest ring nobody. */
   get isPostingFirst(): boolean {
     return this.#firstPosts > 0;
   }
 
-  /** Resolves once all previews are current, or their posts have failed. */
+  /** Resolves once all join pushes are current, or their posts have failed. */
   flush(): Promise<void> {
     if (this.#isUpdateQueued) return this.#updating;
     this.#isUpdateQueued = true;
@@ -90,12 +83,12 @@ export class InvitePreviewPoster {
     return this.#ownInvites.filter((invite) => isInviteUsable(invite, wall)).slice(-INVITES_MAX);
   }
 
-  /** The used-up invites whose preview may still hold a join push, and must be withdrawn: a link doesn't show its remaining uses. */
+  /** The used-up invites whose join pushes must be withdrawn: a link doesn't show its remaining uses. */
   get #usedUpInvites(): readonly DerivableInvite[] {
-    const { joinPushes, topology, mailStore } = this.#deps;
-    if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];
+    const { topology, mailStore } = this.#deps;
+    if (topology.relays.length === 0) return [];
     return this.#ownInvites.filter(
-      ({ key, used, uses }) => key in mailStore.invitePreviews && uses !== 0 && used >= uses,
+      ({ key, used, uses }) => key in mailStore.postedJoinPushes && uses !== 0 && used >= uses,
     );
   }
 
@@ -103,9 +96,9 @@ export class InvitePreviewPoster {
     const { mailStore } = this.#deps;
     const invites = this.#usableInvites;
     const usedUp = this.#usedUpInvites;
-    for (const key of Object.keys(mailStore.invitePreviews))
+    for (const key of Object.keys(mailStore.postedJoinPushes))
       if (![...invites, ...usedUp].some((invite) => invite.key === key))
-        mailStore.setInvitePreview(key, null);
+        mailStore.setPostedJoinPushes(key, null);
     await Promise.all([
       this.#postDue(invites),
       ...usedUp.map((invite) => this.#post(invite, null)),
@@ -114,37 +107,27 @@ export class InvitePreviewPoster {
 
   async #postDue(invites: readonly DerivableInvite[]): Promise<void> {
     const { joinPushes, identity, topology, mailStore } = this.#deps;
-    if (invites.length === 0 || topology.relays.length === 0) return;
-    const previewOf = await composePreviews(this.#deps);
-    if (previewOf === null) return;
-    const pushVersion = joinPushes.cacheKey();
+    if (topology.relays.length === 0) return;
     const posts = invites.flatMap((invite) => {
-      const preview = previewOf(invite);
-      const posted = mailStore.invitePreviews[invite.key];
-      // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
-      const digest = hexOf(
-        hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),
-      );
+      const version = joinPushes.cacheKey(invite);
+      const posted = mailStore.postedJoinPushes[invite.key];
+      const digest = hexOf(hmac(identity.privateKey, encodeUtf8(version ?? '')));
       const isDue =
         posted === undefined
-          ? !isEmptyInvitePreview(preview) || pushVersion !== null
+          ? version !== null
           : posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
-      return isDue ? this.#post(invite, { preview, digest }) : [];
+      return isDue ? this.#post(invite, digest) : [];
     });
     await Promise.all(posts);
   }
 
-  /** Null withdraws the preview: it posts an empty one without a join push. */
-  async #post(
-    invite: DerivableInvite,
-    content: { preview: InvitePreview; digest: string } | null,
-  ): Promise<void> {
+  /** Without a `digest` it withdraws the pushes: it posts none. */
+  async #post(invite: DerivableInvite, digest: string | null): Promise<void> {
     const { joinPushes, identity, relays, topology, mailStore } = this.#deps;
-    // Readers keep the newest preview, so `writtenAt` must exceed the previous one's even if the clock was set back.
-    const previousAt = mailStore.invitePreviews[invite.key]?.writtenAt ?? 0;
+    // Readers keep the newest, so `writtenAt` must exceed the previous one's even if the clock was set back.
+    const previousAt = mailStore.postedJoinPushes[invite.key]?.writtenAt ?? 0;
     const writtenAt = Math.max(wallNow(), previousAt + 1);
-    const preview = content?.preview ?? { description: '', pins: [] };
-    const dated = { preview, joinPushes: content ? joinPushes.make(invite.until) : [], writtenAt };
+    const dated = { joinPushes: digest === null ? [] : joinPushes.make(invite), writtenAt };
     const isFirst = previousAt === 0;
     this.#firstPosts += Number(isFirst);
     this.#deps.onChange();
@@ -155,14 +138,14 @@ export class InvitePreviewPoster {
       build: () =>
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
-          content === null || this.#usableInvites.some(({ key }) => key === invite.key)
-            ? sealInvitePreview(dated, bearerInviteOf(identity, invite), identity)
+          digest === null || this.#usableInvites.some(({ key }) => key === invite.key)
+            ? sealJoinPushes(dated, bearerInviteOf(identity, invite), identity)
             : null,
         ),
     });
     this.#firstPosts -= Number(isFirst);
     this.#deps.onChange();
     if (result === null || result.storedAt.length === 0) return;
-    mailStore.setInvitePreview(invite.key, content && { digest: content.digest, writtenAt });
+    mailStore.setPostedJoinPushes(invite.key, digest === null ? null : { digest, writtenAt });
   }
 }

@@ -1,20 +1,16 @@
-/** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
+/** The joining peer's subscription to its invite's join pushes. Nothing is stored, so each run reads them again. */
 import { allSince } from '../../../../shared/util/time-ranges.ts';
-import {
-  type DatedInvitePreview,
-  isEmptyInvitePreview,
-} from '../../../../shared/mailbox/invite-preview.ts';
+import type { DatedJoinPushes } from '../../../../shared/push/join-push-codec.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
-import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
 import { RelaySyncProgress } from './relay-sync-progress.ts';
-import { openInvitePreview, invitePreviewTagOf } from './sealed-preview.ts';
+import { openJoinPushes, joinPushTagOf } from './sealed-join-pushes.ts';
 
-export class InvitePreviewReader {
+export class JoinPushReader {
   readonly #subscription: RelaySubscription;
   readonly #progress = new RelaySyncProgress();
-  #latest: DatedInvitePreview | null = null;
+  #latest: DatedJoinPushes | null = null;
 
   constructor(
     relays: Pick<Relays, 'statusOf' | 'subscribe'>,
@@ -24,17 +20,17 @@ export class InvitePreviewReader {
     const filter = {
       relays: inviteLink.relays ?? [],
       authors: [],
-      tags: [invitePreviewTagOf(inviteLink.bearerInvite)],
+      tags: [joinPushTagOf(inviteLink.bearerInvite)],
     };
     const { synced } = this.#progress;
     const check = (): void => {
-      const hasPreview = synced.size > 0 && this.#latest !== null;
-      if (hasPreview || this.#progress.hasReadAll(filter.relays, relays)) this.#progress.finish();
+      const hasPushes = synced.size > 0 && this.#latest !== null;
+      if (hasPushes || this.#progress.hasReadAll(filter.relays, relays)) this.#progress.finish();
     };
     this.#subscription = relays.subscribe(filter, {
       unread: () => [allSince(0)],
       event: ({ content }) => {
-        const dated = openInvitePreview(content, inviteLink.bearerInvite);
+        const dated = openJoinPushes(content, inviteLink.bearerInvite);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;
         this.#latest = dated;
         onChange();
@@ -49,15 +45,9 @@ export class InvitePreviewReader {
     check();
   }
 
-  /** Resolves once a relay has been read and there is a preview, or no relay is left to read. */
+  /** Resolves once a relay has been read and had them, or no relay is left to read. */
   whenRead(): Promise<void> {
     return this.#progress.finished;
-  }
-
-  /** Null while there is nothing to show. */
-  get preview(): InvitePreview | null {
-    const preview = this.#latest?.preview;
-    return preview === undefined || isEmptyInvitePreview(preview) ? null : preview;
   }
 
   get joinPushes(): readonly JoinPush[] {
