@@ -18,6 +18,7 @@ test('only a checkout on Windows writes a shortcut: one that Electron keeps, and
     expect.objectContaining({
       target: process.execPath,
       args: '"C:\\My code\\lockstep"',
+      cwd: 'C:\\My code\\lockstep',
       appUserModelId: 'id',
       toastActivatorClsid: expect.stringMatching(/^[\dA-F-]{36}$/),
     }),

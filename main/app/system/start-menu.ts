@@ -18,6 +18,7 @@ export function writeCheckoutShortcut(
   shell.writeShortcutLink(join(programs, 'Electron.lnk'), 'create', {
     target: process.execPath,
     args: `"${app.getAppPath()}"`,
+    cwd: app.getAppPath(),
     description: 'Lockstep',
     appUserModelId,
     toastActivatorClsid: TOAST_ACTIVATOR,
