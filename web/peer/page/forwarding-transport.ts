@@ -19,10 +19,10 @@ function isPushStatus(value: unknown): value is PushStatus {
 /** Share one transport across all groups: it tracks the browser's quota for `keepalive` requests. */
 export function forwardingTransport(url: string): PushTransport {
   let keepaliveBytes = 0;
-  return async (pushes: readonly SealedPush[]): Promise<PushReply> => {
-    const body = new TextEncoder().encode(JSON.stringify(pushes));
-    // The request then outlives a page that is closed right after sending.
-    const keepalive = keepaliveBytes + body.length <= KEEPALIVE_BYTES_MAX;
+
+  async function post(pushes: readonly SealedPush[], keepalive: boolean): Promise<PushReply> {
+    if (pushes.length === 0) return { statuses: [], serverTime: null };
+    const body = bodyOf(pushes);
     if (keepalive) keepaliveBytes += body.length;
     try {
       const response = await fetch(url, {
@@ -45,7 +45,28 @@ export function forwardingTransport(url: string): PushTransport {
     } finally {
       if (keepalive) keepaliveBytes -= body.length;
     }
+  }
+
+  // A `keepalive` request outlives a page that is closed right after sending, so it takes as many pushes as the quota allows. The others
+  // leave at once too: the page may not live until the quota is free.
+  return async (pushes) => {
+    const fits = (count: number): boolean =>
+      keepaliveBytes + bodyOf(pushes.slice(0, count)).length <= KEEPALIVE_BYTES_MAX;
+    let count = 0;
+    while (count < pushes.length && fits(count + 1)) count += 1;
+    const [kept, rest] = await Promise.all([
+      post(pushes.slice(0, count), true),
+      post(pushes.slice(count), false),
+    ]);
+    return {
+      statuses: [...kept.statuses, ...rest.statuses],
+      serverTime: kept.serverTime ?? rest.serverTime,
+    };
   };
+}
+
+function bodyOf(pushes: readonly SealedPush[]): Uint8Array<ArrayBuffer> {
+  return new TextEncoder().encode(JSON.stringify(pushes));
 }
 
 /** The reply if the request fails. The forwarder's own HTTP status is not passed on, because it says nothing about any subscription. */
