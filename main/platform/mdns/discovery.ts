@@ -3,6 +3,7 @@
  * beacons reveal nothing to outsiders. Only a group that a member has made visible announces its name and takes join
  * requests.
  */
+import { isIPv4, isIPv6 } from 'node:net';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
@@ -191,6 +192,8 @@ export class MdnsDiscovery implements LocalDiscovery {
     for (const [knownId, { at }] of this.#discovered) {
       if (now - at > VISIBLE_MS_MAX) this.#discovered.delete(knownId);
     }
+    // A host with both IP versions announces by each. Its place stays the same.
+    if (isIPv6(host) && isIPv4(this.#discovered.get(id)?.place.host ?? '')) return;
     const others = [...this.#discovered.values()].filter((group) => group.id !== id);
     const fromHost = others.filter(({ place }) => place.host === host);
     if (others.length >= GROUPS_MAX || fromHost.length >= GROUPS_MAX_FROM_ONE) return;

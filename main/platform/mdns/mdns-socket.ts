@@ -1,16 +1,18 @@
 /**
- * The IPv4 multicast socket for mDNS (RFC 6762), on all of this machine's networks. Datagrams that are too large or
- * over the rate limit are dropped before they are parsed.
+ * The multicast sockets for mDNS (RFC 6762), one per IP version, on all of this machine's networks. Datagrams that
+ * are too large or over the rate limit are dropped before they are parsed.
  */
 import { createSocket, type Socket } from 'node:dgram';
+import { BlockList, isIPv4, isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { advertisedHosts } from '../network/interfaces.ts';
 import { watchNetwork } from '../network/network-watch.ts';
 import type { Logger } from '../../util/logger.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 
 const PORT = 5353;
-const MULTICAST_GROUP = '224.0.0.251';
-/** The IP TTL that RFC 6762 prescribes. Routers do not forward this multicast group anyway. */
+const MULTICAST_GROUPS = { IPv4: '224.0.0.251', IPv6: 'ff02::fb' } as const;
+/** The IP TTL that RFC 6762 prescribes. Routers do not forward these multicast groups anyway. */
 const MULTICAST_TTL = 255;
 /** The longest message of mDNS, bytes (RFC 6762). */
 const DATAGRAM_BYTES_MAX = 9_000;
@@ -47,17 +49,55 @@ interface MdnsSocketOptions {
   readonly broadcast: string | null;
 }
 
+type Family = 'IPv4' | 'IPv6';
+
 /** This machine's address in one subnet. */
 interface LocalSubnet {
   readonly address: string;
-  readonly netmask: string;
+  /** The interface, as the socket options for multicast name it. */
+  readonly multicastInterface: string;
+  readonly contains: (host: string) => boolean;
 }
 
 export class MdnsSocket implements MulticastSocket {
   readonly #options: MdnsSocketOptions;
   readonly #listener: MulticastListener;
-  readonly #limiter = new SourceRateLimiter(DATAGRAMS_PER_SECOND);
+  readonly #sockets = new Map<Family, FamilySocket>();
   readonly #unwatch: () => void;
+
+  constructor(options: MdnsSocketOptions, listener: MulticastListener) {
+    this.#options = options;
+    this.#listener = listener;
+    this.#unwatch = watchNetwork(() => {
+      this.#open();
+      listener.ready();
+    });
+    this.#open();
+  }
+
+  send(write: (host: string) => Uint8Array, to?: string): void {
+    for (const socket of this.#sockets.values()) socket.send(write, to);
+  }
+
+  close(): void {
+    this.#unwatch();
+    for (const socket of this.#sockets.values()) socket.close();
+  }
+
+  /** IPv6 waits for its first address, since a system may lack it. */
+  #open(): void {
+    const hasIPv6 = this.#options.broadcast === null && ipv6Subnets().length > 0;
+    for (const family of hasIPv6 ? (['IPv4', 'IPv6'] as const) : (['IPv4'] as const))
+      if (!this.#sockets.has(family))
+        this.#sockets.set(family, new FamilySocket(family, this.#options, this.#listener));
+  }
+}
+
+class FamilySocket implements MulticastSocket {
+  readonly #family: Family;
+  readonly #options: MdnsSocketOptions;
+  readonly #listener: MulticastListener;
+  readonly #limiter = new SourceRateLimiter(DATAGRAMS_PER_SECOND);
   #networks: readonly LocalSubnet[] = [];
   /** Null while the port can't be bound. */
   #socket: Socket | null = null;
@@ -65,10 +105,10 @@ export class MdnsSocket implements MulticastSocket {
   /** The last bind error, so that it is logged only once. */
   #failure = '';
 
-  constructor(options: MdnsSocketOptions, listener: MulticastListener) {
+  constructor(family: Family, options: MdnsSocketOptions, listener: MulticastListener) {
+    this.#family = family;
     this.#options = options;
     this.#listener = listener;
-    this.#unwatch = watchNetwork(() => listener.ready());
     this.#open();
   }
 
@@ -81,10 +121,15 @@ export class MdnsSocket implements MulticastSocket {
       if (error !== null) logger.debug('nearby-not-said', { why: error.message });
     };
     for (const network of this.#networks) {
-      if (to !== undefined && !isInSubnet(network, to)) continue;
+      if (to !== undefined && !network.contains(to)) continue;
+      const datagram = write(network.address);
+      if (this.#family === 'IPv6') {
+        sendByIPv6(network, datagram, failed);
+        continue;
+      }
       try {
-        if (broadcast === null) socket.setMulticastInterface(network.address);
-        socket.send(write(network.address), PORT, broadcast ?? MULTICAST_GROUP, failed);
+        if (broadcast === null) socket.setMulticastInterface(network.multicastInterface);
+        socket.send(datagram, PORT, broadcast ?? MULTICAST_GROUPS.IPv4, failed);
       } catch (error) {
         // The interface has disappeared since it was listed.
         failed(error as Error);
@@ -93,7 +138,6 @@ export class MdnsSocket implements MulticastSocket {
   }
 
   close(): void {
-    this.#unwatch();
     clearTimeout(this.#retry);
     const socket = this.#socket;
     this.#socket = null;
@@ -101,18 +145,13 @@ export class MdnsSocket implements MulticastSocket {
   }
 
   #open(): void {
-    const socket = createSocket({
-      type: 'udp4',
-      reuseAddr: true,
-      // A synchronous lookup, so that a datagram leaves at once, through the interface that was just selected.
-      lookup: (address, _options, done) => done(null, address, 4),
-    });
+    const socket = socketOf(this.#family);
     this.#socket = socket;
     socket.on('error', (error) => this.#onError(socket, error.message));
     socket.on('message', (datagram, { address }) => this.#handleDatagram(datagram, address));
     socket.bind(PORT, () => {
       this.#failure = '';
-      socket.setBroadcast(true);
+      if (this.#family === 'IPv4') socket.setBroadcast(true);
       socket.setMulticastTTL(MULTICAST_TTL);
       this.#join(socket);
       this.#listener.ready();
@@ -131,14 +170,11 @@ export class MdnsSocket implements MulticastSocket {
   /** Joins the multicast group on every current interface. */
   #join(socket: Socket): void {
     const { broadcast } = this.#options;
-    this.#networks = Object.values(networkInterfaces())
-      .flatMap((addresses) => addresses ?? [])
-      .filter(({ family }) => family === 'IPv4')
-      .filter((subnet) => (broadcast === null ? !subnet.internal : isInSubnet(subnet, broadcast)));
+    this.#networks = this.#family === 'IPv4' ? ipv4Subnets(broadcast) : ipv6Subnets();
     if (broadcast !== null) return;
-    for (const { address } of this.#networks) {
+    for (const { multicastInterface } of this.#networks) {
       try {
-        socket.addMembership(MULTICAST_GROUP, address);
+        socket.addMembership(MULTICAST_GROUPS[this.#family], multicastInterface);
       } catch {
         // Already joined, or the interface has no multicast, like some VPNs.
       }
@@ -147,17 +183,80 @@ export class MdnsSocket implements MulticastSocket {
 
   #handleDatagram(datagram: Buffer, from: string): void {
     if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(SERVICE_LABEL)) return;
-    if (
-      !this.#networks.some((network) => isInSubnet(network, from)) ||
-      !this.#limiter.tryTake(from)
-    )
+    if (!this.#networks.some((network) => network.contains(from)) || !this.#limiter.tryTake(from))
       return;
     this.#listener.received(datagram, from);
   }
 }
 
-function isInSubnet({ address, netmask }: LocalSubnet, host: string): boolean {
-  return ((ipv4ToNumber(address) ^ ipv4ToNumber(host)) & ipv4ToNumber(netmask)) === 0;
+function socketOf(family: Family): Socket {
+  return createSocket({
+    type: family === 'IPv4' ? 'udp4' : 'udp6',
+    ipv6Only: family === 'IPv6',
+    reuseAddr: true,
+    // A synchronous lookup, so that a datagram leaves at once, through the interface that was just selected.
+    lookup: (address, _options, done) => done(null, address, family === 'IPv4' ? 4 : 6),
+  });
+}
+
+/**
+ * Sends from a socket that is bound to the subnet's address. The system would choose the link-local one, but a beacon holds only for its
+ * source address, which the receiver dials and passes on to other members.
+ */
+function sendByIPv6(
+  { address, multicastInterface }: LocalSubnet,
+  datagram: Uint8Array,
+  done: (error: Error | null) => void,
+): void {
+  const socket = socketOf('IPv6');
+  const end = (error: Error | null): void => {
+    socket.close();
+    done(error);
+  };
+  socket.once('error', end);
+  socket.bind(PORT, address, () => {
+    try {
+      socket.setMulticastInterface(multicastInterface);
+      socket.setMulticastTTL(MULTICAST_TTL);
+      socket.send(datagram, PORT, MULTICAST_GROUPS.IPv6, end);
+    } catch (error) {
+      end(error as Error);
+    }
+  });
+}
+
+function ipv4Subnets(broadcast: string | null): LocalSubnet[] {
+  return Object.values(networkInterfaces())
+    .flatMap((addresses) => addresses ?? [])
+    .filter(({ family, internal }) => family === 'IPv4' && (broadcast !== null || !internal))
+    .map(({ address, netmask }) => ({
+      address,
+      multicastInterface: address,
+      contains: (host: string) =>
+        isIPv4(host) &&
+        ((ipv4ToNumber(address) ^ ipv4ToNumber(host)) & ipv4ToNumber(netmask)) === 0,
+    }))
+    .filter(({ contains }) => broadcast === null || contains(broadcast));
+}
+
+/** One for each advertised address. A subnet is a /64 whatever the netmask says: DHCPv6 assigns a /128. */
+function ipv6Subnets(): LocalSubnet[] {
+  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => {
+    // Windows names an interface by its index, which is the scope of its link-local address.
+    const zone =
+      process.platform === 'win32' ? addresses.find(({ scopeid }) => scopeid)?.scopeid : name;
+    return advertisedHosts([], { [name]: addresses })
+      .filter((address) => isIPv6(address))
+      .map((address) => {
+        const subnet = new BlockList();
+        subnet.addSubnet(address, 64, 'ipv6');
+        return {
+          address,
+          multicastInterface: `::%${zone ?? 0}`,
+          contains: (host: string) => isIPv6(host) && subnet.check(host, 'ipv6'),
+        };
+      });
+  });
 }
 
 function ipv4ToNumber(ipv4: string): number {
