@@ -12,9 +12,31 @@ export function TextArea(
 ) {
   const { ref, value, ...rest } = props;
   useLayoutEffect(() => {
-    if (ref.current !== null && ref.current.value !== value) ref.current.value = value;
+    // A text area normalises line breaks.
+    if (ref.current !== null && ref.current.value !== value.replaceAll(/\r\n?/g, '\n'))
+      startOver(ref.current, value);
   });
   return <textarea {...rest} ref={ref} />;
+}
+
+/**
+ * Sets another text, and ends the editing state of the old one, which outlives an assignment to `value`:
+ *
+ * - Chromium keeps the undo steps, and applies them to the new text. It drops them when the element leaves the document.
+ * - iOS composes Korean without composition events, and adds the last syllable to the new text. It stops when another field gets the
+ *   focus, and keeps its keyboard open meanwhile.
+ */
+function startOver(field: HTMLTextAreaElement, value: string): void {
+  const hasFocus = document.activeElement === field;
+  const standIn = document.createElement('input');
+  // iOS zooms in on a field with a smaller font.
+  standIn.style.cssText = 'position: fixed; opacity: 0; font-size: 16px';
+  field.before(standIn);
+  if (hasFocus) standIn.focus({ preventScroll: true });
+  standIn.after(field);
+  field.value = value;
+  if (hasFocus) field.focus({ preventScroll: true });
+  standIn.remove();
 }
 
 /**
