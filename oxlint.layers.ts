@@ -32,7 +32,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['direct-partner.ts'],
   ],
   'renderer/': [
-    ['bridge.ts', 'browser-kind.ts', 'idle-caret.ts'],
+    ['bridge.ts', 'browser-kind.ts', 'double-tap.ts', 'idle-caret.ts'],
     ['text/'],
     ['store/'],
     ['hooks/'],

@@ -7,6 +7,7 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../shared/util/assert.ts';
 import { App } from './app.tsx';
 import { findBridge } from './bridge.ts';
+import { guardAgainstDoubleTaps } from './double-tap.ts';
 import { stopCaretWhenIdle } from './idle-caret.ts';
 import { createChatStore } from './store/chat-store.ts';
 import { ChatProvider } from './store/store-context.tsx';
@@ -15,6 +16,7 @@ const bridge = must(findBridge(), 'the preload’s bridge; this page works in th
 const root = must(document.querySelector('#root'), 'the root element of index.html');
 
 stopCaretWhenIdle(document.documentElement);
+guardAgainstDoubleTaps();
 createRoot(root).render(
   <ChatProvider chat={createChatStore(bridge)}>
     <App />

@@ -7,6 +7,7 @@ import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
+import { guardAgainstDoubleTaps } from '../../../renderer/double-tap.ts';
 import { stopCaretWhenIdle } from '../../../renderer/idle-caret.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
@@ -85,6 +86,7 @@ if (launch.kind !== 'unsupported') {
   enableDeviceWording();
   setAppLanguage('system', navigator.language);
   stopCaretWhenIdle(document.documentElement);
+  guardAgainstDoubleTaps();
 }
 if (isComplete && launch.kind === 'chat') showChat(launch);
 if (isComplete && launch.kind === 'storage-advice') {
