@@ -9,6 +9,9 @@
 /** The longest pause within a double tap. It is Windows' default for a double click. */
 const DOUBLE_TAP_MS = 500;
 
+/** Time for a second press that began at the last moment to end. */
+const PRESS_MS = 200;
+
 /** The shield's diameter, px: a fingertip. */
 const SHIELD_PX = 48;
 
@@ -21,55 +24,80 @@ interface Press {
   readonly name: string | null;
 }
 
+interface Tap extends Press {
+  readonly x: number;
+  readonly y: number;
+  readonly at: number;
+}
+
 export function guardAgainstDoubleTaps(): void {
   const shield = document.createElement('div');
   // A popover lies above dialogs and sheets.
   shield.popover = 'manual';
   shield.style.cssText = `width: ${SHIELD_PX}px; height: ${SHIELD_PX}px; margin: 0; padding: 0; border: 0; opacity: 0; translate: -50% -50%`;
   let press: Press | null = null;
+  let tap: Tap | null = null;
+  let isSecondPress = false;
   let frame = 0;
 
   function end(): void {
     cancelAnimationFrame(frame);
     shield.remove();
+    tap = null;
+    isSecondPress = false;
+  }
+
+  function update(): void {
+    const lifetime = DOUBLE_TAP_MS + (isSecondPress ? PRESS_MS : 0);
+    if (tap !== null && performance.now() - tap.at >= lifetime) end();
+    if (tap === null) return;
+    const { control, name, x, y } = tap;
+    const hit = document.elementFromPoint(x, y);
+    if (hit === null || hit === shield || (control.contains(hit) && nameOf(control) === name))
+      return;
+    shield.style.inset = `${y}px auto auto ${x}px`;
+    // All that is outside a modal dialog is inert.
+    (hit.closest('dialog') ?? document.body).append(shield);
+    shield.showPopover();
   }
 
   /** The swap may wait for a request's answer, so each frame looks for it. */
-  function watch({ control, name }: Press, x: number, y: number, until: number): void {
+  function watch(): void {
     frame = requestAnimationFrame(() => {
-      if (performance.now() >= until) return end();
-      const hit = document.elementFromPoint(x, y);
-      if (hit !== null && hit !== shield && !(control.contains(hit) && nameOf(control) === name)) {
-        Object.assign(shield.style, { inset: `${y}px auto auto ${x}px` });
-        // All that is outside a modal dialog is inert.
-        (hit.closest('dialog') ?? document.body).append(shield);
-        shield.showPopover();
-      }
-      return watch({ control, name }, x, y, until);
+      update();
+      if (tap !== null) watch();
     });
   }
 
-  const options = { capture: true };
-  for (const type of SHIELDED_EVENTS) {
-    const swallow = (event: Event): void => {
-      if (event.target !== shield) return;
-      event.stopImmediatePropagation();
-      // The focus stays where it is, and so does a phone's keyboard.
-      if (type === 'mousedown') event.preventDefault();
-    };
-    addEventListener(type, swallow, options);
-  }
-  const onPress = ({ button, target }: PointerEvent): void => {
-    end();
+  function onPress({ button, clientX, clientY, target }: PointerEvent): void {
+    // A busy page gets the second press before the next frame.
+    update();
+    isSecondPress =
+      target === shield ||
+      (shield.isConnected && document.elementFromPoint(clientX, clientY) === shield);
+    if (!isSecondPress) end();
     const control = button === 0 && target instanceof Element ? target.closest(CONTROL) : null;
-    press = control && { control, name: nameOf(control) };
-  };
-  const onRelease = ({ clientX, clientY }: PointerEvent): void => {
-    if (press !== null) watch(press, clientX, clientY, performance.now() + DOUBLE_TAP_MS);
+    press = control === null || isSecondPress ? null : { control, name: nameOf(control) };
+  }
+
+  function onRelease({ clientX: x, clientY: y }: PointerEvent): void {
+    if (press === null) return;
+    tap = { ...press, x, y, at: performance.now() };
     press = null;
-  };
+    watch();
+  }
+
+  function swallow(event: Event): void {
+    if (!isSecondPress) return;
+    event.stopImmediatePropagation();
+    // No form is submitted, and the focus stays where it is, with a phone's keyboard.
+    if (event.type === 'mousedown' || event.type === 'click') event.preventDefault();
+  }
+
+  const options = { capture: true };
   addEventListener('pointerdown', onPress, options);
   addEventListener('pointerup', onRelease, options);
+  for (const type of SHIELDED_EVENTS) addEventListener(type, swallow, options);
   // A tap after typing is a new one.
   for (const type of ['keydown', 'beforeinput']) addEventListener(type, end, options);
 }

@@ -141,6 +141,35 @@ test('closing a menu or a dialog restores the focus', async () => {
   await untilIn(person);
 });
 
+test('undo and redo stay within the draft', async () => {
+  const { keyboard } = app.page;
+  await app.composer.click();
+  await keyboard.type('Ben is late again');
+  await keyboard.press('Enter');
+  await keyboard.type('Welcome');
+  const steps = [];
+  for (const keys of ['Control+z', 'Control+z', 'Control+Shift+z', 'Control+Shift+z']) {
+    await keyboard.press(keys);
+    steps.push(await app.composer.inputValue());
+  }
+  expect(steps).toEqual(['', '', 'Welcome', 'Welcome']);
+  await app.composer.fill('');
+});
+
+test('a double click on Send does not reach the microphone that replaces it', async () => {
+  await app.composer.fill('On my way');
+  const presses = await button(t.composer.send).evaluateHandle((send) => {
+    const labels: (string | null | undefined)[] = [];
+    send.parentElement?.addEventListener('pointerdown', ({ target }) =>
+      labels.push((target as Element).closest('button')?.ariaLabel),
+    );
+    return labels;
+  });
+  await button(t.composer.send).dblclick();
+  await app.conversation.getByText('On my way').waitFor();
+  expect(await presses.jsonValue()).toEqual([t.composer.send]);
+});
+
 test('undo takes back at least a word, or an insertion, and then preserves the text typed before it', async () => {
   const { keyboard } = app.page;
   const composer = app.composer;
