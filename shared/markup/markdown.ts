@@ -50,7 +50,7 @@ const LABELLED_LINK =
 const BARE_URL_PREFIX = 'www.';
 
 /** An invite link after its scheme: any URL characters, ending in a letter, digit or dash. */
-const INVITATION = /\/\/join\/?\?[\w.~!*'()%:&=+-]*[\w-]/iy;
+const INVITATION = /\/\/join\/?\?[\w.~!*'()%:&=+,;$@/?-]*[\w-]/iy;
 
 export const markdown = new MarkdownIt();
 const { block, core, inline, linkify } = markdown;

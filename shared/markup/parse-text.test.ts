@@ -64,7 +64,7 @@ describe('links', () => {
   const url = 'https://a.example/x?y=1';
   const a = `a[${url}](${url})`;
   const invitation =
-    "lockstep://join?group=c0_-ffee&invite=Zm9v_YmFy&name=Ann's%20(2)&seed=1:%5B2001:db8::1%5D:6001";
+    "lockstep://join?group=c0_-ffee&invite=Zm9v_YmFy&name=Ann's%20(2)&people=3,Ann,Ben&seed=1:%5B2001:db8::1%5D:6001";
   test.each([
     [`see ${url}.`, `p(see ${a}.)`],
     [`(${url}), <${url}>`, `p((${a}), <${a}>)`],
