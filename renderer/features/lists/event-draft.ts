@@ -76,6 +76,13 @@ export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Valid
   return scheduleProblem(schedule) === null ? ok(schedule) : err({ message: form.longPlace });
 }
 
+/** Whether a complete start lies before `now`. A whole day counts until it is over. */
+export function startsInPast({ isAllDay, start }: ScheduleDraft, now: number): boolean {
+  const time = timeOf(start, isAllDay, null);
+  const current = timeOf(momentOf(now, false), isAllDay, null);
+  return time.ok && current.ok && time.value < current.value;
+}
+
 function isEventTime(time: number): boolean {
   return time >= 0 && time < EVENT_TIME_MAX;
 }

@@ -1,4 +1,5 @@
 /** The dialogs that create, move and cancel an event. Loaded on demand. */
+import { useState } from 'react';
 import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
@@ -17,6 +18,7 @@ import {
   BLANK_SCHEDULE,
   draftOf,
   type ScheduleDraft,
+  startsInPast,
   validateSchedule,
   withStartDate,
 } from './event-draft.ts';
@@ -172,6 +174,7 @@ function ScheduleFields(props: {
 }) {
   const { onChange, typed } = props;
   const { form } = t.events;
+  const [openedAt] = useState(Date.now);
   const input = (moment: 'start' | 'end', type: 'date' | 'time') => (
     <input
       className="field-input"
@@ -198,6 +201,11 @@ function ScheduleFields(props: {
           </span>
           {input(moment, 'date')}
           {!typed.isAllDay && input(moment, 'time')}
+          {moment === 'start' && startsInPast(typed, openedAt) && (
+            <p className="event-past" role="status">
+              {form.inPast}
+            </p>
+          )}
         </div>
       ))}
       <ToggleField

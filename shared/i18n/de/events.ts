@@ -39,6 +39,7 @@ export const events = {
       end: { label: 'Ende (optional)', date: 'Ende: Datum', time: 'Ende: Uhrzeit' },
       place: 'Ort (optional)',
       noTitle: 'Schreib einen Titel.',
+      inPast: 'Dieser Beginn liegt in der Vergangenheit.',
       noDate: 'Wähle den Tag.',
       noStartTime: 'Wähle eine Uhrzeit für den Beginn oder „Ganztägig“.',
       noEndTime: 'Wähle auch für das Ende eine Uhrzeit.',

@@ -38,6 +38,7 @@ export const events = {
       end: { label: 'End (optional)', date: 'End date', time: 'End time' },
       place: 'Place (optional)',
       noTitle: 'Write a title.',
+      inPast: 'This start is in the past.',
       noDate: 'Choose the day.',
       noStartTime: 'Choose the start time, or tick “All day”.',
       noEndTime: 'Choose the end time too.',
