@@ -117,6 +117,15 @@ test('an opaque picture keeps its thumbnail below it, in place of the checkerboa
   expect(sourcesIn(screen.getByRole('figure'))).toEqual(['data', 'blob']);
 });
 
+test('the viewer offers Save only while the picture is here', async () => {
+  const { fake, show } = onPhone(['']);
+  show();
+  const viewer = within(await openViewer());
+  await viewer.findByRole('button', { name: t.files.save });
+  act(() => fake.emit('file-changed', { ...fake.answers.files['m1'], localBytes: 0 }));
+  expect(viewer.queryByRole('button', { name: t.files.save })).toBeNull();
+});
+
 test('the viewer has a short date and no percentage', async () => {
   const { rows, show } = onPhone(['']);
   show();

@@ -201,6 +201,7 @@ function LightboxHeader(
   const { onClose, onGo, row, title } = props;
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
+  const hasFile = useChat(({ files }) => isDownloaded(files.get(row.content.file?.digest ?? '')));
   const name = useChat(({ status }) => authorName(status, row.author));
   const today = useToday();
   const sent = useIsTouch()
@@ -214,17 +215,19 @@ function LightboxHeader(
         </h2>
         <span className="file-size">{sent}</span>
       </div>
-      {canCopy && row.content.file?.media === 'picture' && (
+      {hasFile && canCopy && row.content.file?.media === 'picture' && (
         <IconButton
           Icon={Copy}
           label={t.files.copyPicture}
           onClick={() => void copyPictureOf(row.id)}
         />
       )}
-      <Button onClick={() => void saveFileOf(row.id)}>
-        <ArrowDownToLine size={16} aria-hidden />
-        {t.files.save}
-      </Button>
+      {hasFile && (
+        <Button onClick={() => void saveFileOf(row.id)}>
+          <ArrowDownToLine size={16} aria-hidden />
+          {t.files.save}
+        </Button>
+      )}
       <IconButton Icon={MessageSquare} label={t.message.show} onClick={onGo} />
       <IconButton Icon={X} size={20} label={t.common.close} onClick={onClose} />
     </header>

@@ -91,6 +91,15 @@ test('a missing file says what will bring it', async () => {
   await screen.findByText(t.delivery.download.later);
 });
 
+test('Save is offered only once the file is here', async () => {
+  const fake = show([textRow(1, { file })], { ...whole, localBytes: 0 });
+  fireEvent.contextMenu(await screen.findByRole('article'));
+  await screen.findByRole('menu');
+  expect(screen.queryByRole('menuitem', { name: t.files.saveIt })).toBeNull();
+  act(() => fake.emit('file-changed', whole));
+  await screen.findByRole('menuitem', { name: t.files.saveIt });
+});
+
 test('a downloaded file keeps its state when a new snapshot arrives', async () => {
   const rows = [textRow(1, { file })];
   const fake = show(rows, whole);

@@ -371,9 +371,10 @@ function FileItems({ file, messageId }: Pick<AttachmentProps, 'file' | 'messageI
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
   const hasFile = useChat(({ files }) => isDownloaded(files.get(file.digest)));
+  if (!hasFile) return null;
   return (
     <>
-      {hasFile && canCopy && file.media === 'picture' && (
+      {canCopy && file.media === 'picture' && (
         <MenuItem
           Icon={Images}
           label={t.files.copyPicture}
