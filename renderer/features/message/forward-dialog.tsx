@@ -16,7 +16,8 @@ export function ForwardDialog(props: {
   readonly onClose: () => void;
 }) {
   const { messages, onClose } = props;
-  const { addLinkPreview, forwardFile, forwardText, getFile, selectGroup } = useActions();
+  const { addLinkPreview, forwardFile, forwardText, getFile, selectGroup, selectTopic } =
+    useActions();
   const { problem, run } = useCommand();
   const mounted = useMounted();
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
@@ -31,6 +32,8 @@ export function ForwardDialog(props: {
       // The user may have closed the dialog during a slow forward, and turned to something else.
       if (!mounted.current) return;
       onClose();
+      // A forwarded message has no topic, so the topic that was last open there would hide it.
+      void selectTopic({ group, topic: null });
       void selectGroup({ group });
     };
     void run(() => forwardAll(group), showGroup);
