@@ -48,6 +48,18 @@ test('the invite dialog shows its main button without scrolling on a short scree
   expect(box.y + box.height).toBeLessThanOrEqual(500);
 });
 
+test('a long topic’s name ends within its label', async () => {
+  await phone.show('long-topic');
+  const overflow = await phone.page
+    .locator('.row-topic')
+    .last()
+    .evaluate((label) => {
+      const name = label.firstElementChild;
+      return name.getBoundingClientRect().right - label.getBoundingClientRect().right;
+    });
+  expect(overflow).toBeLessThan(0);
+});
+
 test.each(['events', 'polls'])('a pending pick moves no button in the scene %s', async (scene) => {
   const { page } = phone;
   await phone.show(scene, 'de');

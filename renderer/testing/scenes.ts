@@ -405,6 +405,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     const messages = [{ text: 'Lunch at 12:30?', file: null, linkPreview: null }];
     return over({ kind: 'forward', messages }, sceneOf('groups'));
   },
+  'discard-edit': () => over({ kind: 'discard-edit', next: { kind: 'reply', message: 'm2' } }),
   share: () =>
     over({ kind: 'share', text: 'Our chat', files: [new File([], 'WhatsApp Chat - Lake.zip')] }),
   'many-files': () => {
@@ -461,6 +462,19 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
       { topics: TOPICS },
     ),
+  'long-topic': () =>
+    showing(
+      pollRows().map((row) => ({ ...row, topic: '00'.repeat(8) })),
+      {
+        topics: TOPICS.map((topic) => ({
+          ...topic,
+          name: `${topic.name} for the long weekend at the lake in August`,
+        })),
+      },
+    ),
+  'pasted-link': () => ({
+    snapshot: snapshot({ ...talk(14).snapshot, draft: inviteView().link ?? '' }),
+  }),
   announcements: () => announcing(1),
   'announcements-member': () => announcing(2),
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),

@@ -26,12 +26,12 @@ export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable
   return (
     <button
       type="button"
-      className="row-topic truncate"
+      className="row-topic"
       title={t.topics.show(name)}
       tabIndex={isTabbable ? 0 : -1}
       onClick={() => void selectTopic({ topic })}
     >
-      <bdi>{name}</bdi>
+      <bdi className="truncate">{name}</bdi>
     </button>
   );
 }
