@@ -291,7 +291,11 @@ describe('a member who has missed the yes', () => {
     await ada.say('Lab', 'Where is Ben?');
     await expect.poll(() => ada.status('Lab').reach.uninformed).toEqual([key]);
     expect(reasonAt(ben)).toBe('other-network');
-    return { ada, ben, cleo, key, link: await linkTo(ada, 'Lab') };
+    const link = await linkTo(ada, 'Lab');
+    // The composer opens such a link when it is pasted.
+    const leadsBack = (app) => valueOf(app.session.startScreen.readInvite({ link })).leadsBack;
+    expect([ada, ben].map(leadsBack)).toEqual([undefined, true]);
+    return { ada, ben, cleo, key, link };
   }
 
   async function expectBack({ ada, ben, key }) {

@@ -14,8 +14,14 @@ export interface ChatActions
   extends IpcRequests, SelectionActions, DraftAttachmentActions, AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly ensureFileState: (messageId: MessageId) => void;
-  /** Sets the composer's reply or edit target; null for a plain message. */
+  /** Sets the composer's reply or edit target; null for a plain message. It asks before another target replaces a changed edit. */
   readonly setDraftTarget: (draftTarget: DraftTarget | null) => void;
+  /** Sets the text of the edit in progress. */
+  readonly changeEdit: (typed: string) => void;
+  /** Whether a text for the selected group would wait for files. */
+  readonly isSendingFiles: () => boolean;
+  /** Lets the selected group's {@link ChatState.heldTexts} overtake their files. */
+  readonly sendHeldTexts: () => void;
   /** Starts editing the user's last message, if there is one near the end. */
   readonly editLast: () => void;
   /** Saves the draft text after a short delay, or at once if it is empty. */

@@ -18,6 +18,7 @@ import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
+import type { HeldText } from './tap-journal.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 /** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
@@ -72,6 +73,8 @@ export type DialogState =
   | { readonly kind: 'archive'; readonly messageId: MessageId }
   /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly messageId: MessageId }
+  /** Confirmation before `next` replaces an edit that has changes. */
+  | { readonly kind: 'discard-edit'; readonly next: DraftTarget }
   /** Confirmation before attaching many files. */
   | {
       readonly kind: 'many-files';
@@ -192,6 +195,8 @@ export interface ChatState {
   readonly files: ReadonlyMap<string, FileState>;
   /** Draft attachments of all groups. */
   readonly draftAttachments: readonly DraftAttachment[];
+  /** The texts of all groups that wait for an earlier file, in order. */
+  readonly heldTexts: readonly HeldText[];
   /** The last discarded recording, while it can be restored. */
   readonly discardedRecording: VoiceRecording | null;
   /** Null outside selection mode. */

@@ -24,6 +24,7 @@ import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
+import { SendOrder } from './files/send-order.ts';
 import { type OpenJournal, openJournal } from './open-journal.ts';
 import { reportReadMark, reportReadUpTo } from './read-mark.ts';
 import { type ChatEvent, INITIAL_STATE } from './reducer.ts';
@@ -54,13 +55,14 @@ export function createChatStore(
     });
     store.setFields({ isCached: true });
   }
-  const { getSnapshot, journal } = openJournal(bridge, store);
+  const sendOrder = new SendOrder(store);
+  const { getSnapshot, journal } = openJournal(bridge, store, sendOrder);
   const feed = createFeed(bridge, store, getSnapshot);
   const loader = createPageLoader(bridge, store);
   const requests = createIpcRequests(journal.ask, () => store.getState().app.selected);
   const stopReadReports = reportReadMark(requests, store);
   const draft = createDraftSaver(journal, store);
-  const files = new DraftAttachments(requests, store);
+  const files = new DraftAttachments(requests, store, sendOrder);
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,
@@ -71,7 +73,10 @@ export function createChatStore(
     ...fileActions,
     ...createAttachmentActions(requests, store),
     ensureMessageLoaded: createMessageLoader(bridge, store),
-    ...createComposerActions(requests, journal, store, draft.saveDraftTarget),
+    ...createComposerActions(requests, journal, store, {
+      sendOrder,
+      saveDraftTarget: draft.saveDraftTarget,
+    }),
     scheduleDraftSave: draft.save,
     showRange: loader.showRange,
     retry: feed.refresh,

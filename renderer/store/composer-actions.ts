@@ -1,8 +1,10 @@
 /** The actions that send a text, or change a draft or its reply or edit target. */
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
+import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
 import type { ChatActions } from './chat-actions.ts';
 import { topicFilterOf } from './conversation/conversation.ts';
 import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
+import type { SendOrder } from './files/send-order.ts';
 import { reportReadByWriting } from './read-mark.ts';
 import type { IpcRequests } from './requests.ts';
 import type { TapJournal } from './tap-journal.ts';
@@ -13,10 +15,24 @@ export function createComposerActions(
   requests: IpcRequests,
   journal: TapJournal,
   store: StateStore,
-  saveDraftTarget: (draftTarget: DraftTarget | null) => void,
+  {
+    saveDraftTarget,
+    sendOrder,
+  }: {
+    readonly sendOrder: SendOrder;
+    readonly saveDraftTarget: (draftTarget: DraftTarget | null) => void;
+  },
 ): Pick<
   ChatActions,
-  'deleteMessage' | 'editLast' | 'editMessage' | 'sendText' | 'setTextToAppend' | 'setDraftTarget'
+  | 'changeEdit'
+  | 'isSendingFiles'
+  | 'sendHeldTexts'
+  | 'deleteMessage'
+  | 'editLast'
+  | 'editMessage'
+  | 'sendText'
+  | 'setTextToAppend'
+  | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
     store.setFields({ draftTarget });
@@ -33,6 +49,7 @@ export function createComposerActions(
       return journal.sendText(
         { ...args, group, ...topicFor(state, args.replyTo) },
         state.conversation.topic,
+        sendOrder.lastBatchIn(group),
       );
     },
     editMessage: (args) => {
@@ -53,7 +70,19 @@ export function createComposerActions(
       return edited;
     },
     setTextToAppend: (textToAppend) => store.setFields({ textToAppend }),
-    setDraftTarget,
+    isSendingFiles: () => sendOrder.lastBatchIn(store.getState().app.selected) !== undefined,
+    sendHeldTexts: () => sendOrder.releaseAll(store.getState().app.selected),
+    setDraftTarget: (next) => {
+      const { draftTarget: edit } = store.getState();
+      const hasChanges = edit?.kind === 'edit' && edit.typed !== withoutSpoilerMarks(edit.text);
+      if (next === null || !hasChanges) setDraftTarget(next);
+      else if (next.kind !== 'edit' || next.message !== edit.message)
+        store.setFields({ dialog: { kind: 'discard-edit', next } });
+    },
+    changeEdit: (typed) => {
+      const { draftTarget } = store.getState();
+      if (draftTarget?.kind === 'edit') setDraftTarget({ ...draftTarget, typed });
+    },
     deleteMessage: (args) => {
       const { draftTarget } = store.getState();
       // Cancel an edit of this message in the composer.

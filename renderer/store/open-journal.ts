@@ -5,7 +5,7 @@ import type { PeerError } from '../../shared/model.ts';
 import type { TapId } from '../../shared/taps.ts';
 import { askOf } from './requests.ts';
 import type { StateStore } from './state-store.ts';
-import { TapJournal } from './tap-journal.ts';
+import { TapJournal, type TextOrder } from './tap-journal.ts';
 
 /** How long a snapshot waits for its group's replay, since all other groups' events wait behind it. */
 const REPLAY_WAIT_MS = 3_000;
@@ -17,11 +17,16 @@ export interface OpenJournal {
 }
 
 /** Replays the journal. It needs no closing, since it only subscribes to `store`. */
-export function openJournal(bridge: LockstepBridge, store: StateStore): OpenJournal {
+export function openJournal(
+  bridge: LockstepBridge,
+  store: StateStore,
+  order: TextOrder,
+): OpenJournal {
   const journal = new TapJournal({
     ask: askOf(bridge),
     storage: bridge.tapStorage,
     newId: newTapId,
+    order,
   });
   const refusals = new Map<GroupRef, PeerError>();
 

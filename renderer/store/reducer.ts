@@ -88,6 +88,7 @@ type PlainField =
   | 'isCached'
   | 'warning'
   | 'draftAttachments'
+  | 'heldTexts'
   | 'searchRequest'
   | 'listNotice';
 
@@ -118,6 +119,7 @@ const NO_GROUP = {
 export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
+  heldTexts: [],
   discardedRecording: null,
   unsavedSettingsCount: 0,
   groupListSearch: { query: '', isFocusRequested: false },

@@ -7,7 +7,7 @@
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { Args, RequestName, ResponseTo } from '../../shared/ipc/requests.ts';
 import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
-import type { PeerError } from '../../shared/model.ts';
+import type { PeerError, TopicId } from '../../shared/model.ts';
 import type { TapId, TapStorage } from '../../shared/taps.ts';
 import type { Result } from '../../shared/util/result.ts';
 import * as v from 'valibot';
@@ -41,18 +41,43 @@ const callSchema = v.object({
   name: v.picklist([...TAPS, ...DRAFT_CHANGES]),
   args: v.looseObject({ group: v.string() }),
 });
-const entrySchema = v.object({ ...callSchema.entries, ifRefused: v.optional(callSchema) });
+const entrySchema = v.object({
+  ...callSchema.entries,
+  ifRefused: v.optional(callSchema),
+  /** For a text: the batch of files that it waits for. */
+  after: v.optional(v.number()),
+});
 const journalSchema = v.pipe(v.string(), v.parseJson(), v.array(entrySchema));
 
 type Entry = v.InferOutput<typeof entrySchema>;
 
 export type Call = { [Name in JournalledName]: { name: Name; args: Args<Name> } }[JournalledName];
 
+/** A text that is journalled, and waits for a batch of files. */
+export interface HeldText {
+  readonly tap: TapId;
+  readonly group: GroupRef;
+  /** The topic of the draft in which it was typed. */
+  readonly topic?: TopicId | undefined;
+  readonly text: string;
+  readonly after: number;
+}
+
+export interface TextOrder {
+  /** Calls `send` when it is the text's turn. */
+  readonly hold: (
+    held: HeldText,
+    send: () => Promise<ResponseTo<'sendText'>>,
+  ) => Promise<ResponseTo<'sendText'>>;
+}
+
 export interface TapJournalDeps {
   readonly ask: Ask;
   /** Without one, and while it fails, taps are only sent. */
   readonly storage: TapStorage | undefined;
   readonly newId: () => TapId;
+  /** Without one, no text waits. */
+  readonly order?: TextOrder;
 }
 
 export class TapJournal {
@@ -76,9 +101,10 @@ export class TapJournal {
     if (!stored.success) this.#tryStorage((storage) => storage.write(''));
     for (const entry of this.#entries) {
       const { group } = entry.args;
-      const done = this.#send(entry).then(
-        (answer) => isRefusal(answer) && onRefused(group, answer.error),
-      );
+      const answered = this.#sendInTurn(entry);
+      // A held text may wait long, and `TextOrder` reports its refusal.
+      if (entry.after !== undefined) continue;
+      const done = answered.then((answer) => isRefusal(answer) && onRefused(group, answer.error));
       this.#replays.set(group, Promise.all([this.#replays.get(group), done]));
     }
   }
@@ -103,17 +129,22 @@ export class TapJournal {
     return this.#deps.ask(name, args);
   };
 
-  /** If the text is refused, it returns to the draft of `draftTopic`. */
+  /** The text waits for the batch of files `after`. If it is refused, it returns to the draft of `draftTopic`. */
   sendText(
     args: Args<'sendText'>,
     draftTopic: Args<'saveDraft'>['topic'],
+    after?: number,
   ): Promise<ResponseTo<'sendText'>> {
     const draft = {
       group: args.group,
       text: withoutSpoilerMarks(args.text),
       ...(draftTopic && { topic: draftTopic }),
     };
-    return this.keep({ name: 'sendText', args }, { name: 'returnToDraft', args: draft });
+    return this.#add({
+      ...this.#withId({ name: 'sendText', args }),
+      ifRefused: this.#withId({ name: 'returnToDraft', args: draft }),
+      ...(after !== undefined && { after }),
+    }) as Promise<ResponseTo<'sendText'>>;
   }
 
   /**
@@ -140,7 +171,7 @@ export class TapJournal {
   #add(entry: Entry): Promise<unknown> {
     this.#entries = [...this.#entries, entry];
     queueMicrotask(() => this.#flush());
-    return new Promise((resolve) => void this.#unsent.push(() => resolve(this.#send(entry))));
+    return new Promise((resolve) => void this.#unsent.push(() => resolve(this.#sendInTurn(entry))));
   }
 
   #flush(): void {
@@ -149,6 +180,15 @@ export class TapJournal {
     for (const send of this.#unsent.splice(0)) send();
     // Last, so that the host works on the requests meanwhile.
     this.#tryStorage((storage) => storage.flush?.());
+  }
+
+  #sendInTurn(entry: Entry): Promise<unknown> {
+    const { after, ifRefused } = entry;
+    const { order } = this.#deps;
+    if (after === undefined || ifRefused === undefined || order === undefined)
+      return this.#send(entry);
+    const held = { ...ifRefused.args, after } as unknown as HeldText;
+    return order.hold(held, () => this.#send(entry) as Promise<ResponseTo<'sendText'>>);
   }
 
   async #send(entry: Entry): Promise<unknown> {

@@ -343,6 +343,8 @@ export interface InviteLinkInfo {
   readonly newServer?: string;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
   readonly existingGroup: GroupRef | null;
+  /** The user is cut off from `existingGroup`, and the link has the relays that lead back to it. */
+  readonly leadsBack?: true;
 }
 
 /** A group's lifecycle phase. */

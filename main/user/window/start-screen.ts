@@ -57,6 +57,18 @@ function deviceLinkError(): FormError {
   return { field: 'inviteLink', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
 }
 
+/** What a link's relays tell a member of its group. */
+function newsIn(
+  relays: readonly string[],
+  session: GroupSession,
+): { readonly mayHaveMoved: boolean; readonly hasMissed: boolean } {
+  const known = session.settings?.clubRelays ?? [];
+  return {
+    mayHaveMoved: known.length > 0 && areClubRelays(relays) && relays.join() !== known.join(),
+    hasMissed: relays.length > 0 && (session.lastStatus?.mailbox?.state ?? 'joining') === 'joining',
+  };
+}
+
 export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   readonly #deps: StartScreenDeps;
   readonly #window: OwningWindow;
@@ -141,13 +153,18 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
     const { groupId, groupName, people, relays, seeds } = parsed.value;
-    const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
+    const session = this.#groupOf(parsed.value);
+    const leadsBack =
+      session !== null &&
+      !session.hasConnectedPeer &&
+      Object.values(newsIn(relays ?? [], session)).includes(true);
     return ok({
       groupId: hexOf(groupId),
       groupName,
       inviterName: invitingPersonOf(parsed.value),
       seeds,
-      existingGroup,
+      existingGroup: session?.ref ?? null,
+      ...(leadsBack && { leadsBack }),
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
       ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
@@ -294,12 +311,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.#window.select(session.ref);
     const { settingsStore } = this.#deps;
     const { relays = [], seeds = [] } = parsedLink ?? {};
-    const known = session.settings?.clubRelays ?? [];
-    const mayHaveMoved =
-      known.length > 0 && areClubRelays(relays) && relays.join() !== known.join();
+    const { hasMissed, mayHaveMoved } = newsIn(relays, session);
     if (mayHaveMoved) settingsStore.updateGroupNow(session.ref, { linkRelays: [...relays] });
-    const hasMissed =
-      relays.length > 0 && (session.lastStatus?.mailbox?.state ?? 'joining') === 'joining';
     if (hasMissed)
       settingsStore.updateGroupNow(session.ref, { returnLink: inviteLink ?? undefined });
     if (mayHaveMoved || hasMissed || !session.hasConnectedPeer)

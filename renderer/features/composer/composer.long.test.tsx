@@ -2,12 +2,14 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { err } from '../../../shared/util/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { conversationOf, openPhase, snapshot, textRow } from '../../testing/samples.ts';
+import { conversationOf, inviteView, openPhase, snapshot, textRow } from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -236,4 +238,92 @@ test('typing removes no node from the page, because in Chromium each removal end
   for (const value of ['s', 'se', 'see']) fireEvent.change(composer, { target: { value } });
   expect(changes.takeRecords().flatMap(({ removedNodes }) => [...removedNodes]).length).toBe(0);
   changes.disconnect();
+});
+
+test('sending moves the focus through another field, which ends a composition on iOS', async () => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  const composer = await field();
+  await userEvent.type(composer, '안녕');
+  const focused: string[] = [];
+  composer.form.addEventListener('focusin', ({ target }) => focused.push(target.localName));
+  await userEvent.keyboard('{Enter}');
+  expect([focused, composer.value]).toEqual([['input', 'textarea'], '']);
+  expect(composer.parentElement.querySelector('input:not([type=file])')).toBeNull();
+});
+
+describe('an edit', () => {
+  async function edit(typed: string) {
+    const draftTarget = { kind: 'edit', message: 'm1', text: 'Hello', typed } as const;
+    const fake = createFakeBridge({ snapshot: { ...conversation, draftTarget } });
+    renderApp(fake);
+    return { composer: await field(), fake };
+  }
+
+  async function reply(): Promise<void> {
+    fireEvent.contextMenu(await screen.findByRole('article'));
+    await userEvent.click(await screen.findByRole('menuitem', { name: t.message.reply }));
+  }
+
+  test('that has changes gives way to a reply only after a question', async () => {
+    const { composer } = await edit('Hello, all');
+    await reply();
+    await press(t.composer.discardEdit.keep);
+    expect(composer.value).toBe('Hello, all');
+    await reply();
+    await press(t.composer.discardEdit.discard);
+    await screen.findByRole('button', { name: t.composer.answerNobody });
+    expect(composer.value).toBe('');
+  });
+
+  test('without changes gives way at once', async () => {
+    await edit('Hello');
+    await reply();
+    await screen.findByRole('button', { name: t.composer.answerNobody });
+  });
+
+  test('that is emptied says why it is not sent', async () => {
+    const { composer, fake } = await edit('Hello');
+    await userEvent.clear(composer);
+    await userEvent.keyboard('{Enter}');
+    expect((await screen.findByRole('alert')).textContent).toBe(t.composer.emptyEdit);
+    expect(fake.requests.filter(({ name }) => name === 'editMessage')).toEqual([]);
+  });
+});
+
+describe('a pasted link', () => {
+  const { link } = inviteView();
+
+  function open(info: object, draft = '') {
+    const invite = ok({ groupName: 'Club', seeds: [], existingGroup: null, ...info });
+    const fake = createFakeBridge({ snapshot: { ...conversation, draft }, invite });
+    renderApp(fake);
+    return () =>
+      fake.requests.filter(({ name }) => name === 'openLink').map(({ args }) => args.url);
+  }
+
+  test('that leads back to a group is opened, and leaves the draft as it was', async () => {
+    const opened = open({ existingGroup: 'other', leadsBack: true });
+    const composer = await field();
+    await userEvent.type(composer, 'Hi ');
+    await userEvent.paste(`Paste this into Lockstep:\n${link}`);
+    await expect.poll(() => [opened(), composer.value]).toEqual([[link], 'Hi ']);
+  });
+
+  test.each([
+    ['to another group', {}],
+    ['that leads back, but was stored with the draft,', { existingGroup: 'here', leadsBack: true }],
+  ])('%s is only offered', async (_, info) => {
+    const opened = open(info, `See ${link}`);
+    await screen.findByRole('button', { name: t.composer.pasted.open });
+    expect(opened()).toEqual([]);
+    await press(t.composer.pasted.open);
+    expect([opened(), (await field()).value]).toEqual([[link], 'See ']);
+  });
+
+  test('in the search of all groups is opened', async () => {
+    const opened = open({});
+    await userEvent.click(await screen.findByRole('searchbox', { name: t.allGroups.search }));
+    await userEvent.paste(link);
+    expect(opened()).toEqual([link]);
+  });
 });

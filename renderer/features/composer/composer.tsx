@@ -41,6 +41,8 @@ import type { Completion } from './completions.ts';
 import { CreateMenu } from './create-menu.tsx';
 import { FileButton } from './file-button.tsx';
 import { FileCards, useDraftAttachments } from './file-cards.tsx';
+import { HeldTexts } from './held-texts.tsx';
+import { PastedLink } from './pasted-link.tsx';
 import { useCompletion } from './use-completion.ts';
 import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
 import { useContentHeight } from './use-content-height.ts';
@@ -104,6 +106,8 @@ export function Composer({ hint }: { readonly hint: string }) {
       {draftTarget !== null && <DraftTargetLine draftTarget={draftTarget} />}
       <DiscardedRecording refocus={() => field.current?.focus()} />
       <FileCards files={files} />
+      <HeldTexts />
+      {draftTarget?.kind !== 'edit' && <PastedLink text={text} change={compose.change} />}
       <OfferedLinkPreview offer={compose.link} refocus={() => field.current?.focus()} />
       {isRecording && (
         <VoiceRecorder

@@ -44,7 +44,10 @@ export function useCompose(hasFiles: boolean) {
     submitted: draft.submitted,
     link,
     send: (): void => {
-      if (text.trim() === '' && !(hasFiles && draftTarget?.kind !== 'edit')) return;
+      if (text.trim() === '' && (edit !== null || !hasFiles)) {
+        edit?.showError(t.composer.emptyEdit);
+        return;
+      }
       setDiscardedRecording(null);
       const form = edit === null && !hasFiles ? parseListCommand(text) : null;
       if (form !== null) {
@@ -58,7 +61,7 @@ export function useCompose(hasFiles: boolean) {
 
 /** State of editing an own message; null when not editing. */
 function useEdit() {
-  const { setDraftTarget, editMessage } = useActions();
+  const { changeEdit, setDraftTarget, editMessage } = useActions();
   const draftTarget = useChat((state) =>
     state.draftTarget?.kind === 'edit' ? state.draftTarget : null,
   );
@@ -85,14 +88,14 @@ function useEdit() {
     text,
     error,
     showError: setError,
-    change: (next: string): void => setDraftTarget({ ...draftTarget, typed: next }),
+    change: changeEdit,
     send: () => void save(draftTarget),
   };
 }
 
 /** State of a new message, which replies to `replyTo` unless that is null. It is sent with the draft's attachments. */
 function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, setDraftTarget, sendFiles, sendText } = useActions();
+  const { addLinkPreview, setDraftTarget, sendFiles, sendText, isSendingFiles } = useActions();
   const group = useChat(({ app }) => app.selected);
   const storedText = useStoredText();
   const { latest, updateText, text } = useDraftText();
@@ -126,7 +129,9 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
     lastKey.current += 1;
     const key = lastKey.current;
-    setSubmitted((others) => [...others, { key, text: sent }]);
+    // The store shows a text that waits for a file, and returns it if it is refused: the wait may outlast this composer.
+    const isHeld = isSendingFiles();
+    if (!isHeld) setSubmitted((others) => [...others, { key, text: sent }]);
     const outcome = await sendText({ text: storedText(sent), replyTo });
     if (outcome.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
@@ -134,7 +139,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     }
     setSubmitted((texts) => texts.filter((other) => other.key !== key));
     // Another group or topic may be selected by now; the text is back in its stored draft.
-    if (outcome.ok || !mounted.current) return;
+    if (outcome.ok || isHeld || !mounted.current) return;
     setError(outcome.error.message);
     restore(sent);
   }

@@ -2,6 +2,7 @@
 import { Bookmark, Search, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { parseJoinText } from '../../../shared/invites/join-text.ts';
 import { LINE_LENGTH_MAX } from '../../../shared/ipc/schemas.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -9,7 +10,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 
 export function GroupListSearch() {
-  const { run, setGroupListSearch } = useActions();
+  const { openLink, run, setGroupListSearch } = useActions();
   const { isFocusRequested, query } = useChat((state) => state.groupListSearch);
   const field = useRef<HTMLInputElement>(null);
   const tooltipWithShortcut = useTooltipWithShortcut();
@@ -37,6 +38,12 @@ export function GroupListSearch() {
           autoComplete="off"
           spellCheck={false}
           maxLength={LINE_LENGTH_MAX}
+          onPaste={(event) => {
+            const found = parseJoinText(event.clipboardData.getData('text/plain'));
+            if (!('link' in found) || !found.link.ok) return;
+            event.preventDefault();
+            void openLink({ url: found.link.value.link });
+          }}
           value={query}
           onChange={({ target }) => setGroupListSearch({ query: target.value })}
           onKeyDown={(event) => {

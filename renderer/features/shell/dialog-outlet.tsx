@@ -3,6 +3,7 @@ import { lazy, useCallback } from 'react';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
+import { DiscardEditDialog } from '../composer/discard-edit-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { ShareDialog } from '../composer/share-dialog.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
@@ -140,6 +141,8 @@ function OpenDialog() {
       return <ForwardDialog {...dialog} onClose={close} />;
     case 'share':
       return <ShareDialog {...dialog} onClose={close} />;
+    case 'discard-edit':
+      return <DiscardEditDialog next={dialog.next} onClose={close} />;
     case 'many-files':
       return <ManyFilesDialog {...dialog} onClose={close} />;
     case 'poll':

@@ -13,6 +13,7 @@ import {
 import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type Caption, FileSender, hasMailbox } from './file-sender.ts';
+import type { SendOrder } from './send-order.ts';
 import { type DraftScope, draftScopeIn, isDraftShown } from '../topics.ts';
 import type { StateStore } from '../state-store.ts';
 
@@ -50,16 +51,19 @@ export class DraftAttachments {
   readonly #metadataById = new Map<number, Promise<AttachmentMetadata>>();
   readonly #storage: DraftAttachmentStorage;
   readonly #sender: FileSender;
+  readonly #order: SendOrder;
   #lastId = 0;
   #probeQueue: Promise<unknown> = Promise.resolve();
   #reduceQueue: Promise<unknown> = Promise.resolve();
 
-  constructor(requests: IpcRequests, store: StateStore) {
+  constructor(requests: IpcRequests, store: StateStore, order: SendOrder) {
     this.#store = store;
+    this.#order = order;
     this.#storage = new DraftAttachmentStorage(requests);
     this.#sender = new FileSender({
       requests,
       store,
+      order,
       metadataOf: (id) => this.#metadataById.get(id),
       update: (id, part) => this.#update(id, part),
       detach: (id) => this.#detach(id),
@@ -70,7 +74,10 @@ export class DraftAttachments {
   start(): () => void {
     const restored: DraftAttachment[] = [];
     void this.#storage
-      .restore((stored, file) => restored.push(this.#restore(stored, file)))
+      .restore(
+        (stored, file) => restored.push(this.#restore(stored, file)),
+        (files) => this.#order.restore(files),
+      )
       .then(() => this.#sender.resume(restored));
     const stopMirror = this.#store.subscribe(({ draftAttachments }, before) => {
       if (draftAttachments !== before.draftAttachments) this.#storage.mirror(draftAttachments);

@@ -32,9 +32,14 @@ export class DraftAttachmentStorage {
     await Promise.all([this.#copies, this.#priorityWrites]);
   }
 
-  /** `add` restores a file to its draft; it receives null if the content is lost. */
-  async restore(add: (stored: StoredDraftFile, file: File | null) => void): Promise<void> {
-    for (const stored of await this.#requests.getDraftFiles()) {
+  /** `add` restores a file to its draft; it receives null if the content is lost. `onListed` precedes the slow reading. */
+  async restore(
+    add: (stored: StoredDraftFile, file: File | null) => void,
+    onListed: (files: readonly StoredDraftFile[]) => void,
+  ): Promise<void> {
+    const files = await this.#requests.getDraftFiles();
+    onListed(files);
+    for (const stored of files) {
       add(stored, stored.isWhole ? await this.#read(stored) : null);
     }
   }

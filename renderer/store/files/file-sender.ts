@@ -19,6 +19,7 @@ import {
   plainFileMetadata,
   reducedPictureOf,
 } from './file-metadata.ts';
+import type { SendOrder } from './send-order.ts';
 import type { StateStore } from '../state-store.ts';
 
 /** What is sent with the first of several files. */
@@ -38,6 +39,7 @@ function isOutgoing(file: DraftAttachment): file is OutgoingFile {
 export interface FileSenderDeps {
   readonly requests: IpcRequests;
   readonly store: StateStore;
+  readonly order: SendOrder;
   /** Undefined once the user has removed the file. */
   readonly metadataOf: (id: number) => Promise<AttachmentMetadata> | undefined;
   readonly update: (id: number, part: Partial<DraftAttachment>) => void;
@@ -96,7 +98,10 @@ export class FileSender {
       return { ...file, sending: { ...shared, ...perFile } };
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending });
-    return this.#enqueue(() => this.#sendAll({ group, topic }, batch, { ...caption, ...topicArg }));
+    this.#deps.order.begin(group, shared.at);
+    return this.#enqueue(group, shared.at, () =>
+      this.#sendAll({ group, topic }, batch, { ...caption, ...topicArg }),
+    );
   }
 
   /** Finishes the sends among the restored files. */
@@ -118,7 +123,7 @@ export class FileSender {
       ({ app, isCached }) =>
         !isCached && app.groups.some(({ ref, phase }) => ref === group && phase === 'open'),
     );
-    const unsent = await this.#enqueue(async () => {
+    const unsent = await this.#enqueue(group, first.sending.at, async () => {
       // The window may have closed after the first file became a message. Its caption must not return, even if its bytes are lost.
       const isSent = (await requests.findSentFile({ group, tap: first.sending.tap })) !== null;
       if (isSent) detach(first.id);
@@ -132,8 +137,15 @@ export class FileSender {
       store.setFields({ textToAppend: `${state.textToAppend}\n${text}`.trim() });
   }
 
-  #enqueue(work: () => Promise<string>): Promise<string> {
-    const done = this.#queue.then(work);
+  #enqueue(group: GroupRef, at: number, work: () => Promise<string>): Promise<string> {
+    const { order, store } = this.#deps;
+    const done = this.#queue.then(work).finally(() => {
+      // The texts after a batch that is left for the next start wait with it.
+      const isLeft = store
+        .getState()
+        .draftAttachments.some((file) => file.group === group && file.sending?.at === at);
+      if (!isLeft) order.end(group, at);
+    });
     this.#queue = done;
     return done;
   }

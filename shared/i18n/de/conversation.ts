@@ -206,6 +206,24 @@ export const conversation = {
     sendHint: 'Senden (Enter)',
     editing: 'Deine Nachricht bearbeiten',
     keepText: 'So lassen, wie sie war',
+    emptyEdit:
+      'Der Text darf nicht leer sein. Um die ganze Nachricht zu entfernen, wähl in ihrem Menü „Löschen“.',
+    discardEdit: {
+      title: 'Änderungen verwerfen?',
+      words: 'Du bearbeitest gerade eine Nachricht und hast die Änderungen noch nicht gesendet.',
+      discard: 'Verwerfen',
+      keep: 'Weiter bearbeiten',
+    },
+    held: {
+      title: 'Wartet auf deine Datei',
+      sendNow: 'Jetzt senden',
+    },
+    pasted: {
+      invitation: (group: string) =>
+        group === '' ? 'Das ist eine Einladung.' : `Das ist eine Einladung zu „${group}“.`,
+      device: 'Dieser Link fügt ein Gerät hinzu. Schick ihn nicht an andere.',
+      open: 'Öffnen',
+    },
     answerNobody: 'Niemandem antworten',
     cancelHint: 'Abbrechen (Esc)',
     names: 'Namen',

@@ -211,6 +211,25 @@ export const conversation = {
     sendHint: 'Send (Enter)',
     editing: 'Edit your message',
     keepText: 'Leave it as it was',
+    emptyEdit: 'An edit can’t be empty. To remove the whole message, choose Delete in its menu.',
+    discardEdit: {
+      title: 'Discard your changes?',
+      words: 'You are editing a message, and have not sent the changes yet.',
+      discard: 'Discard',
+      keep: 'Go on editing',
+    },
+    /** Texts that follow a file that is still being sent. */
+    held: {
+      title: 'Waits for your file',
+      sendNow: 'Send now',
+    },
+    /** The draft has one of the app's own links. */
+    pasted: {
+      invitation: (group: string) =>
+        group === '' ? 'This is an invitation.' : `This is an invitation to “${group}”.`,
+      device: 'This link adds a device. Don’t send it to other people.',
+      open: 'Open it',
+    },
     answerNobody: 'Answer nobody',
     cancelHint: 'Cancel (Escape)',
     names: 'Names',

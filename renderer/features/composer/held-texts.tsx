@@ -1,0 +1,33 @@
+/** The selected group's texts that wait for an earlier file, with a way to send them first. */
+import { Hourglass } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+
+export function HeldTexts() {
+  const { sendHeldTexts } = useActions();
+  const texts = useChat(
+    useShallow(({ app, heldTexts }) => heldTexts.filter(({ group }) => group === app.selected)),
+  );
+  if (texts.length === 0) return null;
+  const { sendNow, title } = t.composer.held;
+  return (
+    <section className="composer-sending" aria-label={title}>
+      <p role="status">
+        {`${title} · `}
+        <Button look="link" onClick={sendHeldTexts}>
+          {sendNow}
+        </Button>
+      </p>
+      <ul>
+        {texts.map(({ tap, text }) => (
+          <li key={tap}>
+            <Hourglass size={12} aria-hidden />
+            <span dir="auto">{text}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
