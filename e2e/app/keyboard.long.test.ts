@@ -141,35 +141,6 @@ test('closing a menu or a dialog restores the focus', async () => {
   await untilIn(person);
 });
 
-test('undo and redo stay within the draft', async () => {
-  const { keyboard } = app.page;
-  await app.composer.click();
-  await keyboard.type('Ben is late again');
-  await keyboard.press('Enter');
-  await keyboard.type('Welcome');
-  const steps = [];
-  for (const keys of ['Control+z', 'Control+z', 'Control+Shift+z', 'Control+Shift+z']) {
-    await keyboard.press(keys);
-    steps.push(await app.composer.inputValue());
-  }
-  expect(steps).toEqual(['', '', 'Welcome', 'Welcome']);
-  await app.composer.fill('');
-});
-
-test('a double click on Send does not reach the microphone that replaces it', async () => {
-  await app.composer.fill('On my way');
-  const presses = await button(t.composer.send).evaluateHandle((send) => {
-    const labels: (string | null | undefined)[] = [];
-    send.parentElement?.addEventListener('pointerdown', ({ target }) =>
-      labels.push((target as Element).closest('button')?.ariaLabel),
-    );
-    return labels;
-  });
-  await button(t.composer.send).dblclick();
-  await app.conversation.getByText('On my way').waitFor();
-  expect(await presses.jsonValue()).toEqual([t.composer.send]);
-});
-
 test('undo takes back at least a word, or an insertion, and then preserves the text typed before it', async () => {
   const { keyboard } = app.page;
   const composer = app.composer;
@@ -242,6 +213,38 @@ test('keys and the bar format a text, and its spoiler stays hidden until it is r
   expect(await axeViolations(app)).toEqual([]);
   await button(t.formatting.reveal).press('Enter');
   await app.conversation.getByText('the cook').waitFor();
+});
+
+test('undo and redo stay within the draft', async () => {
+  const { keyboard } = app.page;
+  await app.composer.click();
+  await keyboard.type('Ben is late again');
+  await keyboard.press('Enter');
+  await keyboard.type('Welcome');
+  const steps = [];
+  // More presses than the word can have steps.
+  for (const keys of ['Control+z', 'Control+Shift+z'])
+    for (let press = 0; press < 8; press++) {
+      await keyboard.press(keys);
+      steps.push(await app.composer.inputValue());
+    }
+  expect(steps.filter((text) => !'Welcome'.startsWith(text))).toEqual([]);
+  expect([steps[7], steps[15]]).toEqual(['', 'Welcome']);
+  await app.composer.fill('');
+});
+
+test('a double click on Send does not reach the microphone that replaces it', async () => {
+  await app.composer.fill('On my way');
+  const presses = await button(t.composer.send).evaluateHandle((send) => {
+    const labels: (string | null | undefined)[] = [];
+    send.parentElement?.addEventListener('pointerdown', ({ target }) =>
+      labels.push((target as Element).closest('button')?.ariaLabel),
+    );
+    return labels;
+  });
+  await button(t.composer.send).dblclick();
+  await app.conversation.getByText('On my way').waitFor();
+  expect(await presses.jsonValue()).toEqual([t.composer.send]);
 });
 
 test('a headless peer reads a spoiler between bars, and its own bars and dashes stay plain', async () => {
