@@ -15,7 +15,7 @@ export function HeldTexts() {
   return (
     <section className="composer-sending" aria-label={title}>
       <p role="status">
-        {`${title} · `}
+        {title}{' '}
         <Button look="link" onClick={sendHeldTexts}>
           {sendNow}
         </Button>

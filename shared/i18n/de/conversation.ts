@@ -215,7 +215,7 @@ export const conversation = {
       keep: 'Weiter bearbeiten',
     },
     held: {
-      title: 'Wartet auf deine Datei',
+      title: 'Wartet auf deine Datei.',
       sendNow: 'Jetzt senden',
     },
     pasted: {

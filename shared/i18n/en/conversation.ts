@@ -220,7 +220,7 @@ export const conversation = {
     },
     /** Texts that follow a file that is still being sent. */
     held: {
-      title: 'Waits for your file',
+      title: 'Waits for your file.',
       sendNow: 'Send now',
     },
     /** The draft has one of the app's own links. */
