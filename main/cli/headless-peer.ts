@@ -291,6 +291,7 @@ export class HeadlessPeer {
       case 'file-holders':
       case 'debt':
       case 'read-by-mail':
+      case 'erased':
       case 'restored':
       case 'stored-by':
       case 'reopen-due':

@@ -26,6 +26,7 @@ export type ShownEvent = Exclude<
       | 'final'
       | 'debt'
       | 'read-by-mail'
+      | 'erased'
       | 'restored'
       | 'reopen-due'
       | 'repair-due'

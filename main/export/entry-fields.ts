@@ -111,7 +111,7 @@ export function payloadFields(payload: Payload): {
     case 'reduced-picture':
       return { reduces: { message: payload.message, size: payload.picture.length } };
     case 'deletion':
-      return { deletes: payload.message };
+      return { deletes: payload.message, ...(payload.asAdmin && { asAdmin: true }) };
     case 'hiding':
       return { hides: { message: payload.message, on: payload.isHidden } };
     case 'group-info':

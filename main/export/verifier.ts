@@ -18,6 +18,7 @@ import {
   undecodedEntryLine,
 } from './json.ts';
 import { LinkedAuthors } from './linked-authors.ts';
+import { WithheldRecords } from './withheld-records.ts';
 
 export interface VerifiedConversation {
   /** The last sequence number, and the hash chain's value there. */
@@ -32,6 +33,7 @@ export interface VerifiedConversation {
 export class ExportVerifier {
   #signatures: RecordVerifier | null = null;
   #authors: LinkedAuthors | null = null;
+  readonly #withheld = new WithheldRecords();
   #hash: Uint8Array = new Uint8Array(0);
   #seq: Seq = 0;
   #messages = 0;
@@ -50,6 +52,9 @@ export class ExportVerifier {
   end(): Result<VerifiedConversation, string> {
     if (this.#error !== null) return err(this.#error);
     if (!this.#isComplete) return err(`The file ends too early, after #${this.#seq}.`);
+    const withheld = this.#signatures && this.#withheld.first(this.#signatures);
+    if (withheld !== null)
+      return err(`The content of #${withheld} is missing, and no admin has deleted it.`);
     const hash = Buffer.from(this.#hash).toString('hex');
     const seq = this.#seq;
     const messages = this.#messages;
@@ -100,6 +105,7 @@ export class ExportVerifier {
     const person = this.#authors?.apply(entry) ?? null;
     if (exportEntryLine(entry, person) !== line && undecodedEntryLine(entry, person) !== line)
       return `What can be read at #${seq} is not what was recorded.`;
+    this.#withheld.track(entry);
     if (kind !== 'message') return null;
     if (!signatures.isIntact(entry)) return `The content of #${seq} does not belong to its id.`;
     this.#messages += 1;

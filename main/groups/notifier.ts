@@ -128,8 +128,9 @@ export class Notifier {
   onCorrection(ref: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
     if (kind === 'hiding' && !change.isHidden) return;
+    const isByAdmin = kind === 'hiding' || 'asAdmin' in change;
     const isTarget = (incoming: Shown): boolean =>
-      incoming.message === message && (kind === 'hiding' || incoming.by === author);
+      incoming.message === message && (isByAdmin || incoming.by === author);
     for (const batch of [this.#throttled.get(ref), this.#held.get(ref), this.#missed]) {
       const incoming = batch?.get(message);
       if (incoming === undefined || !isTarget(incoming)) continue;

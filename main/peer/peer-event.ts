@@ -2,7 +2,7 @@
 import type { MessageId, PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { DecodedMessage } from '../../shared/record/payload.ts';
+import type { DecodedMessage, Payload } from '../../shared/record/payload.ts';
 import type { Debt } from '../../shared/status/debt.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
@@ -26,6 +26,8 @@ export type PeerEvent =
   | { readonly kind: 'pending'; readonly message: DecodedMessage }
   /** Committed entries, in order and without gaps. */
   | { readonly kind: 'final'; readonly entries: readonly Entry[] }
+  /** A message that was in memory is erased. `payload` replaces what was reported of it. */
+  | { readonly kind: 'erased'; readonly id: MessageId; readonly payload: Payload }
   /** Final entries have their content again, because their deletion was void. */
   | { readonly kind: 'restored' }
   | { readonly kind: 'status'; readonly status: PeerStatus }

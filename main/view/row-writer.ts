@@ -115,6 +115,7 @@ export class RowWriter {
     const message = idBytes(change.message);
     switch (change.kind) {
       case 'deletion':
+        if (change.asAdmin) return this.#eraseAsAdmin(message, change.author);
         // A message that precedes its device's admission has that device as its author.
         return (
           this.#erase(message, keyBytes(change.author)) ??
@@ -187,6 +188,17 @@ export class RowWriter {
     return rowIndex;
   }
 
+  /** A tombstone names only the admin's device, so its row gets the person here. What its author has deleted stays as it is. */
+  #eraseAsAdmin(id: Uint8Array, admin: PersonKey): RowIndex | null {
+    const stored = this.#find(id);
+    if (stored === undefined) return null;
+    const [rowIndex, , , kind, author] = stored;
+    if (kind > ERASED_ROW || (kind === ERASED_ROW && !('by' in rowOf(stored)))) return null;
+    this.#erase(id, author);
+    this.#sql.setDeleter.run(admin, rowIndex);
+    return rowIndex;
+  }
+
   #find(id: Uint8Array): StoredRow | undefined {
     return this.#sql.find.get(id) as StoredRow | undefined;
   }
@@ -216,5 +228,8 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
     erase: db.prepare('UPDATE rows SET kind = ?, body = NULL, is_forged = NULL WHERE place = ?'),
+    setDeleter: db.prepare(
+      "UPDATE rows SET more = json_set(coalesce(more, '{}'), '$.by', ?) WHERE place = ?",
+    ),
   };
 }

@@ -24,7 +24,13 @@ import {
   type DecodedMessage,
   type SignatureCheck,
 } from '../record/payload.ts';
-import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
+import {
+  ADMIN_DELETION,
+  ADMIN_GROUP_INFO,
+  GROUP_INFO,
+  HIDING,
+  MEMBER_PICTURE,
+} from '../record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../record/record.ts';
 import { latestHeirOf } from '../record/roster/inheritances.ts';
 import type { Roster } from '../record/roster/roster.ts';
@@ -33,7 +39,13 @@ import type { DescriptionView, PinView } from '../status/group-info.ts';
 /** A pin may follow its message's deletion in the log, if the two were concurrent. This many deletions are remembered for that. */
 const DELETIONS_KEPT = 1_000;
 
-const TYPES: ReadonlySet<unknown> = new Set([GROUP_INFO, ADMIN_GROUP_INFO, MEMBER_PICTURE, HIDING]);
+const TYPES: ReadonlySet<unknown> = new Set([
+  GROUP_INFO,
+  ADMIN_GROUP_INFO,
+  MEMBER_PICTURE,
+  HIDING,
+  ADMIN_DELETION,
+]);
 
 const NO_SALT = new Uint8Array(0);
 
@@ -79,6 +91,7 @@ class InfoState {
   /** The latest deletions, keyed by target and author, each with its deferred signature check. */
   #deletions = new Map<string, Step['hasValidSignature']>();
   #hidden = new Set<MessageId>();
+  #deletedByAdmins = new Set<MessageId>();
 
   copy(): InfoState {
     const copy = Object.assign(new InfoState(), this);
@@ -86,12 +99,17 @@ class InfoState {
     copy.memberPictures = new Map(this.memberPictures);
     copy.#deletions = new Map(this.#deletions);
     copy.#hidden = new Set(this.#hidden);
+    copy.#deletedByAdmins = new Set(this.#deletedByAdmins);
     return copy;
   }
 
   apply({ isAdmin, hasValidSignature, record, payload }: Step): void {
     const { by } = record;
-    if (payload.kind === 'deletion') this.#delete(payload.message, by, hasValidSignature);
+    if (payload.kind === 'deletion' && payload.asAdmin) {
+      if (!isAdmin) return;
+      this.#deletedByAdmins.add(payload.message);
+      this.pins.delete(payload.message);
+    } else if (payload.kind === 'deletion') this.#delete(payload.message, by, hasValidSignature);
     else if (payload.kind === 'hiding' && isAdmin) this.#hide(payload.message, payload.isHidden);
     else if (payload.kind === 'member-picture')
       this.memberPictures.set(by, payload.picture && pictureRecordOf(payload.picture, record));
@@ -142,7 +160,9 @@ class InfoState {
 
   isGone(messageId: MessageId, author: PersonKey): boolean {
     return (
-      this.#hidden.has(messageId) || this.#deletions.get(`${messageId} ${author}`)?.() === true
+      this.#hidden.has(messageId) ||
+      this.#deletedByAdmins.has(messageId) ||
+      this.#deletions.get(`${messageId} ${author}`)?.() === true
     );
   }
 }

@@ -82,8 +82,9 @@ export function rowAsText(
     case 'text':
       return messageSummaryOf(row);
     case 'erased':
+      return row.by === undefined ? t.rows.erased : t.rows.erasedBy(nameOf(row.by as PersonKey));
     case 'unknown':
-      return t.rows[row.kind];
+      return t.rows.unknown;
     case 'hidden':
       return t.rows.hidden(nameOf(row.by));
     case 'founded':

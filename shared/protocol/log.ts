@@ -145,6 +145,15 @@ export class Log {
     if (entry.kind === 'voters') this.#pushVoterSet(entry);
   }
 
+  /** Replaces the body of a message in memory with one that has the same chain hash. */
+  replaceBody(id: MessageId, body: Uint8Array): void {
+    const at = (this.#seqs.get(id) ?? 0) - this.first;
+    const entry = this.#entries[at];
+    if (entry === undefined) return;
+    this.#bytes += body.length - entry.body.length;
+    this.#entries[at] = { ...entry, body };
+  }
+
   /** Truncates the log after `seq` and returns the removed entries in order. */
   truncateAfter(seq: Seq): readonly Entry[] {
     assert(seq >= this.#before.position.seq, 'a cut stays in memory: final entries are never cut');

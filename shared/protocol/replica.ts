@@ -251,6 +251,18 @@ export class Replica {
     return this.#state.pending.get(id);
   }
 
+  /** The message with this id, if it is pending or in the part of the log that is in memory. */
+  messageInMemory(id: MessageId): Message | undefined {
+    const { log, pending } = this.#state;
+    return pending.get(id) ?? log.at(log.seqOf(id) ?? 0);
+  }
+
+  /** Replaces a message's body in memory, as the host does on disk when it erases or restores one. No hash and no decision changes. */
+  replaceBody(id: MessageId, body: Uint8Array): void {
+    this.#state.pending.replaceBody(id, body);
+    this.#state.log.replaceBody(id, body);
+  }
+
   /** A read-only view of the log and the state, for the host, the checkers and the protocol scripts. */
   inspect(): Inspection {
     const s = this.#state;

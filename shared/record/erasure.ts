@@ -1,30 +1,91 @@
 /**
- * Erasure: replacing a deleted record with a tombstone. Only a record's author can delete it, with a signed deletion
- * record. The tombstone embeds that deletion:
+ * Erasure: replacing a deleted record with a tombstone. The tombstone embeds the signed deletion:
  *
  *     header and Merkle path · digest of salt and content 32 · after 16 · time 8 · the deletion
  *
  * So any peer can tell an erased record from one whose content was withheld, without the rest of the log. The id, the
  * signature and the hash chain stay valid. Another device of the author's person can delete it too (device-deletion.ts).
+ *
+ * An admin's right does not follow from the tombstone. Such a tombstone is justified only if the final log has a valid
+ * ADMIN_DELETION of the record (`Roster.adminDeletions`), whose content is:
+ *
+ *     message 16 · the admin's device 32 · additions 16 each
  */
-import type { PeerKey } from '../model.ts';
+import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
-import { UUID_BYTES } from '../protocol/wire/uuid.ts';
-import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
-import { deletedIdIn, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
+import { readUuid, UUID_BYTES } from '../protocol/wire/uuid.ts';
+import { deletionTargetOf, deviceDeletionIn, isPathTo } from './device-deletion.ts';
+import { ADMIN_DELETION, EDIT, hasTrait } from './record-types.ts';
+import {
+  chainedLength,
+  chainedPart,
+  decodeRecord,
+  deletedIdIn,
+  ERASED,
+  isAddition,
+  isControlRecord,
+  isErased,
+  recordTypeOf,
+} from './record.ts';
 
-/** A deletion embedded in an erased record. Its author is the erased record's author, or the device that a DEVICE_DELETION names. */
+/** The most additions in one ADMIN_DELETION, which each of their tombstones embeds. Further ones need further records. */
+export const DELETED_ADDITIONS_MAX = 32;
+
+export interface AdminDeletion {
+  readonly message: MessageId;
+  readonly by: PeerKey;
+  /** The message's edits, link previews and the like. Their tombstones don't say to which message they belonged. */
+  readonly additions: readonly MessageId[];
+}
+
+export function encodeAdminDeletion({ additions, by, message }: AdminDeletion): Uint8Array {
+  const w = new ByteWriter();
+  w.uuid(message);
+  w.key(by);
+  for (const addition of additions) w.uuid(addition);
+  return w.take();
+}
+
+/** Null for a record of another type, or if malformed. */
+export function adminDeletionIn(body: Uint8Array): AdminDeletion | null {
+  const record = recordTypeOf(body) === ADMIN_DELETION ? decodeRecord(body) : null;
+  if (record === null) return null;
+  const r = new ByteReader(record.content);
+  const [message, by] = [r.uuid(), r.key()];
+  const length = Math.min(DELETED_ADDITIONS_MAX, Math.floor(r.remaining / UUID_BYTES));
+  const additions = Array.from({ length }, () => r.uuid());
+  r.end();
+  return r.error === null ? { message, by, additions } : null;
+}
+
+/** The records that a deletion of any type names; empty for other records. */
+export function erasureTargetsOf(body: Uint8Array): readonly MessageId[] {
+  const byAdmin = adminDeletionIn(body);
+  if (byAdmin !== null) return [byAdmin.message, ...byAdmin.additions];
+  const target = deletionTargetOf(body);
+  return target === null ? [] : [target];
+}
+
+/** A deletion embedded in an erased record. Its author is the erased record's author, or the device that the deletion names. */
 type DeletionProof = Omit<Message, 'id'>;
 
 /** The device that must have signed `deletion`; null if that is no deletion of this message. */
 function deleterOf(
-  { author, id }: Pick<Message, 'author' | 'id'>,
+  { author, body, id }: Pick<Message, 'author' | 'id' | 'body'>,
   deletion: Uint8Array,
 ): PeerKey | null {
   if (deletedIdIn(deletion) === id) return author;
+  const byAdmin = adminDeletionIn(deletion);
+  if (byAdmin !== null) {
+    const type = (recordTypeOf(body) ?? 0) & ~ERASED;
+    const isNamed = hasTrait(type, 'deleted-with-message')
+      ? byAdmin.additions.includes(id)
+      : type < EDIT && byAdmin.message === id;
+    return isNamed ? byAdmin.by : null;
+  }
   const deviceDeletion = deviceDeletionIn(deletion);
   return deviceDeletion?.message === id && isPathTo(deviceDeletion, author)
     ? deviceDeletion.by
@@ -45,6 +106,9 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   if (after === null && author === message.author) return null;
   const isWellFormed = chainedLength(message.body) !== null;
   if (!isWellFormed || isControlRecord(message.body) || isErased(message.body)) return null;
+  // An addition goes only with its message, or an admin could undo an edit.
+  const byAdmin = adminDeletionIn(body);
+  if (byAdmin !== null && byAdmin.message !== (addedToIn(message.body) ?? message.id)) return null;
   const w = new ByteWriter();
   w.bytes(chainedPart(sha256, message.body));
   // `after` is null if the deletion is the deleting device's first record. Encode null as the deleted message's id. That is unambiguous,
@@ -53,6 +117,18 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   w.u53(sentAt);
   w.bytes(body);
   return w.take();
+}
+
+/** The message to which an addition belongs; null for other records. The content of every addition begins with that id. */
+export function addedToIn(body: Uint8Array): MessageId | null {
+  const content = isAddition(body) ? decodeRecord(body)?.content : undefined;
+  return content === undefined || content.length < UUID_BYTES ? null : readUuid(content, 0);
+}
+
+/** The device whose ADMIN_DELETION a tombstone embeds; null for other records. */
+export function deletingAdminIn(body: Uint8Array): PeerKey | null {
+  const at = isErased(body) ? chainedLength(body) : null;
+  return at === null ? null : (adminDeletionIn(body.subarray(at + HEAD_BYTES))?.by ?? null);
 }
 
 /** The deletion embedded in an erased message; null if there is none that targets this message. */

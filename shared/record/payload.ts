@@ -4,6 +4,7 @@
  */
 import type { ReducedPicture } from '../files/attachment.ts';
 import {
+  type DeviceOrPersonKey,
   type Edit,
   firstDeviceOf,
   type Hiding,
@@ -33,6 +34,7 @@ import {
   type Text,
 } from './contents.ts';
 import { deletionTargetOf } from './device-deletion.ts';
+import { adminDeletionIn, deletingAdminIn } from './erasure.ts';
 import {
   type BlobPointer,
   decodeBlobPointer,
@@ -136,10 +138,10 @@ export type Payload =
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
   | ({ readonly kind: 'topic' } & TopicAction)
-  /** A tombstone: the author has deleted the message, and peers have erased its content. */
-  | { readonly kind: 'erased' }
-  /** Deletes the record `message`, if both have the same author. */
-  | { readonly kind: 'deletion'; readonly message: MessageId }
+  /** A tombstone: the author or the admin `by` has deleted the message, and peers have erased its content. */
+  | { readonly kind: 'erased'; readonly by?: DeviceOrPersonKey }
+  /** Deletes the record `message`, if both have the same author, or, with `asAdmin`, any message. */
+  | { readonly kind: 'deletion'; readonly message: MessageId; readonly asAdmin?: true }
   /** Hides or unhides an earlier message, if the author is an admin. */
   | ({ readonly kind: 'hiding' } & Hiding)
   /** Changes the pins, the description or the group's picture. `asAdmin` counts only if the author is an admin. */
@@ -241,7 +243,14 @@ export function payloadOf(bytes: Uint8Array): Payload {
 function decodePayload(bytes: Uint8Array): Payload {
   const record = decodeRecord(bytes);
   if (record === null) return UNKNOWN;
-  if (isErased(bytes)) return { kind: 'erased' };
+  if (isErased(bytes)) {
+    const by = deletingAdminIn(bytes);
+    return by === null ? { kind: 'erased' } : { kind: 'erased', by };
+  }
+  if (record.type === types.ADMIN_DELETION) {
+    const message = adminDeletionIn(bytes)?.message;
+    return message === undefined ? UNKNOWN : { kind: 'deletion', message, asAdmin: true };
+  }
   if (record.type !== types.DELETION && record.type !== types.DEVICE_DELETION)
     return decodeContent(record.type, record.content);
   const message = deletionTargetOf(bytes);

@@ -11,7 +11,7 @@ type Permission =
   | 'custom';
 
 type Trait =
-  /** The author deletes it together with the message that it amends. */
+  /** It is deleted together with the message that it amends. */
   | 'deleted-with-message'
   /** The roster applies it (roster/roster-state.ts). */
   | 'membership'
@@ -110,11 +110,10 @@ export const REMOVAL = define(71, 'custom', ['membership', 'wall-time', 'catch-u
 export const APPOINTMENT = define(72, 'custom', ['membership', 'catch-up', 'welcome']);
 /** Announces the protocol number and the limitations of the author's app (contents.ts). */
 export const FEATURES = define(73, 'member', ['bookkeeping']);
-/**
- * An admin hides or unhides a message. Its bytes stay: only the author can have them erased, and every peer rejects an
- * erased record that lacks the author's deletion.
- */
+/** An admin hides or unhides a message. Its bytes stay. */
 export const HIDING = define(74, 'admin');
+/** An admin deletes another person's message with its additions. Peers erase them once this record is final (erasure.ts). */
+export const ADMIN_DELETION = define(110, 'admin');
 /**
  * The author picks a list option, or withdraws the pick. It is a control record so that it cannot be deleted, which
  * would change the result of a closed list.

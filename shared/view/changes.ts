@@ -11,8 +11,8 @@ import { isMessageRow, type MessageRowContent, type Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
 /**
- * An attempted change of a message. Deletions, edits, link previews and reduced pictures take effect only if they are by
- * its author. Admin-only changes have been authorised before they get here.
+ * An attempted change of a message. An author's deletion, an edit, a link preview and a reduced picture take effect only if
+ * they are by its author. Admin-only changes have been authorised before they get here.
  */
 export type MessageChange = { readonly author: PersonKey } & ChangePayload;
 
@@ -50,7 +50,7 @@ export function changesIn(
 
 type ChangeOfKind<Kind> = Extract<MessageChange, { kind: Kind }>;
 
-/** An edit or a deletion by the author, or a hiding by an admin. */
+/** An edit, a deletion or a hiding. */
 export type Correction = ChangeOfKind<'deletion' | 'edit' | 'hiding'>;
 
 export type Deletion = ChangeOfKind<'deletion'>;
@@ -143,6 +143,8 @@ function applyAuthorChange(
   author: PersonKey,
   change: ChangeOfKind<AuthorChangeKind>,
 ): MessageRowContent {
+  if (change.kind === 'deletion' && change.asAdmin === true)
+    return content.kind === 'erased' ? content : { kind: 'erased', by: change.author };
   if (change.author !== author) return content;
   if (change.kind === 'deletion') return { kind: 'erased' };
   if (content.kind !== 'text') return content;

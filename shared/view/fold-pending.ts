@@ -14,11 +14,12 @@ import type { MessageRowContent, Row } from './row.ts';
 /** The messages that pending records hide, and the admin who hid each. */
 export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 
-/** Finds the messages that pending records hide. Pass them in display order, without hidings by non-admins. */
+/** Finds the messages that pending records hide. An admin's deletion does, until it is final. Pass them in display order, without those of non-admins. */
 export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
   for (const [messageId, changes] of changesIn(messages)) {
-    const hider = hiderAfter(changes);
+    const deletion = changes.find((change) => change.kind === 'deletion' && change.asAdmin);
+    const hider = deletion?.author ?? hiderAfter(changes);
     if (hider !== null) hiders.set(messageId, hider);
   }
   return hiders;

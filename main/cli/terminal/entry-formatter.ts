@@ -165,7 +165,9 @@ export class EntryFormatter {
           return ` reserved the topic ${this.#topicName(payload.topic)} for announcements`;
         return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${this.#topicName(payload.topic)}`;
       case 'erased':
-        return ': (deleted)';
+        return payload.by === undefined
+          ? ': (deleted)'
+          : `: (deleted by ${this.#names.ofKey(payload.by)})`;
       case 'group-name':
         return ` named the group ${printable(payload.name)}`;
       case 'member-name':

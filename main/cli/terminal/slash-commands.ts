@@ -1,7 +1,7 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
 import { english } from '../../../shared/i18n/en.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
-import { personOf, personKeyOf } from '../../../shared/persons.ts';
+import { personOf, personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer, StopMode } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
@@ -52,7 +52,7 @@ const PIPE_HELP = `A line is sent as a message. Commands:
   /send PATH         sends the file at that path
   /save #SEQ PATH    writes the file of that message to a new path, and fetches it first if need be
   /edit #SEQ TEXT    gives that message of yours another text, for everybody
-  /delete #SEQ       deletes that message of yours, for everybody
+  /delete #SEQ       deletes that message of yours for everybody; an admin can delete anybody's
   /hide #SEQ         hides that message for everybody, if you are an admin; /unhide shows it again
 ${LIST_AND_TOPIC_HELP}${GROUP_INFO_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
@@ -295,7 +295,8 @@ function messageCommand(
     const isText = entry !== null && payloadOf(entry.body).kind === 'text';
     const isOwn =
       isText && personOf(entry.author, peer.status().members) === personKeyOf(peer.status());
-    if (AUTHOR_ONLY.includes(name) && !isOwn)
+    const actsAsAdmin = name === '/delete' && selfMemberOf(peer.status())?.admin === true;
+    if (AUTHOR_ONLY.includes(name) && !isOwn && !actsAsAdmin)
       return usageError(`${name} takes the number of a message of yours`);
     if (!isText) return usageError(`${name} takes the number of a message`);
     if (text === '' && !WITHOUT_TEXT.includes(name))

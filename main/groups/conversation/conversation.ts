@@ -7,7 +7,11 @@ import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
+import {
+  type DecodedMessage,
+  decodedMessageOf,
+  type Payload,
+} from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
@@ -179,15 +183,24 @@ export class Conversation {
     return message;
   }
 
+  /** Replaces a pending message's content with its tombstone's. Returns the message for display; null if it is not pending. */
+  erasePending(id: MessageId, payload: Payload): PendingMessage | null {
+    const existing = this.#pending.get(id);
+    if (existing === undefined || this.#pending.isFinal(id)) return null;
+    const message = { ...existing, payload };
+    this.#pending.set(message);
+    return message;
+  }
+
   /** Builds the rows anew, after the content of final entries has changed. */
   reread(): void {
     this.#viewHandle.reread();
   }
 
-  /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
+  /** Applies authors' pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
   #applyPendingDeletions(pending: readonly DecodedMessage[]): void {
     const deletions = pending.flatMap(({ author, payload }) =>
-      payload.kind === 'deletion' ? [{ ...payload, author }] : [],
+      payload.kind === 'deletion' && payload.asAdmin !== true ? [{ ...payload, author }] : [],
     );
     if (deletions.length > 0) this.#viewHandle.erase(deletions);
   }

@@ -52,8 +52,8 @@ interface ConversationAccess {
 export class IncomingMessages {
   readonly #deps: IncomingMessagesDeps;
   readonly #conversation: ConversationAccess;
-  /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
-  readonly #deleted = new Map<MessageId, PersonKey>();
+  /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's or an admin's. */
+  readonly #deleted = new Map<MessageId, PersonKey | 'admin'>();
   /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
 
@@ -72,7 +72,8 @@ export class IncomingMessages {
         if (change.isHidden) this.#hidden.add(change.message);
         else this.#hidden.delete(change.message);
       }
-      if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
+      if (change.kind === 'deletion')
+        this.#deleted.set(change.message, change.asAdmin ? 'admin' : change.author);
       this.#deps.listener.onCorrection(change);
     }
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
@@ -94,7 +95,9 @@ export class IncomingMessages {
     if (row.topic !== undefined) await Promise.resolve();
     const { announcements, muted } = this.#deps.readState.topics();
     isMention ||= isAnnouncement(row, announcements);
-    const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
+    const deleter = this.#deleted.get(message);
+    const isDeletedOrHidden =
+      deleter === author || deleter === 'admin' || this.#hidden.has(message);
     const isMuted = !isMention && muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
     if (isMention && this.#conversation.isPending(message))

@@ -110,6 +110,8 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.onStatus(event.status);
       case 'final':
         return this.#onFinal(event.entries);
+      case 'erased':
+        return this.#onErased(event);
       case 'restored':
         return this.#context.conversation?.reread();
       case 'durable':
@@ -150,6 +152,13 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#context.conversation?.addFinal(entries);
     presence.trackFinal(entries);
     this.#context.trackCatchUp();
+  }
+
+  #onErased({ id, payload }: Extract<PeerEvent, { kind: 'erased' }>): void {
+    const { conversation, emit, phase } = this.#context;
+    const message = conversation?.erasePending(id, payload) ?? null;
+    if (phase.kind === 'open' && message !== null)
+      emit({ kind: 'message-pending', payload: [message] });
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'durable' | 'pending' }>): void {

@@ -15,6 +15,7 @@ import { ListCommands } from '../commands/list-commands.ts';
 import { ListIndex } from '../commands/list-index.ts';
 import { MembershipCommands } from '../commands/membership-commands.ts';
 import { MessageCommands } from '../commands/message-commands.ts';
+import { AdminDeletions } from '../commands/admin-deletions.ts';
 import { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import { ReducedPictures } from '../commands/reduced-pictures.ts';
 import { SeatNotices } from '../commands/seat-notices.ts';
@@ -27,6 +28,7 @@ import { InfoIndex } from '../group-info/info-index.ts';
 import { ConnectionAuthoriser } from '../group/connection-authoriser.ts';
 import { DetachedMessages } from '../group/detached-messages.ts';
 import { Directories } from '../group/directories.ts';
+import { Erasures } from '../group/erasures.ts';
 import { GroupState } from '../group/group-state.ts';
 import { History } from '../group/history.ts';
 import { MemberDescriber } from '../group/member-describer.ts';
@@ -123,6 +125,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       }
     },
     takeTapReceipts: () => outbox.takeTapReceipts(),
+    withoutDeleted: (ready) => erasures.withoutDeleted(ready),
+    mayDeleteSent: (ready) => erasures.sendsUnjudgedTarget(ready),
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
     onDurableAfterStop: (message) => outbox.markDurable(message),
@@ -173,8 +177,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     firstMessage: () => greetings.takeFirst(),
   });
+  const erasures: Erasures = new Erasures({
+    ...runtimeParts,
+    group,
+    eraseDetached: (id) => detachedMessages.erase(id),
+  });
   const detachedMessages: DetachedMessages = new DetachedMessages({
     ...runtimeParts,
+    erasures,
     folder,
     group,
     onAdded: (message) => applier.applyDetached(message),
@@ -204,6 +214,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     authoriser,
     detachedMessages,
     directories,
+    erasures,
     group,
     history,
     memberDescriber,
@@ -256,6 +267,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
 
   // commands/ and the features
   const listIndex = new ListIndex(services);
+  const adminDeletions = new AdminDeletions(services);
   const cascadingDeletion = new CascadingDeletion(services);
   const repeater: Repeater = new Repeater({
     ...services,
@@ -313,6 +325,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const parts: TopLayerParts = {
     ...services,
     approvals,
+    adminDeletions,
     cascadingDeletion,
     greetings,
     infoIndex,
@@ -333,6 +346,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lists: new ListCommands({ ...services, cascadingDeletion, listIndex, topics }),
     messages: new MessageCommands({
       ...services,
+      adminDeletions,
       cascadingDeletion,
       listIndex,
       reducedPictures,

@@ -97,9 +97,10 @@ function onProtocolFrame(
   if (frame.kind === 'heartbeat') compareHistories(deps, from, key, frame);
   const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
   if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
-  const verified = isKnownNeverToHaveVoted
+  const signed = isKnownNeverToHaveVoted
     ? group.knownGroup?.verifier.withoutForgeries(frame, key)
     : frame;
+  const verified = signed && withoutWithheld(signed, group.isWithheld);
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
   if (group.knownGroup?.verifier.areIntact(verified, pending) === false) {
@@ -119,6 +120,17 @@ function onProtocolFrame(
   if ('commitIndex' in verified && !isKnownNeverToHaveVoted)
     deps.recentExchange.trackCommit(from, verified.commitIndex);
   runner.queueAndSchedule({ kind: 'frame', from, frame: verified });
+}
+
+/** A TENTATIVE numbers its messages consecutively, so it is dropped whole. */
+function withoutWithheld(
+  frame: ProtocolFrame,
+  isWithheld: (message: Message) => boolean,
+): ProtocolFrame | null {
+  if (frame.kind !== 'submit' && frame.kind !== 'tentative') return frame;
+  if (!frame.messages.some(isWithheld)) return frame;
+  const messages = frame.messages.filter((message) => !isWithheld(message));
+  return frame.kind === 'submit' && messages.length > 0 ? { ...frame, messages } : null;
 }
 
 /** Acts on a heartbeat that shows the sender's final log to be a part of this one. The core acts on those that contradict it. */

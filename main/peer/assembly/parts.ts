@@ -9,6 +9,7 @@ import type { ListCommands } from '../commands/list-commands.ts';
 import type { ListIndex } from '../commands/list-index.ts';
 import type { MembershipCommands } from '../commands/membership-commands.ts';
 import type { MessageCommands } from '../commands/message-commands.ts';
+import type { AdminDeletions } from '../commands/admin-deletions.ts';
 import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import type { SeatNotices } from '../commands/seat-notices.ts';
 import type { TopicCommands } from '../commands/topic-commands.ts';
@@ -27,6 +28,7 @@ import type { Succession } from '../succession/succession.ts';
 /** `ServiceParts`, plus the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
 export interface TopLayerParts extends ServiceParts {
   readonly approvals: Approvals;
+  readonly adminDeletions: AdminDeletions;
   readonly cascadingDeletion: CascadingDeletion;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;

@@ -18,7 +18,7 @@ export interface RecordApplierDeps extends TopLayerParts {
 export class RecordApplier {
   readonly #deps: RecordApplierDeps;
   /**
-   * The listeners are called in this order for each message. `deviceDeletions` and `detachedMessages` queue erasures in the store, so they
+   * The listeners are called in this order for each message. `deviceDeletions`, `adminDeletions` and `detachedMessages` queue erasures in the store, so they
    * must precede `cascadingDeletion`, which asks the store whether a message is erased.
    */
   readonly #messageListeners: readonly MessageListener[];
@@ -42,6 +42,7 @@ export class RecordApplier {
       deps.repeater,
       files,
       deps.deviceDeletions,
+      deps.adminDeletions,
       deps.voidErasures,
       deps.notes,
       deps.approvals,
@@ -82,8 +83,9 @@ export class RecordApplier {
     for (const entry of committed) this.#applyFinal(entry, false);
     for (const part of this.#afterTurnListeners) part.afterTurn(ready);
     if (status.isDirty) infoIndex.refresh();
+    // An entry may have been deleted by a later one of this turn.
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
-      lifecycle.emit({ kind: 'final', entries: committed });
+      lifecycle.emit({ kind: 'final', entries: this.#deps.erasures.allErased(committed) });
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
     this.#deps.reach.afterTurn(ready, hasStatusChanged);
@@ -153,12 +155,15 @@ export class RecordApplier {
       }
     }
     const pending = uncommittedOnDisk(durable);
+    this.#deps.erasures.applyStored(pending);
     const detached = await this.#deps.detachedMessages.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
     this.#deps.repeater.resume(durable);
     this.#deps.infoIndex.refresh();
     await this.#deps.deviceDeletions.repair();
+    await this.#deps.adminDeletions.repair();
+    this.#deps.voidErasures.resume(commitIndex);
     return first;
   }
 

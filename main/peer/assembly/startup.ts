@@ -182,6 +182,9 @@ export class Startup {
         orderBacklog: (messages) => this.#orderBacklog(messages),
         durable: {
           ...durable,
+          // They were read before the replay repeated the erasures that a crash had lost.
+          tail: this.#deps.erasures.allErased(durable.tail),
+          pending: this.#deps.erasures.allErased(durable.pending),
           known: knownPeersAtStart(durable),
           voterSetsFrom: group.roots.fork?.from ?? 1,
         },

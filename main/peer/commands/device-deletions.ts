@@ -12,10 +12,7 @@ import type { ServiceParts } from '../services/parts.ts';
 /** How many deletions are kept for a retry: a target can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
 
-export type DeviceDeletionsDeps = Pick<
-  ServiceParts,
-  'detachedMessages' | 'files' | 'group' | 'history' | 'store'
->;
+export type DeviceDeletionsDeps = Pick<ServiceParts, 'erasures' | 'files' | 'group' | 'history'>;
 
 interface AuthorisedDeletion {
   readonly deletion: Message;
@@ -62,9 +59,11 @@ export class DeviceDeletions implements MessageListener {
   }
 
   /** A deletion that was allowed while it was pending has proved void. */
-  #forget({ author, body, id }: Message): void {
+  #forget(message: Message): void {
+    const { author, body, id } = message;
     const target = this.#byTarget.size === 0 ? null : deletionTargetOf(body);
     if (target === null || !this.#deps.group.roster.isRetirementFinal(author)) return;
+    this.#deps.erasures.forget(message);
     const others = this.#byTarget.get(target)?.filter(({ deletion }) => deletion.id !== id) ?? [];
     if (others.length === 0) this.#byTarget.delete(target);
     else this.#byTarget.set(target, others);
@@ -79,9 +78,8 @@ export class DeviceDeletions implements MessageListener {
   }
 
   #erase({ deletion, devices, target }: AuthorisedDeletion): void {
-    const { detachedMessages, files, store } = this.#deps;
-    store.erase(deletion);
-    detachedMessages.applyDeviceDeletion(target, deletion);
+    const { erasures, files } = this.#deps;
+    erasures.apply(deletion);
     files.onMessageDeleted(target, devices);
   }
 }

@@ -4,6 +4,7 @@ import { type Entry, type Message, messageOf } from '../../../shared/protocol/ty
 import type { List } from '../../../shared/record/list.ts';
 import { type Payload, payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import {
+  ADMIN_DELETION,
   ADMIN_LIST_CLOSING,
   DELETION,
   DEPARTURE,
@@ -53,7 +54,12 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
  * or the roster reports it as hidden.
  */
-const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
+const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([
+  DELETION,
+  HIDING,
+  DEVICE_DELETION,
+  ADMIN_DELETION,
+]);
 
 /** A seat that was freed longer ago is no news. A stalled group may take weeks to make a withdrawal final. */
 const SEAT_NEWS_MS = 60 * DAY_MS;

@@ -1,6 +1,6 @@
 /**
  * The user's message commands. Each validates its input and encodes a record: text, file, list, edit, link preview,
- * reaction, deletion or hiding. An edit, a deletion or a link preview is written without a check of the message's author,
+ * reaction, deletion or hiding. An edit, a link preview or a member's deletion is written without a check of the message's author,
  * since every peer ignores one from another person. The JSON and terminal interfaces check, in order to report an error.
  */
 import { runtime } from '#platform/runtime';
@@ -48,7 +48,11 @@ import {
   TEXT,
   TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
-import { RECORD_OVERHEAD_MAX } from '../../../shared/record/record.ts';
+import {
+  isAmendment,
+  isControlRecord,
+  RECORD_OVERHEAD_MAX,
+} from '../../../shared/record/record.ts';
 import {
   encodeScheduleChange,
   type Schedule,
@@ -62,14 +66,16 @@ import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { CLOSED_REJECTION } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
+import type { AdminDeletions } from './admin-deletions.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'outbox' | 'status'
+  'files' | 'group' | 'history' | 'outbox' | 'status'
 > {
+  readonly adminDeletions: Pick<AdminDeletions, 'delete'>;
   readonly cascadingDeletion: CascadingDeletion;
   readonly listIndex: ListIndex;
   readonly reducedPictures: Pick<ReducedPictures, 'sendIfNeeded'>;
@@ -257,18 +263,28 @@ export class MessageCommands {
   }
 
   /**
-   * Deletes one of the user's messages with its edits, link previews and added options. Each member erases them on storing the
-   * deletion, even before it is final.
+   * Deletes a message with its edits, link previews and added options. Members erase the user's own on storing the deletion, and another
+   * person's, which only an admin may delete, once the deletion is final.
    */
   deleteMessage({
     message: id,
     tap,
   }: { readonly message: MessageId } & Tapped): Promise<SendOutcome> {
-    const { cascadingDeletion, outbox } = this.#deps;
-    return outbox.once(tap, () => cascadingDeletion.deleteWithAdditions(id, tap));
+    return this.#deps.outbox.once(tap, () => this.#deleteMessage(id, tap));
   }
 
-  /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
+  async #deleteMessage(id: MessageId, tap: TapId | undefined): Promise<SendOutcome> {
+    const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
+    const message = group.roster.wasEverAdmin(group.self) ? await history.find(id) : null;
+    if (message === null || group.isSelfPerson(message.author))
+      return cascadingDeletion.deleteWithAdditions(id, tap);
+    if (!group.isAdmin) return onlyAdminsCan('delete what somebody else has said');
+    if (isControlRecord(message.body) || isAmendment(message.body))
+      return badCommand('wrong-kind', 'an admin can delete only a whole message');
+    return adminDeletions.delete(message, tap);
+  }
+
+  /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until it is deleted. */
   async hideMessage({ isHidden, message }: Hiding): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');

@@ -75,7 +75,7 @@ export class FileIndex {
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
   add(message: Message): IndexedRecord | null {
     if (recordTypeOf(message.body) !== FILE || this.#digests.has(message.id)) return null;
-    // A pending message keeps its content in memory after its deletion, and is seen again when it becomes final.
+    // A peer that lacks the deletion may deliver the whole message again.
     if (this.#deleted.has(message.id)) return null;
     const payload = payloadOf(message.body);
     if (payload.kind !== 'text' || payload.file === undefined) return null;

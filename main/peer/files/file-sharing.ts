@@ -282,9 +282,13 @@ export class FileSharing implements QuotaTenant {
     return this.#isDownloaded(this.#index.digestOf(record) ?? '');
   }
 
-  /** Handles an authorised deletion of a message by one of these devices. */
-  onMessageDeleted(messageId: MessageId, authors: readonly PeerKey[]): void {
-    this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(messageId, author)));
+  /** Handles an authorised deletion of a message by one of these devices; an admin may delete that of `any`. */
+  onMessageDeleted(messageId: MessageId, authors: readonly PeerKey[] | 'any'): void {
+    this.#afterLoad(() => {
+      const sent = this.#index.sent.get(messageId);
+      const author = sent?.kind === 'attachment' ? [sent.author] : [];
+      for (const by of authors === 'any' ? author : authors) this.#applyDeletion(messageId, by);
+    });
   }
 
   /** Handles a message that is back, because its deletion was void. */

@@ -1,6 +1,6 @@
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { DELETION, MEMBER_NAME, TEXT } from '../../../shared/record/record-types.ts';
-import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
+import { deletedIdIn, encodeDeletion, isErased } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
@@ -38,11 +38,15 @@ function open({
     },
     group: {
       self: '',
+      isWithheld: () => false,
       personOf: (key) => key,
       roster: { isAuthorised: (key) => key !== stranger },
     },
+    erasures: {
+      apply: ({ body }) => detached.erase(deletedIdIn(body)),
+      erased: (message) => message,
+    },
     store: {
-      erase: () => undefined,
       findIds: async (ids) => ids.filter((id) => logged.includes(id)),
     },
     onAdded: (message) => added.push(message),

@@ -12,6 +12,7 @@ import { sha256 } from '../keys/identity.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { DetachedFile } from '../data-folder/detached-file.ts';
+import type { Erasures } from './erasures.ts';
 import type { GroupState } from './group-state.ts';
 
 /** Maximum count and size of the detached messages, excluding control records. The oldest are evicted when either is exceeded. */
@@ -25,7 +26,8 @@ export interface DetachedMessagesDeps extends Pick<
   'logger' | 'runner' | 'store' | 'writer'
 > {
   readonly folder: string;
-  readonly group: Pick<GroupState, 'personOf' | 'roster' | 'self'>;
+  readonly group: Pick<GroupState, 'isWithheld' | 'personOf' | 'roster' | 'self'>;
+  readonly erasures: Pick<Erasures, 'apply' | 'erased'>;
   /** Applies a new detached message like a pending one. */
   readonly onAdded: (message: Message) => void;
 }
@@ -102,8 +104,8 @@ export class DetachedMessages implements MessageListener {
       if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
     }
     for (const message of messages) {
-      if (!isControlRecord(message.body) && group.roster.isAuthorised(message.author))
-        addIfNew(message);
+      const isAccepted = group.roster.isAuthorised(message.author) && !group.isWithheld(message);
+      if (!isControlRecord(message.body) && isAccepted) addIfNew(message);
     }
     if (added.length === 0) return;
     this.#evict();
@@ -133,7 +135,7 @@ export class DetachedMessages implements MessageListener {
     this.#remove(id);
     // The replica has just stored the message with its text, so the detached deletions of it must erase it now.
     for (const deletion of this.#deletions.get(id)?.values() ?? [])
-      this.#deps.store.erase(deletion);
+      this.#deps.erasures.apply(deletion);
     const next = this.#successorIds.get(id);
     if (next !== undefined) this.#attachable.add(next);
   }
@@ -186,23 +188,22 @@ export class DetachedMessages implements MessageListener {
     if (target !== null) {
       const byAuthor = this.#deletions.get(target) ?? new Map<PeerKey, Message>();
       this.#deletions.set(target, byAuthor.set(author, message));
-      if (!this.has(target)) this.#deps.store.erase(message);
+      this.#deps.erasures.apply(message);
     }
-    if (this.#erase(target ?? id) && target !== null) this.#needsRewrite = true;
+    this.erase(id);
   }
 
-  /** Applies a deletion by another device of the author, which the caller has authorised. */
-  applyDeviceDeletion(target: MessageId, deletion: Message): void {
-    if (this.#erase(target, deletion)) this.#needsRewrite = true;
-  }
-
-  /** Erases a message's content if a deletion of it is known or given. Returns whether it did. */
-  #erase(id: MessageId, deviceDeletion?: Message): boolean {
+  /** Erases a message if it is deleted. Returns its tombstone; null if nothing has changed. */
+  erase(id: MessageId): Message | null {
     const message = this.get(id);
-    const deletion = message && (deviceDeletion ?? this.#deletions.get(id)?.get(message.author));
-    const body = message && deletion && erase(sha256, message, deletion);
-    if (body) this.#byId.set(id, { ...message, body });
-    return Boolean(body);
+    if (message === undefined) return null;
+    const deletion = this.#deletions.get(id)?.get(message.author);
+    const body = deletion && erase(sha256, message, deletion);
+    const erased = body ? { ...message, body } : this.#deps.erasures.erased(message);
+    if (erased === message) return null;
+    this.#byId.set(id, erased);
+    this.#needsRewrite = true;
+    return erased;
   }
 
   #remove(id: MessageId): void {

@@ -10,6 +10,7 @@ import { isTypedFounderId } from '../../../shared/names.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
+import { deletingAdminIn } from '../../../shared/record/erasure.ts';
 import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { Roster } from '../../../shared/record/roster/roster.ts';
@@ -242,6 +243,16 @@ export class GroupState {
     return isOnePerson && this.#knownGroup?.verifier.isValidDeletion(deletion) === true
       ? devices
       : [];
+  };
+
+  /**
+   * Whether a tombstone rests on the deletion of a member who is not known ever to have been an admin. It must not become pending, or it
+   * could be ordered in place of the whole record. A former admin's passes, because a fork makes final tombstones pending again. An entry is
+   * judged later (void-erasures.ts), since it precedes its deletion, and perhaps the admin's appointment.
+   */
+  readonly isWithheld = ({ body }: Message): boolean => {
+    const deleter = deletingAdminIn(body);
+    return deleter !== null && !this.roster.wasEverAdmin(deleter);
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */

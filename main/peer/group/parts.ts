@@ -3,6 +3,7 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import type { ConnectionAuthoriser } from './connection-authoriser.ts';
 import type { DetachedMessages } from './detached-messages.ts';
 import type { Directories } from './directories.ts';
+import type { Erasures } from './erasures.ts';
 import type { GroupState } from './group-state.ts';
 import type { History } from './history.ts';
 import type { MemberDescriber } from './member-describer.ts';
@@ -15,6 +16,7 @@ export interface GroupParts extends RuntimeParts {
   readonly authoriser: ConnectionAuthoriser;
   readonly detachedMessages: DetachedMessages;
   readonly directories: Directories;
+  readonly erasures: Erasures;
   readonly group: GroupState;
   readonly history: History;
   readonly memberDescriber: MemberDescriber;

@@ -286,7 +286,9 @@ export class LetterApplier {
     const recordsOf = (some: readonly Letter[]): readonly Message[] =>
       some.flatMap(recordsIn).filter(isValidAndUncommitted);
     const partial = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory === false));
-    const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false));
+    const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false)).filter(
+      (record) => !group.isWithheld(record),
+    );
     // Store the records of a welcome without the history as detached: they must keep their order, even where a predecessor is missing.
     if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
     else if (this.#deps.directories.mail.isEmpty) void detachedMessages.addUnlessLogged(partial);

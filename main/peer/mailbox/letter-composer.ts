@@ -9,17 +9,13 @@ import {
 } from '../../../shared/mailbox/letter.ts';
 import type { PlannerDecision, PlannerInput } from '../../../shared/mailbox/planner.ts';
 import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
-import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
-import { erase } from '../../../shared/record/erasure.ts';
 import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
-import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupState } from '../group/group-state.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
@@ -78,8 +74,7 @@ export class LetterComposer {
     const log = history.snapshot();
     const current = group.knownGroup;
     if (log === null || current === null || this.#deps.recovery.differs) return null;
-    const { commit, hash, promised, uncommitted } = log;
-    const pending = withoutDeletedContent(uncommitted, detachedMessages.all(), group);
+    const { commit, hash, promised, uncommitted: pending } = log;
     const coveredTo = Math.max(commit, mailStore.data.coveredTo);
     const ackRanges = ackRangesOf(pending, detachedMessages.all(), coveredTo > commit);
     const receipt = {
@@ -218,30 +213,3 @@ const SEGMENT_OVERHEAD = 272;
 /** Bytes per device in a push section, which may list the device in `pushedTo` and its subscription in `held`. */
 const PUSH_BYTES_EACH = 8;
 const BLOB_LISTS_BYTES = 4 * (HAS_MAX + WANTS_MAX);
-
-/**
- * Erases the content of deleted pending messages, which the replica keeps until they are final, so that no letter reposts it. A deletion
- * without a valid signature is ignored, because its tombstone would make readers reject the whole letter.
- */
-function withoutDeletedContent(
-  messages: readonly Message[],
-  detached: readonly Message[],
-  { devicesErasedBy, hasValidSignature }: Pick<GroupState, 'devicesErasedBy' | 'hasValidSignature'>,
-): readonly Message[] {
-  const authorsOf = (deletion: Message): readonly PeerKey[] =>
-    deletedIdIn(deletion.body) !== null && hasValidSignature(deletion)
-      ? [deletion.author]
-      : devicesErasedBy(deletion);
-  const deletions = new Map(
-    [...detached, ...messages].flatMap((message) =>
-      authorsOf(message).map(
-        (author) => [`${author}${deletionTargetOf(message.body)}`, message] as const,
-      ),
-    ),
-  );
-  return messages.map((message) => {
-    const deletion = deletions.get(`${message.author}${message.id}`);
-    const body = deletion === undefined ? null : erase(sha256, message, deletion);
-    return body === null ? message : { ...message, body };
-  });
-}

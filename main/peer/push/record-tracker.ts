@@ -35,6 +35,7 @@ interface TrackedRecord {
   /** A topic assignment's topic, which applies to the text that follows it. */
   topic?: TopicId;
   isHidden?: boolean;
+  isDeletedByAdmin?: true;
   deleters?: readonly PersonKey[];
 }
 
@@ -126,6 +127,7 @@ export class PushRecordTracker {
     if (!history.isTrusted(record)) return;
     const target = this.#trackedOf(payload.message);
     if (payload.kind === 'hiding') target.isHidden = payload.isHidden;
+    else if (payload.kind === 'deletion' && payload.asAdmin) target.isDeletedByAdmin = true;
     else if (payload.kind === 'deletion') target.deleters = [...(target.deleters ?? []), person];
     else if (
       target.alert &&
@@ -186,6 +188,7 @@ export class PushRecordTracker {
       mentioned: mentions.map(({ who }) => who),
       isValid: () =>
         tracked.isHidden !== true &&
+        tracked.isDeletedByAdmin !== true &&
         tracked.deleters?.includes(group.personOf(author)) !== true &&
         group.roster.isAuthorised(author) &&
         (isTrusted ??= history.isTrusted(record)),

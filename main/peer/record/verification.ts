@@ -1,6 +1,6 @@
 /**
  * Verifies the history: entries by the hash chain, messages by their ids and signatures. Before a message reaches the
- * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
+ * core its id must match its record, and erased content needs a signed deletion. A message's own signature
  * is verified lazily, when it is read, and does not affect the order.
  */
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
@@ -160,7 +160,7 @@ export class RecordVerifier {
     return messages.length === 0 ? null : { kind: 'submit', messages };
   }
 
-  /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */
+  /** Whether a message's id matches its record, and its content is present unless a deletion replaces it. Only the roster can tell whether an admin's is valid. */
   isIntact(message: Message): boolean {
     if (!(message instanceof DerivedEntry) && !this.#hasMatchingId(message)) return false;
     return !isErased(message.body) || this.#carriesValidDeletion(message);

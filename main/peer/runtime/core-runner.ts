@@ -21,6 +21,10 @@ export interface CoreRunnerOwner {
   readonly beforeTurn: () => void;
   /** The receipts of the messages that this turn has submitted. */
   readonly takeTapReceipts: () => readonly TapReceipt[];
+  /** A `Ready` with tombstones in place of deleted messages. */
+  readonly withoutDeleted: (ready: Ready) => Ready;
+  /** Whether applying a `Ready` may delete a message in its frames. They are then sent afterwards. */
+  readonly mayDeleteSent: (ready: Ready) => boolean;
   /** Sends the frames of a `Ready` whose write has been queued. */
   readonly send: (ready: Ready) => void;
   /** Applies the committed entries and the events of a `Ready`. */
@@ -151,12 +155,14 @@ export class CoreRunner {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) replica.step(now, input);
-    const ready = replica.takeReady();
+    const ready = this.#owner.withoutDeleted(replica.takeReady());
     this.#tracer?.trace(inbox, ready);
     this.#persist(ready);
-    this.#owner.send(ready);
+    const sendsLast = this.#owner.mayDeleteSent(ready);
+    if (!sendsLast) this.#owner.send(ready);
     for (const read of ready.reads) this.#owner.guard(() => this.#read(read));
     this.#owner.apply(ready);
+    if (sendsLast) this.#owner.send(this.#owner.withoutDeleted(ready));
     this.#alarm.set(ready.wakeAt);
   }
 

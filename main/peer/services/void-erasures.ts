@@ -1,8 +1,9 @@
 /**
- * A device's deletion erases its target at once. If it turns out that the device was retired before, the deletion is void, and this fetches
- * the record again from a connected member.
+ * Fetches a record again from a connected member if its tombstone proves unjustified. A device's deletion erases its target at once, and is
+ * void if the device turns out to have been retired before. A tombstone in an admin's name precedes its deletion in the log, and
+ * withholds the record if this peer catches up without finding a valid one.
  */
-import type { MessageId, PeerId } from '../../../shared/model.ts';
+import type { MessageId, PeerId, Seq } from '../../../shared/model.ts';
 import type { Entries } from '../../../shared/protocol/frames.ts';
 import {
   bytesEqual,
@@ -11,7 +12,7 @@ import {
   type Position,
 } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf, deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
-import { deletionIn } from '../../../shared/record/erasure.ts';
+import { deletingAdminIn, deletionIn, erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { chainedPart, isErased } from '../../../shared/record/record.ts';
 import { isRetiredAt } from '../../../shared/record/roster/rulings.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
@@ -24,7 +25,7 @@ export const RESTORE_REQUEST = 2 ** 31 - 1;
 
 export interface VoidErasuresDeps extends Pick<
   GroupParts,
-  'group' | 'guard' | 'history' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner' | 'store'
+  'erasures' | 'group' | 'guard' | 'history' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner'
 > {
   readonly files: Pick<FileSharing, 'onMessageRestored'>;
 }
@@ -38,7 +39,7 @@ interface Tombstone {
 export class VoidErasures implements MessageListener {
   readonly wantsPlainTexts = false;
   readonly #deps: VoidErasuresDeps;
-  /** The targets of void deletions that have not been looked up yet. */
+  /** The records that may have an unjustified tombstone, and have not been looked up yet. */
   readonly #unchecked = new Set<MessageId>();
   readonly #wanted = new Map<MessageId, Tombstone>();
   /** The targets of the deletions that have arrived during a look-up; null between look-ups. */
@@ -51,12 +52,28 @@ export class VoidErasures implements MessageListener {
   }
 
   apply(message: Message, { stage }: MessageArrival): void {
-    const target = deletionTargetOf(message.body);
-    if (target === null) return;
-    if (this.#isByRetiredDevice(message)) {
-      if (stage === 'final') this.#unchecked.add(target);
-    } else this.#deletedMeanwhile?.add(target);
-    if (this.#wanted.delete(target)) this.#unchecked.add(target);
+    if (stage === 'final' && this.#lacksAdminDeletion(message)) this.#unchecked.add(message.id);
+    for (const target of erasureTargetsOf(message.body)) {
+      if (this.#deps.group.roster.adminDeletions.has(target)) this.#unchecked.delete(target);
+      if (this.#isByRetiredDevice(message)) {
+        if (stage === 'final') this.#unchecked.add(target);
+      } else this.#deletedMeanwhile?.add(target);
+      if (this.#wanted.delete(target)) this.#unchecked.add(target);
+    }
+  }
+
+  /** After the replay, which covers no tombstones. */
+  resume(commit: Seq): void {
+    this.#deps.guard(async () => {
+      for await (const entries of this.#deps.history.all('tombstones', commit))
+        for (const entry of entries)
+          if (this.#lacksAdminDeletion(entry)) this.#unchecked.add(entry.id);
+      this.afterTurn();
+    });
+  }
+
+  #lacksAdminDeletion({ body, id }: Message): boolean {
+    return deletingAdminIn(body) !== null && !this.#deps.group.roster.adminDeletions.has(id);
   }
 
   #isByRetiredDevice({ author, body }: Pick<Message, 'author' | 'body'>): boolean {
@@ -85,12 +102,14 @@ export class VoidErasures implements MessageListener {
     this.afterTurn();
   }
 
-  /** Empty unless a retired device has erased the record. */
+  /** Empty unless a retired device has erased the record, or a member in an admin's name. No admin's deletion may name it. */
   async #tombstoneOf(message: MessageId): Promise<readonly Tombstone[]> {
-    const { history, runner } = this.#deps;
+    const { group, history, runner } = this.#deps;
+    if (group.roster.adminDeletions.has(message)) return [];
     const [entry] = await history.read({ only: { message }, from: 1, to: runner.commitIndex });
     const deletion = entry === undefined ? null : deletionIn(entry);
-    if (entry === undefined || deletion === null || !this.#isByRetiredDevice(deletion)) return [];
+    if (entry === undefined || deletion === null) return [];
+    if (!this.#isByRetiredDevice(deletion) && !this.#lacksAdminDeletion(entry)) return [];
     const [before] = await history.entries(entry.seq - 1, 1);
     return before === undefined ? [] : [{ entry, after: { epoch: before.epoch, seq: before.seq } }];
   }
@@ -138,7 +157,7 @@ export class VoidErasures implements MessageListener {
 
   /** Handles the answer to a request. The caller has checked that each id matches its record. */
   onEntries(from: PeerId, { entries }: Entries): void {
-    const { files, lifecycle, store } = this.#deps;
+    const { erasures, files, lifecycle } = this.#deps;
     const wantedBefore = this.#wanted.size;
     for (const { body, id, kind } of entries) {
       const tombstone = this.#wanted.get(id)?.entry;
@@ -146,7 +165,7 @@ export class VoidErasures implements MessageListener {
       this.#asked.get(from)?.add(id);
       if (isErased(body) || !hasSameChainedPart(body, tombstone.body)) continue;
       this.#wanted.delete(id);
-      store.restore({ ...tombstone, body });
+      erasures.restore({ ...tombstone, body });
       files.onMessageRestored({ ...tombstone, body });
     }
     if (this.#wanted.size < wantedBefore) lifecycle.emit({ kind: 'restored' });

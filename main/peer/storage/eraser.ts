@@ -1,14 +1,13 @@
 /**
  * Erases deleted messages from the disk. A deletion is stored like any other message, in the log or the pending table,
  * and the same transaction replaces its target's body with a tombstone in both. An author's deletion is always ordered
- * after its target, so the text cannot come back. The author's signature is required: otherwise any member could erase
- * other members' messages.
+ * after its target, so the text cannot come back. Any other deletion is applied only on request, once the roster has
+ * allowed it.
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
-import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
-import { erase } from '../../../shared/record/erasure.ts';
+import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { sha256 } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { LOG_COLUMNS } from './log-row.ts';
@@ -42,14 +41,16 @@ export class Eraser {
    * from the WAL too, even if an earlier write has already removed the message itself.
    */
   applyDeletion(deletion: Message): boolean {
-    const id = deletionTargetOf(deletion.body);
-    if (id === null || !this.#verifier.isValidDeletion(deletion)) return false;
-    const key = new Uint8Array(UUID_BYTES);
-    writeUuid(id, key, 0);
-    const found = this.#find.get(key) as MessageColumns | undefined;
-    const erased = found === undefined ? null : erase(sha256, messageOfRow(found), deletion);
-    if (erased !== null) this.#replaceBody.run(erased, key);
-    this.#pending.replaceBody(key, (message: Message) => erase(sha256, message, deletion));
+    const targets = erasureTargetsOf(deletion.body);
+    if (targets.length === 0 || !this.#verifier.isValidDeletion(deletion)) return false;
+    for (const id of targets) {
+      const key = new Uint8Array(UUID_BYTES);
+      writeUuid(id, key, 0);
+      const found = this.#find.get(key) as MessageColumns | undefined;
+      const erased = found === undefined ? null : erase(sha256, messageOfRow(found), deletion);
+      if (erased !== null) this.#replaceBody.run(erased, key);
+      this.#pending.replaceBody(key, (message: Message) => erase(sha256, message, deletion));
+    }
     return true;
   }
 

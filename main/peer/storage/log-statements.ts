@@ -5,6 +5,7 @@ import { LOG_COLUMNS, storedId } from './log-row.ts';
 import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
 import { IS_ADDITION } from './migrations/0010-schedules.ts';
+import { IS_TOMBSTONE } from './migrations/0014-tombstones.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
@@ -57,6 +58,7 @@ export function prepareLogStatements(db: SqlDatabase) {
       'control-records': select(IS_ACT, 'log_acts'),
       files: select(IS_FILE, 'log_files'),
       notes: select(IS_NOTE, 'log_notes'),
+      tombstones: select(IS_TOMBSTONE, 'log_tombstones'),
       changes: select(
         "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'4e', x'64')",
       ),

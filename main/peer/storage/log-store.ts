@@ -96,6 +96,7 @@ export interface EntryRange {
     | 'control-records'
     | 'files'
     | 'notes'
+    | 'tombstones'
     | 'lists-and-changes'
     | 'changes'
     | { readonly additionsBy: PeerKey }
@@ -147,8 +148,8 @@ export interface LogStore {
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: StoreWrite) => void;
   /**
-   * Queues the erasure of a deletion's target, without storing the deletion itself. Used for a deletion whose predecessor records are
-   * still missing (detached), or that another device of the target's author has written.
+   * Queues the erasure of a deletion's targets, without storing the deletion itself. Used for a deletion whose predecessor records are
+   * still missing (detached), and for those that the roster must allow: another device's of the target's author, and an admin's.
    */
   readonly erase: (deletion: Message) => void;
   /** Queues the replacement of an entry's tombstone with its record, after the deletion has proved void. The caller has verified the record. */

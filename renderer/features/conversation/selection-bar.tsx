@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { platformChordOf } from '../../hooks/use-shortcuts.ts';
-import { forwardDialogFor, isChangeable } from '../../store/conversation/references.ts';
+import { forwardDialogFor, isDeletable } from '../../store/conversation/references.ts';
 import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { otherGroups } from '../../store/selectors.ts';
@@ -25,7 +25,7 @@ export function SelectionBar() {
   const today = useToday();
   const chosen = selectedMessages(state);
   const isEmpty = chosen.length === 0;
-  const canDelete = chosen.some((message) => isChangeable(status, message));
+  const canDelete = chosen.some((message) => isDeletable(status, message));
 
   async function copy(): Promise<void> {
     if (isEmpty) return;

@@ -12,7 +12,7 @@ import {
   useState,
 } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import {
   type Delivery,
@@ -249,31 +249,42 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
   return (
     <div className="row-body">
       <p className="row-problem">
-        {content.kind === 'hidden' ? (
-          <HiddenNote messageId={props.id} by={content.by} />
-        ) : (
-          t.rows[content.kind]
-        )}
+        {content.kind === 'hidden' && <HiddenNote message={props} by={content.by} />}
+        {content.kind === 'erased' && <ErasedNote by={content.by} />}
+        {content.kind === 'unknown' && t.rows.unknown}
       </p>
     </div>
   );
 }
 
-/** A hidden message shows only who hid it. Admins can unhide it. */
-function HiddenNote({ by, messageId }: { readonly by: PersonKey; readonly messageId: MessageId }) {
+/** `by` is the admin who has deleted the message, unless its author has. */
+function ErasedNote({ by }: { readonly by: DeviceOrPersonKey | undefined }) {
+  return useChat(({ status }) =>
+    by === undefined ? t.rows.erased : t.rows.erasedBy(authorName(status, by)),
+  );
+}
+
+/** A hidden message shows only who hid it. Admins can unhide or delete it. */
+function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message: ShownMessage }) {
   const { hideMessage } = useActions();
+  const { open } = useMessagePopups();
   const name = useChat(({ status }) => authorName(status, by));
   const mayShow = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
   return (
     <>
       {t.rows.hidden(name)}
       {mayShow && (
-        <Button
-          look="link"
-          onClick={() => void hideMessage({ message: messageId, isHidden: false })}
-        >
-          {t.hiding.showAgain}
-        </Button>
+        <>
+          <Button
+            look="link"
+            onClick={() => void hideMessage({ message: message.id, isHidden: false })}
+          >
+            {t.hiding.showAgain}
+          </Button>
+          <Button look="link" onClick={() => open({ kind: 'deletion', message })}>
+            {t.message.delete}
+          </Button>
+        </>
       )}
     </>
   );

@@ -40,12 +40,12 @@ import { useCanCopyPictures, useCapabilities } from '../../hooks/use-capabilitie
 import type { ChatState } from '../../store/chat-state.ts';
 import {
   editTargetFor,
-  isChangeable,
+  isDeletable,
   isEditable,
   isHideable,
   messageById,
 } from '../../store/conversation/references.ts';
-import type { ShownText } from '../../store/conversation/rows.ts';
+import type { ShownMessage, ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -92,7 +92,7 @@ type Popup =
       readonly anchor: HTMLElement | VirtualAnchor;
     }
   | { readonly kind: 'details'; readonly message: ShownText }
-  | { readonly kind: 'deletion'; readonly message: ShownText }
+  | { readonly kind: 'deletion'; readonly message: ShownMessage }
   | { readonly kind: 'hiding'; readonly message: ShownText }
   | { readonly kind: 'last-copy'; readonly message: ShownText };
 
@@ -151,10 +151,11 @@ function isAnchoredToButton(opened: Popup): boolean {
   return 'anchor' in opened && opened.anchor instanceof HTMLElement;
 }
 
-/** A deleted or hidden message has no actions, and a read-only group allows only some. */
+/** A deleted message has no actions, an admin can still delete a hidden one, and a read-only group allows only some. */
 function isStillOffered(state: ChatState, { kind, message }: Popup): boolean {
   const content = messageById(state, message.id)?.content;
-  if (content !== undefined && isErasedOrHidden(content)) return false;
+  const isDeletingHidden = message.content.kind === 'hidden' && content?.kind === 'hidden';
+  if (content !== undefined && isErasedOrHidden(content) && !isDeletingHidden) return false;
   return (
     kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSendToGroup(state.status)
   );
@@ -169,14 +170,15 @@ interface PopupProps {
 
 function OpenedPopup(props: PopupProps) {
   const { container, onClose, onOpen, opened } = props;
-  const { message } = opened;
   const { setDraftTarget, react } = useActions();
   const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
   const isTouch = useIsTouch();
   useReturnFocus();
+  if (opened.kind === 'deletion')
+    return <DeletionDialog messages={[opened.message]} onClose={onClose} />;
+  const { message } = opened;
   if (opened.kind === 'details') return <MessageDetailsPanel message={message} onClose={onClose} />;
-  if (opened.kind === 'deletion') return <DeletionDialog messages={[message]} onClose={onClose} />;
   if (opened.kind === 'hiding') return <HidingDialog message={message} onClose={onClose} />;
   if (opened.kind === 'last-copy') return <LastCopyDialog message={message} onClose={onClose} />;
   const { anchor } = opened;
@@ -317,7 +319,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         )}
       </Menu.Group>
       <Menu.Group className="menu-group">
-        {isChangeable(status, message) && (
+        {isDeletable(status, message) && (
           <MenuItem
             Icon={Trash2}
             label={t.message.delete}

@@ -113,7 +113,12 @@ export function isChangeable(status: PeerStatus | null, { author, content }: Sho
   return canSendToGroup(status) && isSelfPerson(status, author) && content.mayBeForged !== true;
 }
 
-/** Whether the user may hide a message: an admin may, unless they can delete it instead. */
+/** Whether the user may delete a message: its author and admins may. */
+export function isDeletable(status: PeerStatus | null, message: ShownText): boolean {
+  return isChangeable(status, message) || isHideable(status, message);
+}
+
+/** Whether the user may hide a message: an admin may, unless it is their own. */
 export function isHideable(status: PeerStatus | null, message: ShownText): boolean {
   return canSendToGroup(status) && isAdmin(status) && !isChangeable(status, message);
 }

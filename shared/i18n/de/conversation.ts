@@ -36,6 +36,7 @@ export const conversation = {
 
   rows: {
     erased: 'Gelöscht.',
+    erasedBy: (admin: string) => `Von ${admin} gelöscht.`,
     hidden: (by: string) => `Von ${by} ausgeblendet.`,
     unknown: 'Etwas, das nur ein neueres Lockstep zeigen kann.',
     founded: (who: string) => `${who} hat die Gruppe gegründet`,
@@ -156,6 +157,8 @@ export const conversation = {
         other:
           'Sie verschwinden bei allen aus dem Chat, für immer. Benachrichtigungen können sie schon gezeigt haben.',
       }),
+    asAdmin:
+      'Du löschst, was jemand anderes geschrieben hat. Alle sehen, dass du es warst, und es lässt sich nicht rückgängig machen.',
     others: (messages: number) =>
       plural(messages, {
         one: '1 weitere ausgewählte Nachricht kannst du nicht löschen. Sie bleibt.',
@@ -169,7 +172,7 @@ export const conversation = {
     title: 'Diese Nachricht ausblenden?',
     body: 'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
     stays: (author: string) =>
-      `Sie bleibt auf den Geräten aller Mitglieder, bis ${author} sie löscht.`,
+      `Sie bleibt auf den Geräten aller Mitglieder, und auch neue Mitglieder bekommen sie, bis ${author} oder ein Admin sie löscht.`,
     hide: 'Für alle ausblenden',
     showAgain: 'Wieder anzeigen',
   },

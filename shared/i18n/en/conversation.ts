@@ -37,6 +37,7 @@ export const conversation = {
   /** System rows in the conversation. */
   rows: {
     erased: 'Deleted.',
+    erasedBy: (admin: string) => `Deleted by ${admin}.`,
     hidden: (by: string) => `Hidden by ${by}.`,
     unknown: 'Something that only a newer Lockstep can show.',
     founded: (who: string) => `${who} started the group`,
@@ -159,6 +160,8 @@ export const conversation = {
         other:
           'They will be gone from everybody’s chat, for good. Notifications may have shown them already.',
       }),
+    asAdmin:
+      'You are deleting what somebody else wrote. Everybody sees that it was you, and it can’t be undone.',
     /** Of the selected messages. */
     others: (messages: number) =>
       plural(messages, {
@@ -173,7 +176,8 @@ export const conversation = {
   hiding: {
     title: 'Hide this message?',
     body: 'Nobody in the group sees it any more. Everybody sees that you have hidden it, and every admin can show it again.',
-    stays: (author: string) => `It stays on the devices of all members until ${author} deletes it.`,
+    stays: (author: string) =>
+      `It stays on the devices of all members, and new members get it too, until ${author} or an admin deletes it.`,
     hide: 'Hide for everybody',
     showAgain: 'Show again',
   },

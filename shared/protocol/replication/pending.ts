@@ -73,6 +73,13 @@ export class PendingQueue {
     return this.#items.delete(id);
   }
 
+  replaceBody(id: MessageId, body: Uint8Array): void {
+    const item = this.#items.get(id);
+    if (item === undefined) return;
+    this.#bytes += body.length - item.message.body.length;
+    this.#items.set(id, { ...item, message: { ...item.message, body } });
+  }
+
   markDurable(id: MessageId): void {
     const item = this.#items.get(id);
     if (item !== undefined) item.durable = true;

@@ -15,12 +15,13 @@ import {
   personKeyFrom,
   type Seq,
 } from '../../model.ts';
-import type { Message, MessageId } from '../../protocol/types.ts';
+import { type Message, type MessageId, retainableCopy } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import type { ApprovalState } from './approvals.ts';
 import { Departures } from './departures.ts';
 import { Inheritances, isInheritanceRecord } from './inheritances.ts';
 import type { DirectTerms } from '../direct.ts';
+import { adminDeletionIn, erasureTargetsOf } from '../erasure.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
 import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT } from '../record-types.ts';
@@ -76,6 +77,7 @@ export class Roster {
   readonly #inheritances = new Inheritances();
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
+  readonly #adminDeletions = new Map<MessageId, Message>();
 
   /**
    * The choices of servers that were permitted when they reached a peer without the history. Such a peer has old records as pending ones,
@@ -243,8 +245,14 @@ export class Roster {
     const isAllowed = isServerChoice(body)
       ? this.mayChooseServersAt(author, seq)
       : this.isFinalAdmin(author, seq);
-    if (!isAllowed || !this.#checks.hasValidSignature(message)) return;
+    const deleter = adminDeletionIn(body)?.by;
+    if (!isAllowed || (deleter ?? author) !== author) return;
+    if (!this.#checks.hasValidSignature(message)) return;
     this.#adminRecordSeqs.push(seq);
+    if (deleter !== undefined) {
+      const deletion = retainableCopy(message);
+      for (const target of erasureTargetsOf(body)) this.#adminDeletions.set(target, deletion);
+    }
     const payload = payloadOf(body);
     if (payload.kind !== 'hiding') return;
     if (!payload.isHidden) this.#hidden.delete(payload.message);
@@ -255,6 +263,24 @@ export class Roster {
   /** The admin who has hidden a message; null if it is visible. */
   hiderOf(messageId: MessageId): PersonKey | null {
     return this.#hidden.get(messageId) ?? null;
+  }
+
+  /** For each record that an admin has deleted, the latest final and valid deletion that names it. */
+  get adminDeletions(): ReadonlyMap<MessageId, Message> {
+    return this.#adminDeletions;
+  }
+
+  /** Whether this device's person is or was an admin. Pending appointments count. */
+  wasEverAdmin(device: PeerKey): boolean {
+    const { admittedDevices, direct, evidence, isDirect } = this.#current;
+    const person = this.personOf(device);
+    if (isDirect || direct !== null) return false;
+    return (
+      this.isAdminPerson(person) ||
+      admittedDevices.get(firstDeviceOf(person))?.admission === null ||
+      recordTypeOf(evidence.get(person)?.body) === APPOINTMENT ||
+      this.#forks.creators.some((creator) => this.personOf(creator) === person)
+    );
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */

@@ -153,7 +153,10 @@ function savingMembershipFirst(
       tracker.apply(write.ops);
       void afterSave(() => log.write(write));
     },
-    erase: (deletion) => void afterSave(() => log.erase(deletion)),
+    erase(deletion) {
+      tracker.erase(deletion);
+      void afterSave(() => log.erase(deletion));
+    },
     restore: (message) => void afterSave(() => log.restore(message)),
     findIds: (ids) => afterSave(() => log.findIds(ids)),
     readEntries: (range) => afterSave(() => log.readEntries(range)),

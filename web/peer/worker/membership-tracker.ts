@@ -18,9 +18,12 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
-import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
+import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import { DELETION, FILE } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
+import { sha256 } from '../../../main/peer/keys/identity.ts';
+import { RecordVerifier } from '../../../main/peer/record/verification.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
@@ -151,9 +154,20 @@ export class MembershipTracker {
       seq,
       isPinned: this.#pinsFiles && recordTypeOf(body) === FILE,
     });
-    const deleted = this.#ownMessages.get(deletedIdIn(body) ?? '');
-    if (deleted !== undefined) deleted.isPinned = false;
+    if (recordTypeOf(body) === DELETION) this.erase(message);
     this.hasChanged = true;
+  }
+
+  /** See `LogStore.erase`. */
+  erase(deletion: Message): void {
+    for (const id of erasureTargetsOf(deletion.body)) {
+      const own = this.#ownMessages.get(id);
+      const body = own && erase(sha256, own.message, deletion);
+      if (!body || this.#group === null) continue;
+      if (!new RecordVerifier(this.#group.id).isValidDeletion(deletion)) return;
+      this.#ownMessages.set(id, { ...own, message: { ...own.message, body }, isPinned: false });
+      this.hasChanged = true;
+    }
   }
 }
 

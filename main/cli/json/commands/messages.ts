@@ -1,6 +1,7 @@
 /** JSON commands that change or annotate an earlier message. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
+import { selfMemberOf } from '../../../../shared/persons.ts';
 import { LIST_OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
@@ -18,7 +19,7 @@ const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
 const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
 
 const deletable: TargetCheck = (target, peer) =>
-  authorOnly(target, peer) ??
+  (selfMemberOf(peer.status())?.admin === true ? null : authorOnly(target, peer)) ??
   (recordTypeOf(target.body) === LIST_OPTION
     ? badCommand('wrong-kind', 'an option goes only with its list: people may be on it')
     : null);

@@ -17,6 +17,7 @@ import { schedulesMigration } from './0010-schedules.ts';
 import { recoveryMigration } from './0011-recovery.ts';
 import { wholeNamesMigration } from './0012-whole-names.ts';
 import { tapsMigration } from './0013-taps.ts';
+import { tombstonesMigration } from './0014-tombstones.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -33,6 +34,7 @@ const migrations: readonly string[] = [
   recoveryMigration,
   wholeNamesMigration,
   tapsMigration,
+  tombstonesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

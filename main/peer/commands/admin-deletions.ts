@@ -1,0 +1,114 @@
+/**
+ * Writes and applies `ADMIN_DELETION` records. Nothing is erased until one is final and valid: an admin may have been dismissed without
+ * knowing it yet.
+ */
+import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import {
+  addedToIn,
+  adminDeletionIn,
+  DELETED_ADDITIONS_MAX,
+  encodeAdminDeletion,
+} from '../../../shared/record/erasure.ts';
+import { ADMIN_DELETION } from '../../../shared/record/record-types.ts';
+import type { TapId } from '../../../shared/taps.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
+
+/** A start looks for late additions to this many of the messages that this device has deleted last. */
+const RESUMED_MAX = 32;
+
+export type AdminDeletionsDeps = Pick<
+  ServiceParts,
+  'erasures' | 'files' | 'group' | 'guard' | 'history' | 'outbox'
+>;
+
+export class AdminDeletions implements MessageListener {
+  readonly wantsPlainTexts = false;
+  readonly #deps: AdminDeletionsDeps;
+  /** The additions that this device's deletions name, while those may still be pending. */
+  readonly #named = new Set<MessageId>();
+
+  constructor(deps: AdminDeletionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Deletes another person's message with its additions. */
+  async delete(message: Message, tap?: TapId): Promise<SendOutcome> {
+    const additions = await this.#additionsTo(message);
+    const content = this.#encode(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
+    const deleted = this.#deps.outbox.send(ADMIN_DELETION, content, tap);
+    this.#deleteAdditions(message.id, additions);
+    return deleted;
+  }
+
+  #deleteAdditions(messageId: MessageId, additions: readonly MessageId[]): void {
+    for (let at = 0; at < additions.length; at += DELETED_ADDITIONS_MAX) {
+      const content = this.#encode(messageId, additions.slice(at, at + DELETED_ADDITIONS_MAX));
+      void this.#deps.outbox.sendWithoutEvent(ADMIN_DELETION, content);
+    }
+  }
+
+  #encode(message: MessageId, additions: readonly MessageId[]): Uint8Array {
+    for (const id of additions) this.#named.add(id);
+    return encodeAdminDeletion({ message, by: this.#deps.group.self, additions });
+  }
+
+  /** The author's additions to a message that are not erased, final or not. */
+  async #additionsTo({ author, id }: Message): Promise<MessageId[]> {
+    const { group, history } = this.#deps;
+    const found = new Set<MessageId>();
+    // Pending ones first: one that enters the log meanwhile is then found there.
+    for (const addition of history.pending((body) => addedToIn(body) === id))
+      found.add(addition.id);
+    for (const additionsBy of group.devicesOf(author)) {
+      for await (const entries of history.all({ additionsBy }, Infinity))
+        for (const entry of entries) if (addedToIn(entry.body) === id) found.add(entry.id);
+    }
+    return [...found];
+  }
+
+  apply(message: Message, { isReplay, stage }: MessageArrival): void {
+    const { erasures, files, group } = this.#deps;
+    const deletion = adminDeletionIn(message.body);
+    if (message.author === group.self && stage !== 'final')
+      for (const id of deletion?.additions ?? []) this.#named.add(id);
+    if (isReplay || stage !== 'final') return;
+    if (deletion === null) return this.#deleteLateAdditions(addedToIn(message.body));
+    if (group.roster.adminDeletions.get(deletion.message)?.id !== message.id) return;
+    erasures.apply(message);
+    files.onMessageDeleted(deletion.message, 'any');
+    this.#deleteLateAdditions(deletion.message);
+  }
+
+  /** Deletes what the author has added to a message before hearing that this device has deleted it. */
+  #deleteLateAdditions(messageId: MessageId | null): void {
+    const { group, guard, history } = this.#deps;
+    if (messageId === null || !group.isAdmin) return;
+    if (group.roster.adminDeletions.get(messageId)?.author !== group.self) return;
+    guard(async () => {
+      const message = await history.find(messageId);
+      const additions = message === null ? [] : await this.#additionsTo(message);
+      const unnamed = additions.filter((id) => !this.#named.has(id));
+      this.#deleteAdditions(messageId, unnamed);
+    });
+  }
+
+  /** After the replay: repeats the erasures that a crash has lost. */
+  async repair(): Promise<void> {
+    const { erasures, files, group, history } = this.#deps;
+    const unerased = new Map(group.roster.adminDeletions);
+    if (unerased.size === 0) return;
+    for await (const entries of history.all('tombstones', Infinity))
+      for (const { id } of entries) unerased.delete(id);
+    for (const [target, deletion] of unerased) {
+      erasures.apply(deletion);
+      files.onMessageDeleted(target, 'any');
+    }
+    const own = [...group.roster.adminDeletions.values()]
+      .filter(({ author }) => author === group.self)
+      .flatMap(({ body }) => adminDeletionIn(body)?.message ?? []);
+    for (const messageId of [...new Set(own)].slice(-RESUMED_MAX))
+      this.#deleteLateAdditions(messageId);
+  }
+}

@@ -1,0 +1,173 @@
+/**
+ * Erases a deleted record wherever this peer holds it: in the store, in the replica's memory, among the detached messages, and in what the
+ * replica is about to write, send or report. The view and the files follow the deletion itself.
+ */
+import type { MessageId } from '../../../shared/model.ts';
+import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
+import type { CoreEvent, Ready, WriteOp } from '../../../shared/protocol/ready.ts';
+import { type Message, retainableCopy } from '../../../shared/protocol/types.ts';
+import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { ADMIN_DELETION, DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import type { GroupState } from './group-state.ts';
+
+/**
+ * For how many targets the deletions are retained, because a whole copy may still arrive: from a read of the disk, or from a peer that
+ * lacks the deletion. The roster retains all of the admins'.
+ */
+const RETAINED_MAX = 1_024;
+/** Per target, against a flood of deletions in its author's name. */
+const RETAINED_EACH_MAX = 8;
+
+export interface ErasuresDeps extends Pick<RuntimeParts, 'lifecycle' | 'runner' | 'store'> {
+  readonly group: Pick<GroupState, 'hasValidSignature' | 'roster'>;
+  /** Erases the detached message with this id, and returns its tombstone. */
+  readonly eraseDetached: (id: MessageId) => Message | null;
+}
+
+export class Erasures {
+  readonly #deps: ErasuresDeps;
+  readonly #byTarget = new Map<MessageId, readonly Message[]>();
+
+  constructor(deps: ErasuresDeps) {
+    this.#deps = deps;
+  }
+
+  /** Erases the targets of a deletion that the replica does not write. Unless it is the author's, the roster must have allowed it. */
+  apply(deletion: Message): void {
+    this.#deps.store.erase(deletion);
+    this.#eraseInMemory(deletion);
+  }
+
+  /** Applies the authors' deletions among messages that the store has, or is about to write. The store applies those by itself. */
+  applyStored(messages: readonly Message[]): void {
+    for (const message of messages)
+      if (recordTypeOf(message.body) === DELETION) this.#eraseInMemory(message);
+  }
+
+  /** Stops applying a deletion that has proved void. */
+  forget({ body, id }: Message): void {
+    for (const target of erasureTargetsOf(body)) {
+      const others = this.#byTarget.get(target)?.filter((deletion) => deletion.id !== id);
+      if (others !== undefined) this.#byTarget.set(target, others);
+    }
+  }
+
+  /** Replaces an entry's tombstone with its record. The caller has verified the record, and that no valid deletion names it. */
+  restore(message: Message): void {
+    this.#byTarget.delete(message.id);
+    this.#deps.store.restore(message);
+    this.#deps.runner.replica?.replaceBody(message.id, Uint8Array.from(message.body));
+  }
+
+  /** The message's tombstone if it is deleted, and otherwise the same object. */
+  readonly erased = <M extends Message>(message: M): M => {
+    const { hasValidSignature, roster } = this.#deps.group;
+    const retained = this.#byTarget.get(message.id);
+    const byAdmin = roster.adminDeletions.get(message.id);
+    if (retained === undefined && byAdmin === undefined) return message;
+    // A malicious leader can give any other entry the id of a message.
+    if ('kind' in message && message.kind !== 'message') return message;
+    for (const deletion of [...(retained ?? []), ...(byAdmin ? [byAdmin] : [])]) {
+      const body = erase(sha256, message, deletion);
+      if (body !== null && hasValidSignature(deletion)) return { ...message, body };
+    }
+    return message;
+  };
+
+  /** Like {@link erased}; the same array if nothing in it is deleted. */
+  allErased<M extends Message>(messages: readonly M[]): readonly M[] {
+    const isUnchanged = this.#isIdle || messages.every((one) => this.erased(one) === one);
+    return isUnchanged ? messages : messages.map(this.erased);
+  }
+
+  get #isIdle(): boolean {
+    return this.#byTarget.size === 0 && this.#deps.group.roster.adminDeletions.size === 0;
+  }
+
+  /** Applies the authors' deletions that a turn writes, and returns its output without deleted content. */
+  withoutDeleted(ready: Ready): Ready {
+    const { committed, events, sends, write } = ready;
+    for (const op of write?.ops ?? []) this.applyStored(messagesWrittenBy(op));
+    if (this.#isIdle) return ready;
+    // Followers at the same position share a frame, which is encoded once.
+    const frames = new Map<ProtocolFrame, ProtocolFrame>();
+    for (const { frame } of sends)
+      if (!frames.has(frame)) frames.set(frame, this.#erasedFrame(frame));
+    return {
+      ...ready,
+      write: write && { ...write, ops: write.ops.map((op) => this.#erasedOp(op)) },
+      sends: sends.map(({ frame, to }) => ({ to, frame: frames.get(frame) ?? frame })),
+      committed: this.allErased(committed),
+      events: events.map((event) => this.#erasedEvent(event)),
+    };
+  }
+
+  /** Whether a turn sends the target of a deletion that the roster judges only when the turn is applied. */
+  sendsUnjudgedTarget({ committed, events, sends }: Ready): boolean {
+    if (sends.length === 0) return false;
+    const isJudged = ({ body }: Message): boolean =>
+      recordTypeOf(body) === ADMIN_DELETION || recordTypeOf(body) === DEVICE_DELETION;
+    const pending = events.flatMap((event) => ('message' in event ? event.message : []));
+    const deletions = [...committed.filter(isJudged), ...pending.filter(isJudged)];
+    if (deletions.length === 0) return false;
+    const targets = new Set(deletions.flatMap(({ body }) => erasureTargetsOf(body)));
+    return sends.some(({ frame }) => messagesIn(frame).some(({ id }) => targets.has(id)));
+  }
+
+  #eraseInMemory(deletion: Message): void {
+    for (const target of erasureTargetsOf(deletion.body)) {
+      if (recordTypeOf(deletion.body) !== ADMIN_DELETION) this.#retain(target, deletion);
+      const tombstone = this.#eraseInReplica(target);
+      const erased = this.#deps.eraseDetached(target) ?? tombstone;
+      if (erased !== null)
+        this.#deps.lifecycle.emit({ kind: 'erased', id: target, payload: payloadOf(erased.body) });
+    }
+  }
+
+  #retain(target: MessageId, deletion: Message): void {
+    const others = this.#byTarget.get(target)?.filter(({ id }) => id !== deletion.id) ?? [];
+    this.#byTarget.delete(target);
+    this.#byTarget.set(target, [...others, retainableCopy(deletion)].slice(-RETAINED_EACH_MAX));
+    const [oldest = target] = this.#byTarget.keys();
+    if (this.#byTarget.size > RETAINED_MAX) this.#byTarget.delete(oldest);
+  }
+
+  #eraseInReplica(id: MessageId): Message | null {
+    const { replica } = this.#deps.runner;
+    const message = replica?.messageInMemory(id);
+    const tombstone = message && this.erased(message);
+    if (tombstone === undefined || tombstone === message) return null;
+    replica?.replaceBody(id, tombstone.body);
+    return tombstone;
+  }
+
+  /** A deleted message that is being written has just entered the replica's memory too. */
+  #erasedOp(op: WriteOp): WriteOp {
+    const written = messagesWrittenBy(op);
+    if (this.allErased(written) === written) return op;
+    for (const { id } of written) this.#eraseInReplica(id);
+    if (op.kind === 'append') return { ...op, entries: this.allErased(op.entries) };
+    return op.kind === 'add-pending' ? { ...op, messages: this.allErased(op.messages) } : op;
+  }
+
+  #erasedFrame(frame: ProtocolFrame): ProtocolFrame {
+    if (frame.kind === 'submit' || frame.kind === 'tentative')
+      return { ...frame, messages: this.allErased(frame.messages) };
+    if (frame.kind === 'accept' || frame.kind === 'entries')
+      return { ...frame, entries: this.allErased(frame.entries) };
+    return frame;
+  }
+
+  #erasedEvent(event: CoreEvent): CoreEvent {
+    return 'message' in event ? { ...event, message: this.erased(event.message) } : event;
+  }
+}
+
+function messagesWrittenBy(op: WriteOp): readonly Message[] {
+  if (op.kind === 'append') return op.entries;
+  return op.kind === 'add-pending' ? op.messages : [];
+}
