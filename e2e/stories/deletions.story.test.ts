@@ -81,6 +81,18 @@ test('a pending message can be deleted without a quorum', async () => {
   await expectHolders(group, ['a-secret', 'a-missed-secret'], []);
 });
 
+test('an admin deletes a member’s message, and no member deletes an admin’s', async () => {
+  const group = await HeadlessGroup.of([1, 2]);
+  const [own, message] = [await group.commit(1, 'kept'), await group.commit(2, 'a-secret')];
+  expect(await group.peer(2).ask({ cmd: 'delete', message: own })).toMatchObject({
+    reason: 'not-owner',
+  });
+  await group.commit(1, { cmd: 'delete', message });
+  await group.peer(2).event('final', { deletes: message, asAdmin: true });
+  expect(await group.agreedTexts()).toEqual(['kept']);
+  await expectHolders(group, ['a-secret'], []);
+});
+
 test('a text that one peer withholds is fetched from another', async () => {
   const group = await HeadlessGroup.of([1, 2]);
   const id = Buffer.from((await group.commit(2, 'withheld')).replaceAll('-', ''), 'hex');

@@ -3,7 +3,9 @@ import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import { asSpoiler } from '../../shared/markup/spoilers.ts';
 import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
+import { encodeAdminDeletion, erase } from '../../shared/record/erasure.ts';
 import {
+  ADMIN_DELETION,
   DELETION,
   EDIT,
   LIST,
@@ -15,7 +17,7 @@ import { encodeDeletion } from '../../shared/record/record.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { verifyFile } from '../cli/commands/verify.ts';
 import { createGroup } from '../peer/keys/group-id.ts';
-import { createIdentity } from '../peer/keys/identity.ts';
+import { createIdentity, sha256 } from '../peer/keys/identity.ts';
 import { Author, logOf } from '../peer/storage/testing/conversation.ts';
 import { packEntries } from '../peer/storage/write-codec.ts';
 import { ExportInterrupted, type ExportSource } from '../view/export-source.ts';
@@ -109,6 +111,21 @@ test('a JSON export verifies', async () => {
   const { code, output } = await verified(text);
   expect(output).toMatch(/^The chain holds from #1 to #5: .*\nAll 4 messages are signed/);
   expect(code).toBe(0);
+});
+
+test('a text may be missing only if the file holds a deletion by an admin', async () => {
+  const text = ben.write(TEXT, Buffer.from('secret'));
+  const deletedBy = (author: Author) => {
+    const content = encodeAdminDeletion({ message: text.id, by: author.key, additions: [] });
+    const deletion = author.write(ADMIN_DELETION, content);
+    return [{ ...text, body: erase(sha256, text, deletion) }, deletion];
+  };
+  const verdictOn = async (...log) =>
+    (await verified(await textOf(jsonExportOf(sourceFor([honest[0], ...log]))))).output;
+  const missing = /content of #\d is missing, and no admin has deleted it/;
+  expect(await verdictOn(...deletedBy(ada))).toMatch(/^The chain holds/);
+  expect(await verdictOn(deletedBy(ada)[0])).toMatch(missing);
+  expect(await verdictOn(...deletedBy(new Author(group, createIdentity())))).toMatch(missing);
 });
 
 test('a JSON export has no raw control character, and each field round-trips', async () => {

@@ -1,6 +1,7 @@
 /** Deletions and hidings take effect everywhere before they are final. */
 import { must } from '../../shared/util/assert.ts';
 import { exportAs } from '../cli/commands/export.ts';
+import { verifyFile } from '../cli/commands/verify.ts';
 import { plainTextOf } from '../export/plain-text.ts';
 import { openPeer } from '../peer/assembly/peer.ts';
 import {
@@ -37,7 +38,7 @@ function appAt(root: string) {
 /**
  * The founder's app in a group of two, with a message, an edit of it and a reply. The other member then goes offline.
  */
-async function leftAlone() {
+async function leftAlone(writer: 'Ada' | 'Ben' = 'Ada') {
   const root = temporaryFolder();
   const { close, store, manager, controller } = appAt(root);
   await controller.startScreen.startGroup({
@@ -50,9 +51,10 @@ async function leftAlone() {
   const ref = controller.selected ?? '';
   const ada = await until(() => must(manager.get(ref)?.openGroup, 'the group is open'));
   const node = await ada.peerHandle.whenRunning();
-  const ben = (await joinPeer(2, node)).peer;
-  const message = await finalAt(node, node.messages.sendText({ text: 'under the quincetree' }));
-  await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
+  const { data: benData, peer: ben } = await joinPeer(2, node);
+  const { messages } = writer === 'Ada' ? node : ben;
+  const message = await finalAt(node, messages.sendText({ text: 'under the quincetree' }));
+  await finalAt(node, messages.editMessage({ message, text: 'under the quincebush' }));
   await finalAt(node, node.messages.sendText({ text: 'Which quince?', replyTo: message }));
   const found = async (query: string): Promise<readonly string[]> => {
     const { hits } = await ada.queries.search({ query, before: null, limit: 10 });
@@ -67,6 +69,7 @@ async function leftAlone() {
   const folder = store.folderOf(ref);
   const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
   return {
+    benData,
     store,
     ref,
     root,
@@ -98,6 +101,30 @@ test('a deletion that is not final takes the text out of search, exports and all
     SECRET.test(readFileSync(join(folder, name), 'latin1')),
   );
   expect(holding).toEqual([]);
+});
+
+test('an admin’s deletion takes the text out of search and exports at once, and out of all files once it is final', async () => {
+  const { benData, close, exported, folder, found, message, node } = await leftAlone('Ben');
+  const holders = (): readonly string[] =>
+    readdirSync(folder, { withFileTypes: true })
+      .filter((one) => one.isFile() && SECRET.test(readFileSync(join(folder, one.name), 'latin1')))
+      .map(({ name }) => name);
+  const deletion = valueOf(await node.messages.deleteMessage({ message }));
+  expect(await found('quince')).toEqual(['Which quince?']);
+  expect(await exported()).toContain('Deleted by Ada.');
+  expect(await exported()).not.toMatch(SECRET);
+  expect(await node.history.isErased(message)).toBe(false);
+  await startPeer(2, { data: benData });
+  await finalAt(node, deletion);
+  await until(() => expect(holders()).toEqual([]));
+  expect(await exported()).toContain('Deleted by Ada.');
+  await close();
+  // The command builds its rows from the tombstone.
+  const [page, json] = ['Lab.html', 'Lab.json'].map((name) => join(temporaryFolder(), name));
+  for (const file of [page, json])
+    expect(await exportAs([file, '--data', folder])).toMatchObject({ code: 0 });
+  expect(readFileSync(page, 'utf8')).toContain('Deleted by Ada.');
+  expect(await verifyFile(json)).toMatchObject({ code: 0 });
 });
 
 test('a projection that missed such a deletion applies it at the next start', async () => {

@@ -665,9 +665,10 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   club: () => {
     const { snapshot: shown, ...others } = talk(1234, { status: club() });
-    const rows = shown?.conversation.rows.map((one) =>
-      one.rowIndex === 1230 ? ({ ...one, kind: 'hidden', by: keyOf(1) } as Row) : one,
-    );
+    const rows = shown?.conversation.rows.map((one) => {
+      const kind = one.rowIndex === 1229 ? 'erased' : 'hidden';
+      return [1229, 1230].includes(one.rowIndex) ? ({ ...one, kind, by: keyOf(1) } as Row) : one;
+    });
     return {
       ...others,
       snapshot: snapshot({ ...shown, conversation: conversationOf(rows ?? []) }),

@@ -20,7 +20,7 @@ import {
   encodeText,
 } from '../../../shared/record/contents.ts';
 import { decodeDeviceProof, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
-import { deletionIn, erase } from '../../../shared/record/erasure.ts';
+import { deletionIn, encodeAdminDeletion, erase } from '../../../shared/record/erasure.ts';
 import { encodeBrowserPolicy, encodeLearner } from '../../../shared/record/learner.ts';
 import {
   encodeClosing,
@@ -43,6 +43,7 @@ import {
   ADMIN_TOPIC_MOVE,
   BLOB_POINTER,
   CHECKPOINT,
+  ADMIN_DELETION,
   DELETION,
   DEVICE_PROOF,
   EDIT,
@@ -155,6 +156,10 @@ export function records(): FuzzTarget {
     erased ?? NOTHING,
     record(TEXT, NOTHING),
     record(DELETION, encodeDeletion(idOf(3))),
+    record(
+      ADMIN_DELETION,
+      encodeAdminDeletion({ message: idOf(3), by: keyOf(2), additions: [idOf(4)] }),
+    ),
     record(GROUP_NAME, Buffer.from('Lake weekend')),
     record(MEMBER_NAME, Buffer.from('Ada'), MERKLE_DEPTH_MAX),
     record(

@@ -31,9 +31,15 @@ export interface ErasuresDeps extends Pick<RuntimeParts, 'lifecycle' | 'runner' 
 export class Erasures {
   readonly #deps: ErasuresDeps;
   readonly #byTarget = new Map<MessageId, readonly Message[]>();
+  #deletionCount = 0;
 
   constructor(deps: ErasuresDeps) {
     this.#deps = deps;
+  }
+
+  /** Rises with each deletion. A copy of the log that was made at a lower count may hold deleted content. */
+  get deletionCount(): number {
+    return this.#deletionCount;
   }
 
   /** Erases the targets of a deletion that the replica does not write. Unless it is the author's, the roster must have allowed it. */
@@ -119,6 +125,7 @@ export class Erasures {
   }
 
   #eraseInMemory(deletion: Message): void {
+    this.#deletionCount += 1;
     for (const target of erasureTargetsOf(deletion.body)) {
       if (recordTypeOf(deletion.body) !== ADMIN_DELETION) this.#retain(target, deletion);
       const tombstone = this.#eraseInReplica(target);

@@ -156,7 +156,7 @@ test('an admin hides another member’s message, and is told that it stays on th
   await userEvent.pointer({ keys: '[MouseRight]', target: await lineOf('Who drives?') });
   await userEvent.click(screen.getByRole('menuitem', { name: 'Hide for everybody…' }));
   const dialog = screen.getByRole('dialog', { name: 'Hide this message?' });
-  expect(dialog.textContent).toMatch(/until Ben Okafor deletes it/);
+  expect(dialog.textContent).toMatch(/until Ben Okafor or an admin deletes it/);
   await userEvent.click(within(dialog).getByRole('button', { name: 'Hide for everybody' }));
   expect(asked('hideMessage')).toEqual([{ group: 'here', message: 'm41', isHidden: true }]);
   const { text: _, ...row } = rows[0] as (typeof rows)[0] & { text: string };
@@ -165,6 +165,24 @@ test('an admin hides another member’s message, and is told that it stays on th
   expect(screen.getAllByText(/Hidden by Ann/)).not.toHaveLength(0);
   await press('Show again');
   expect(asked('hideMessage')[1]).toMatchObject({ isHidden: false });
+  await press('Delete…');
+  await press('Delete for everybody');
+  expect(asked('deleteMessage')).toMatchObject([{ message: 'm41' }]);
+});
+
+test('an admin deletes another member’s message after a warning, and the row names her', async () => {
+  const members = status().members.map((one) => ({ ...one, admin: true as const }));
+  await lineOf('Who drives?');
+  act(() => fake.emit('status-changed', status({ members })));
+  await userEvent.pointer({ keys: '[MouseRight]', target: await lineOf('Who drives?') });
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Delete…' }));
+  const dialog = screen.getByRole('dialog', { name: 'Delete this message?' });
+  expect(dialog.textContent).toMatch(/can’t be undone/);
+  await press('Delete for everybody');
+  expect(asked('deleteMessage')).toMatchObject([{ message: 'm41' }]);
+  const { text: _, ...row } = rows[0];
+  act(() => fake.emit('rows-changed', changeTo({ ...row, kind: 'erased', by: keyOf(1) })));
+  expect(screen.getAllByText(/Deleted by Ann/)).not.toHaveLength(0);
 });
 
 test('an anchored popup closes when its message scrolls out of view', async () => {

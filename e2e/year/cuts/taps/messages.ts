@@ -95,6 +95,7 @@ export const MESSAGE_TAPS = {
   },
   react: { ...byCleo, ...tapped, request: 'react', args: about(LINK, { emoji: '👍', isOn: true }) },
   delete: { ...byBen, ...tapped, request: 'deleteMessage', args: about(LINK, {}) },
+  'admin-delete': { ...byAda, ...tapped, request: 'deleteMessage', args: about(LINK, {}) },
   hide: { ...byAda, request: 'hideMessage', args: about(LINK, { isHidden: true }) },
   pick: { ...byCleo, ...tapped, request: 'pick', args: about(EVENT, { option: 1, isOn: true }) },
   'add-option': { ...byBen, request: 'addOption', args: about(EVENT, { label: 'Bus', seats: 8 }) },

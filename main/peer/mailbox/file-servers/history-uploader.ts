@@ -36,7 +36,8 @@ const HISTORY_INTERVAL_MS = 6 * HOUR_MS;
 const CHECKPOINT_INTERVAL_MS = 60_000;
 const JOB = 'history';
 
-export interface HistoryUploaderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
+export interface HistoryUploaderDeps
+  extends BlobContext, Pick<ServiceParts, 'erasures' | 'runner' | 'store'> {
   readonly composer: Pick<LetterComposer, 'segmentOf' | 'snapshot'>;
   readonly spool: PartSpool;
   readonly uploader: BlobUploader;
@@ -52,6 +53,8 @@ export class HistoryUploader {
   #dueAt: number | null = null;
   /** The last letter that was made due for its checkpoint. */
   #lastCheckpointLetter = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
+  /** `Erasures.deletionCount` when the last history was sealed. */
+  #deletionsAtSealing = 0;
 
   constructor(deps: HistoryUploaderDeps) {
     this.#deps = deps;
@@ -106,6 +109,7 @@ export class HistoryUploader {
     for (const history of blobs.histories)
       if (servers === '' || !this.#isNeeded(history)) this.#discard(history);
     if (this.pointer !== null) return;
+    this.#discardIfOutdated();
     const unannounced = this.#unannounced;
     if (unannounced === undefined && spool.mayHaveParts)
       return this.jobs.tryStart(JOB, '', () => spool.clear());
@@ -189,6 +193,15 @@ export class HistoryUploader {
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(shortKeyOf)).some(lacks);
   }
 
+  /** A history that no server has taken yet is sealed anew after a deletion. */
+  #discardIfOutdated(): void {
+    const history = this.#unannounced;
+    if (history === undefined || this.#deletionsAtSealing === this.#deps.erasures.deletionCount)
+      return;
+    this.#discard(history);
+    for (const device of history.to) this.#deps.deviceState(device).announcedAt = 0;
+  }
+
   #discard(history: OwnHistory): void {
     const { blobs } = this.#deps.mailStore.data;
     blobs.histories = blobs.histories.filter((other) => other !== history);
@@ -205,6 +218,7 @@ export class HistoryUploader {
   /** Each part is sealed once and spooled: a deletion may change the entries, and a nonce must not seal two contents. */
   async #seal(to: readonly PeerKey[]): Promise<boolean> {
     const { composer, isClosed, logger, spool, mailStore, store } = this.#deps;
+    this.#deletionsAtSealing = this.#deps.erasures.deletionCount;
     const checkpoint = await this.#checkpoint();
     let from = Math.min(...to.map((device) => this.#commitOf(device))) + 1;
     if (checkpoint === null || from > checkpoint.seq) return false;

@@ -43,7 +43,7 @@ export interface FileServerTransfersDeps
       HistoryDownloaderDeps,
       'directories' | 'logEvidence' | 'group' | 'history' | 'mailedLog' | 'runner'
     >,
-    Pick<HistoryUploaderDeps, 'composer' | 'store'>,
+    Pick<HistoryUploaderDeps, 'composer' | 'erasures' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly guard: Guard;
   readonly relays: Pick<Relays, 'uplink'>;

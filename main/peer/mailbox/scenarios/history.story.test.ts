@@ -1,8 +1,10 @@
 /** Histories that are too long for letters. */
 import type { Peer } from '../../assembly/peer.ts';
-import { linkOf, until } from '../../testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import { admit, oldGroup, PHONE, writeMuch } from './testing/blobs.ts';
-import { DAY_MS, letPass, namesAt, quit, World } from './testing/world.ts';
+import { DAY_MS, letPass, namesAt, quit, requestToJoin, World } from './testing/world.ts';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 async function expectUpTo(peer: Peer, { hash, seq }) {
@@ -38,6 +40,28 @@ test('a history that the servers have forgotten is sent again', async () => {
   await quit(peer);
   await quit(await ada.startAndRead());
   await expectUpTo(await ben.start(PHONE), last);
+});
+
+test('a history that waits for a server is sealed anew after a deletion', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = [world.person(3, 'Ada'), world.person(2, 'Ben')];
+  const host = await ada.start();
+  const message = valueOf(await host.messages.sendText({ text: 'secret' }));
+  const last = await writeMuch(host);
+  const inviteLink = await linkOf(host);
+  await quit(host);
+  for (const { faults } of world.servers) faults.requestsLeft = 0;
+  await requestToJoin(ben, inviteLink, PHONE);
+  const peer = await ada.start();
+  const spooled = () => readdirSync(join(ada.data, 'history-out'));
+  await until(() => expect(spooled()).toHaveLength(3));
+  const [outdated] = spooled();
+  await finalAt(peer, peer.messages.deleteMessage({ message }));
+  await until(() => expect(spooled()).not.toContain(outdated));
+  for (const { faults } of world.servers) delete faults.requestsLeft;
+  await until(() => expect(world.servers[0].blobs.size).toBe(3), 600_000);
+  await quit(peer);
+  await expectUpTo(await ben.start({ inviteLink, ...PHONE }), last);
 });
 
 test('a member who is back after weeks gets everything at once, across a change of voters', async () => {
