@@ -127,6 +127,15 @@ test('an admin’s deletion takes the text out of search and exports at once, an
   expect(await verifyFile(json)).toMatchObject({ code: 0 });
 });
 
+test('the window’s copy of a pending text goes with its deletion', async () => {
+  const { controller, node, ref: group } = await leftAlone();
+  const shown = async () => JSON.stringify((await controller.getSnapshot({ group })).pending);
+  const message = valueOf(await node.messages.sendText({ text: 'a passing thought' }));
+  expect(await shown()).toContain('a passing thought');
+  valueOf(await node.messages.deleteMessage({ message }));
+  expect(await shown()).not.toContain('a passing thought');
+});
+
 test('a projection that missed such a deletion applies it at the next start', async () => {
   const { close, folder, message, ref, root } = await leftAlone();
   await close();

@@ -165,9 +165,7 @@ export class EntryFormatter {
           return ` reserved the topic ${this.#topicName(payload.topic)} for announcements`;
         return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${this.#topicName(payload.topic)}`;
       case 'erased':
-        return payload.by === undefined
-          ? ': (deleted)'
-          : `: (deleted by ${this.#names.ofKey(payload.by)})`;
+        return payload.by ? `: (deleted by ${this.#names.ofKey(payload.by)})` : ': (deleted)';
       case 'group-name':
         return ` named the group ${printable(payload.name)}`;
       case 'member-name':

@@ -1,11 +1,15 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hexOf } from '../../../main/util/bytes.ts';
+import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
+import { Author } from '../../../main/peer/storage/testing/conversation.ts';
 import { stored, testGroup } from '../../../main/peer/keys/testing/groups.ts';
 import { temporaryFolder } from '../../../main/peer/testing/peers.ts';
 import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { FILE, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeAdminDeletion } from '../../../shared/record/erasure.ts';
+import { ADMIN_DELETION, DELETION, FILE, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
 import { HEALTHY } from '../../../shared/recovery/recovery.ts';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { crypto } from '../platform/crypto.ts';
@@ -85,6 +89,21 @@ test('restores the key, the promise, own files, and own messages that are not fi
     group: GROUP,
     durable: { commitIndex: 0, promised: epoch, lastOwn: idOf(4), pending: [file, cut, pending] },
   });
+});
+
+test('keeps only the tombstones of own messages that the user or an admin has deleted', async () => {
+  const { load, store, write } = await browser();
+  const [self, admin] = [identityFromPrivateKey(privateKey), createIdentity()].map(
+    (identity) => new Author(GROUP.id, identity),
+  );
+  const texts = ['one', 'two', 'kept'].map((text) => self.write(TEXT, Buffer.from(text)));
+  const deletion = self.write(DELETION, encodeDeletion(texts[0].id));
+  write({ kind: 'add-pending', messages: [...texts, deletion], at: 'back' });
+  const content = encodeAdminDeletion({ message: texts[1].id, by: admin.key, additions: [] });
+  store.erase(admin.write(ADMIN_DELETION, content));
+  await store.findIds([]);
+  const { pending } = (await load()).stored.durable;
+  expect(pending.map(({ body }) => isErased(body))).toEqual([true, true, false, false]);
 });
 
 test('restores the receipts of the latest taps, whose messages are gone with the log', async () => {
