@@ -95,7 +95,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'main/user/': [
     ['jobs/'],
     ['common/', 'forward-file.ts'],
-    ['devices/', 'leaving.ts'],
+    ['devices/', 'call-servers.ts', 'leaving.ts'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],
     ['services.ts'],

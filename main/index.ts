@@ -104,6 +104,7 @@ import { setSystemProxyResolver } from './platform/proxy.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
 import { computerName } from './platform/computer-name.ts';
 import type { PeerStatus } from '../shared/status/peer.ts';
+import type { IceOptions } from './user/call-servers.ts';
 import { assembleGroups } from './user/assemble.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -366,12 +367,11 @@ function openGroups(
   const webRtc = openWebRtc();
   const hostServices = { nearby: discovery, quota, mailbox: mailServerProvider, webRtc };
   const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
-  const { openPeerHandle } = suspendable;
   const site = (clubSite: string | null): string | null =>
     settingsStore.settings().site ?? clubSite ?? builtSite;
   const { drafts, manager, user } = assembleGroups({
     inviteRequests: discovery,
-    openPeerHandle,
+    openPeerHandle: suspendable.openPeerHandle,
     settingsStore,
     logger,
     notifier,
@@ -379,6 +379,7 @@ function openGroups(
     views,
     forgetInvite,
     mailServerProvider,
+    ice: iceOptions(),
     pages,
     kind: 'computer',
     defaultName: computerName(),
@@ -453,8 +454,19 @@ function mailServerProviderFor(line: AppCommandLine, folder: string): MailServer
 
 /** Nothing is started or contacted until a browser asks for a connection. */
 function openWebRtc(): ReturnType<typeof createWebRtcAnswerer> {
-  const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
-  return createWebRtcAnswerer(stunServers, startWebRtcUtility, logger);
+  return createWebRtcAnswerer(readStunServers(), startWebRtcUtility, logger);
+}
+
+function iceOptions(): IceOptions {
+  return {
+    stunServers: readStunServers() ?? [],
+    resolve: async (...args) =>
+      (await import('./platform/webrtc/ice-hosts.ts')).resolveIceHost(...args),
+  };
+}
+
+function readStunServers(): readonly string[] | null {
+  return stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
 }
 
 /** Starts checking for updates, if this build has a release URL. */

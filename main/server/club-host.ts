@@ -24,6 +24,7 @@ import {
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { moveRoute, type MoveOutcome } from './move-route.ts';
+import { turnRoute } from './turn-route.ts';
 import { StateWriter } from '../util/state-writer.ts';
 
 /** How soon an expired link of the first admin is replaced. */
@@ -81,6 +82,7 @@ export class ClubHost {
       storesRoute,
       forwarderRoute(),
       moveRoute((request) => this.decideMove(request)),
+      turnRoute(() => this.#state),
       this.#healthRoute(),
     ];
     // The admin needs the page to finish a move.

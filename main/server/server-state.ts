@@ -1,4 +1,4 @@
-/** `server.json`: the club server's pass, the invite of its first admin, and the group that has moved here. */
+/** `server.json`: the club server's pass, the secret that it shares with coturn, the invite of its first admin, and the group that has moved here. */
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
@@ -13,6 +13,8 @@ const FILE = 'server.json';
 
 const schema = v.object({
   pass: v.pipe(v.string(), v.regex(/^[0-9a-f]*$/), v.length(2 * PASS_BYTES)),
+  /** Missing until the operator asks for coturn's configuration. */
+  turnSecret: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
   /** The key of the invite whose guest is yet to be made admin. */
   adminInvite: v.nullish(v.string(), null),
   /** The key of the first admin's invite with which a move has begun. */

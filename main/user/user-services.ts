@@ -20,6 +20,7 @@ import type { GroupListener } from '../groups/group-manager.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep, wallNow } from '../util/clock.ts';
+import type { CallServerFinderDeps } from './call-servers.ts';
 import { documentExists } from './common/document-exists.ts';
 import { forward, type LazyHandlers, LazyService } from './common/lazy-service.ts';
 import { OpenWindows } from './common/windows.ts';
@@ -35,7 +36,7 @@ import type { Services, ServicesDeps } from './services.ts';
 const LOAD_DELAY_MS = 1_000;
 
 export type UserServicesDeps = Omit<
-  DeviceServiceDeps & ServicesDeps,
+  CallServerFinderDeps & DeviceServiceDeps & ServicesDeps,
   'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
 >;
 
@@ -50,6 +51,9 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #jobs: JobList;
   readonly #services: LazyService<Services>;
   readonly #afterFirstScreen = lazy(() => sleep(LOAD_DELAY_MS));
+  readonly #callServers = lazy(
+    async () => new (await import('./call-servers.ts')).CallServerFinder(this.#deps),
+  );
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
   #blockedCount = 0;
@@ -148,6 +152,10 @@ export class UserServices implements GroupListener, DraftListener {
 
   forwardFile(args: Args<'forwardFile'>): Promise<ResponseTo<'forwardFile'>> {
     return forwardFile(this.#deps.manager, args);
+  }
+
+  async getCallServers({ group }: Args<'getCallServers'>): Promise<ResponseTo<'getCallServers'>> {
+    return (await this.#callServers()).find(group);
   }
 
   async moveClub(args: Args<'moveClub'>): Promise<ResponseTo<'moveClub'>> {

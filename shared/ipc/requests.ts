@@ -27,6 +27,7 @@ import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
+import type { CallServers } from '../webrtc/call-servers.ts';
 import type {
   AppView,
   FileUsage,
@@ -595,6 +596,8 @@ export const WINDOW_REQUESTS = {
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
+  /** The STUN and TURN servers for a call in this group. Takes at most 6 s. A TURN credential lasts a day. */
+  getCallServers: groupRequest({}, (): CallServers => ({ iceServers: [], privateOnly: true })),
   /** Begins to move a club to the new server whose first admin has this link. */
   moveClub: appRequest({ club: group, link }, orError<null>),
   /** Leaves permanently. The group's local data and keys are deleted once a relay or a member has all that the user has sent. */

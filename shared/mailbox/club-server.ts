@@ -4,6 +4,7 @@
  * relays, from an invite link or from the log.
  */
 import { parseSite } from '../invites/site.ts';
+import { DAY_MS } from '../util/durations.ts';
 
 export const PASS_BYTES = 16;
 /** The pass follows, in hex. */
@@ -11,6 +12,11 @@ export const RELAY_PATH = '/lockstep-relay/';
 export const FORWARDER_PATH = '/push';
 /** Takes a {@link MoveRequest} as JSON, by PUT. The answer is 204, or 409 for a refusal. */
 export const MOVE_PATH = '/move';
+/** The pass follows. A GET answers with a {@link TurnCredential} as JSON, or with 404 if the operator has set up no coturn. */
+export const TURN_PATH = '/lockstep-turn/';
+/** Coturn's port for STUN and TURN, over UDP and TCP, under the server's own name. */
+export const TURN_PORT = 3478;
+export const TURN_CREDENTIAL_MS = DAY_MS;
 /** A file server's URL can have no path, so an upload presents the pass in this tag of its Blossom token. */
 export const PASS_TAG = 'pass';
 /** In an upload's token: the hash of a stored blob, which the server puts before the body. So a blob can be larger than a proxy's limit. */
@@ -23,6 +29,11 @@ export interface ClubServer {
   readonly origin: string;
   /** Hex. */
   readonly pass: string;
+}
+
+export interface TurnCredential {
+  readonly username: string;
+  readonly credential: string;
 }
 
 /** Asks a new server to give up its own group for an existing one. */

@@ -34,8 +34,8 @@ export interface PageInfo {
   readonly language: string;
   readonly canRecord: boolean;
   readonly canNotify: boolean;
-  /** The page runs peer connections for the worker. */
-  readonly hasWebRtc: boolean;
+  /** Null unless the page runs peer connections for the worker. */
+  readonly stunServers: readonly string[] | null;
   /** The relays that a group may pick for its mailbox: a setting of the site's build. None if a member serves the page. */
   readonly relays: readonly string[];
   /** The same for file servers. */

@@ -95,6 +95,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   getApp: READS,
   getSnapshot: READS,
   getProfile: READS,
+  getCallServers: READS,
   getContacts: READS,
   getStandings: READS,
   getBookmarks: READS,

@@ -72,7 +72,7 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
       fileServers: buildSetting('file-servers')?.split(',') ?? [],
       forwarder,
       canNotify: CAN_NOTIFY,
-      hasWebRtc: stunServers !== null,
+      stunServers,
       site: clubServer === null ? site : location.origin,
       clubServer,
     },

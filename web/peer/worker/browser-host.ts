@@ -314,7 +314,8 @@ export class BrowserHost {
     quota: DiskQuota,
     pageInfo: PageInfo,
   ): AssembledGroups & { peers: SuspendablePeers } {
-    const { clubServer, forwarder, hasWebRtc, relays, site } = pageInfo;
+    const { clubServer, forwarder, relays, site, stunServers } = pageInfo;
+    const hasWebRtc = stunServers !== null;
     const settingsStore = this.#settingsStore;
     const mailbox = this.#mailbox;
     const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
@@ -375,6 +376,8 @@ export class BrowserHost {
       site: (clubSite) => (site === null ? null : (clubSite ?? site)),
       forgetInvite,
       mailServerProvider,
+      // A browser resolves names itself. The request for a TURN credential passes the SSRF guard.
+      ice: { stunServers: stunServers ?? [], resolve: (name) => Promise.resolve([name]) },
       pages: null,
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, relays: reachableRelaysOf(pageInfo), retention },
