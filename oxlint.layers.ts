@@ -26,6 +26,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['record/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],
+    ['notifications.ts'],
     ['diagnostics/', 'push/', 'event-records.ts'],
     ['mailbox/'],
     ['ipc/', 'sim/'],

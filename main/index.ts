@@ -344,8 +344,8 @@ function openGroups(
     settings: () => settingsStore.settings(),
     isFocused: window.isFocused,
     isSelected: (group) => controller.selected === group,
-    show: (announcement) => notifications.show(announcement),
-    hide: (group) => notifications.hide(group),
+    show: (notification) => notifications.show(notification),
+    hide: (tag) => notifications.hide(tag),
   });
   const discovery = new AppDiscovery({
     logger,

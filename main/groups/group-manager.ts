@@ -227,6 +227,7 @@ export class GroupManager {
   unlist(session: GroupSession): void {
     if (this.#unlisted.has(session) && this.get(session.ref) === null) return;
     this.#deps.settingsStore.forgetJoin(session.ref);
+    this.#deps.notifier.forget(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
@@ -250,13 +251,9 @@ export class GroupManager {
     if (origin !== undefined && !hasRejoined) await forgetInvite(origin);
   }
 
-  /** Applies changed settings: the language of the cards, read receipts, presence and trace sharing. */
+  /** Applies changed settings: the language of the cards, read receipts, presence, trace sharing and notifications. */
   applySettings(): void {
-    for (const { presence, readTracker, traceSharing } of this.#listed.values()) {
-      readTracker.receipts.sendIfChanged();
-      presence.applySettings();
-      traceSharing.applySettings();
-    }
+    for (const session of this.#listed.values()) session.applySettings();
     this.notifyChanged();
   }
 

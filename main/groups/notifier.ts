@@ -1,53 +1,58 @@
 /**
- * Decides which messages get a desktop notification, and its text. Only other members' messages that the user is not looking at
- * qualify. In each group, the first message is notified at once, and later ones are throttled into batches. Messages missed while
- * offline get one summary. A notification never reveals more than the settings allow.
+ * Keeps the host's notifications in line with those that the unread messages call for (shared/notifications.ts), and decides when
+ * one rings: for a new message that the user is not looking at, throttled per group. Chatter that was missed in several groups gets one
+ * summary. A *notice* is a notification that is about no unread message.
  */
 import { describeListNotification } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef, ListNotice, Settings } from '../../shared/ipc/contract.ts';
 import type { PersonView } from '../../shared/ipc/people.ts';
-import { plainOwnText } from '../../shared/markup/plain-text.ts';
-import { truncateToLength } from '../../shared/markup/truncate.ts';
-import type { MessageId, PersonKey } from '../../shared/model.ts';
-import { type NotificationLevel, notifies } from '../../shared/mute.ts';
-import { bidiIsolate, sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import type { Correction } from '../../shared/view/changes.ts';
+import type { MessageId } from '../../shared/model.ts';
+import type { NotificationLevel } from '../../shared/mute.ts';
+import {
+  type MessageNotification,
+  notificationsFor,
+  previewOf,
+  tagOf,
+  type UnreadMessages,
+} from '../../shared/notifications.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { Timeouts } from '../util/clock.ts';
 import { InvitationThrottle } from './invitation-throttle.ts';
 
-/** A new message from another member. */
-export interface NotifiableMessage {
-  readonly group: GroupRef;
-  /** The group's title. */
-  readonly title: string;
-  /** The group's notification level; null for the global setting. */
-  readonly notificationLevel: NotificationLevel | null;
-  readonly message: MessageId;
-  /** The author's name; empty for a list event. */
-  readonly author: string;
-  readonly by: PersonKey;
-  readonly text: string;
-  /** The message mentions the user or replies to one of their messages. */
-  readonly isMention: boolean;
+/** A message that is new, or has become important, since the group's last update. */
+export interface Arrival {
+  readonly id: MessageId;
   /** The message was sent while this peer was offline or partitioned. */
   readonly wasSentWhileOffline: boolean;
   /** The message belongs to a topic other than the one selected in its group. */
-  readonly isInOtherTopic?: boolean;
-  /** Another of the user's devices is online in its group. */
-  readonly hasOtherDeviceOnline?: boolean;
+  readonly isInOtherTopic: boolean;
 }
 
-/** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
-export interface DesktopNotification {
+export interface NotifiedGroup {
+  readonly group: GroupRef;
+  readonly title: string;
+  /** The group's notification level; null for the global setting. */
+  readonly notificationLevel: NotificationLevel | null;
+}
+
+export interface GroupUpdate extends NotifiedGroup, UnreadMessages {
+  readonly arrivals: readonly Arrival[];
+  /** Another of the user's devices is online in the group. */
+  readonly hasOtherDeviceOnline: boolean;
+}
+
+export interface HostNotification {
+  /** It replaces the notification with the same tag. */
+  readonly tag: string;
   readonly title: string;
   readonly body: string;
   /** The group that a click selects. */
   readonly group: GroupRef;
   /** The message that a click jumps to; null unless there is exactly one. */
   readonly message: MessageId | null;
-  /** The notification summarises the missed messages of all groups. */
-  readonly isSummary: boolean;
+  /** It only corrects the notification with its tag, silently, and is dropped if that is not showing. */
+  readonly isCorrection: boolean;
 }
 
 export interface NotifierDeps {
@@ -56,99 +61,112 @@ export interface NotifierDeps {
   readonly isFocused: () => boolean;
   /** Whether this group is selected in the window. */
   readonly isSelected: (ref: GroupRef) => boolean;
-  readonly show: (notification: DesktopNotification) => void;
-  /** Withdraws a group's notification; null for the summary. */
-  readonly hide: (ref: GroupRef | null) => void;
+  readonly show: (notification: HostNotification) => void;
+  readonly hide: (tag: string) => void;
+  /** Withdraws a group's notifications that pushes have shown, except these. */
+  readonly hidePushed?: (ref: GroupRef, except: readonly string[]) => void;
 }
 
-/** What a notification on screen is about. An invitation has its kind in `by`. */
-type Shown = Pick<NotifiableMessage, 'by' | 'message'>;
+/**
+ * Why an unread message is in no notification: it came while on screen, or it waits for the end of a catch-up, for the user to read it on
+ * another device, or for the throttle.
+ */
+type Withholding = 'seen' | 'missed' | 'held' | 'queued';
+
+interface GroupState {
+  update: GroupUpdate;
+  readonly withheld: Map<MessageId, Withholding>;
+  /** What the host was last told, by tag. */
+  shown: ReadonlyMap<string, MessageNotification & { readonly title: string }>;
+  isThrottled: boolean;
+}
+
 type OpenInvitation = Pick<PersonView, 'group' | 'name' | 'who'> & { readonly id: string };
 
-/** Messages queued for one notification, the newest last. */
-type Batch = Map<MessageId, NotifiableMessage>;
-
-/** Minimum interval between two notifications of one group. */
+/** Minimum interval between two times that a group rings. */
 const THROTTLE_MS = 5_000;
 /** Debounce of the summary: it shows once no missed message has arrived for this long. */
 const SUMMARY_DEBOUNCE_MS = 3_000;
 /** How long an idle device delays a notification, in case the user reads the message on another device; milliseconds. */
 const HOLD_MS = 10_000;
-/** Longest part of a message that is shown, UTF-16 units. */
-const NOTIFICATION_PREVIEW_LENGTH = 200;
+const SUMMARY_TAG = 'summary';
 
 /** One instance serves all groups. */
 export class Notifier {
   readonly #deps: NotifierDeps;
   readonly #timeouts = new Timeouts();
-  /** The throttled groups, each with the messages that arrived since its last notification. */
-  readonly #throttled = new Map<GroupRef, Batch>();
-  #missed: Batch | null = null;
-  /** The messages whose notifications are delayed in case the user reads them on another device, by group. */
-  readonly #held = new Map<GroupRef, Batch>();
+  readonly #groups = new Map<GroupRef, GroupState>();
+  /** The number of missed messages that wait for the summary. */
+  #missed = 0;
+  /** The groups whose chatter is in the summary. */
+  readonly #summarised = new Set<GroupState>();
   /** Where the user has last read anything; null before that. */
   #lastReadWhere: 'here' | 'elsewhere' | null = null;
-  /** The messages whose text a notification currently shows, by group; the key null is the summary. */
-  readonly #shown = new Map<GroupRef | null, Shown>();
+  /** The groups of the notices that are showing, by tag. */
+  readonly #notices = new Map<string, GroupRef>();
   /** The ids of the invitations that need no notification: already shown, or stored at startup. */
   readonly knownInvitations = new Set<string>();
   readonly #invitations = new InvitationThrottle();
-  /** The groups in the summary on screen that the user has not read since. */
-  #summarised = new Set<GroupRef>();
+  /** The open invitations that have had a notice. */
+  #shownInvitations: readonly (OpenInvitation & { readonly kind: string })[] = [];
 
   constructor(deps: NotifierDeps) {
     this.#deps = deps;
   }
 
-  /** Handles a new unread message. */
-  onMessage(incoming: NotifiableMessage): void {
-    const { isFocused, isSelected, settings } = this.#deps;
-    if (!notifies(incoming.notificationLevel ?? settings().notifications, incoming.isMention))
-      return;
-    const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
-    // With the window focused, the group list already shows what was missed.
-    if (isFocused() && (isOnScreen || incoming.wasSentWhileOffline)) return;
-    if (incoming.wasSentWhileOffline) {
-      if (this.#missed === null) {
-        this.#missed = new Map();
-        this.#summariseWhenQuiet(this.#missed, 0);
-      }
-      this.#missed.set(incoming.message, incoming);
-      return;
+  /** Takes a group's unread messages. Call it whenever they, or the settings, may have changed. */
+  update(update: GroupUpdate): void {
+    const { arrivals, group, hasOtherDeviceOnline, messages } = update;
+    const fresh: GroupState = { update, withheld: new Map(), shown: new Map(), isThrottled: false };
+    const state = this.#groups.get(group) ?? fresh;
+    this.#groups.set(group, state);
+    state.update = update;
+    const unread = new Set(messages.map(({ id }) => id));
+    for (const id of state.withheld.keys()) if (!unread.has(id)) state.withheld.delete(id);
+    const isInUse =
+      this.#lastReadWhere === null ? this.#deps.isFocused() : this.#lastReadWhere === 'here';
+    const isOnScreen = arrivals.length > 0 && this.#isOnScreen(group);
+    const held: MessageId[] = [];
+    for (const { id, isInOtherTopic, wasSentWhileOffline } of arrivals) {
+      if (isOnScreen && !isInOtherTopic) state.withheld.set(id, 'seen');
+      else if (wasSentWhileOffline) this.#addMissed(state, id);
+      else if (hasOtherDeviceOnline && !isInUse) held.push(id);
+      else state.withheld.set(id, 'queued');
     }
-    const isInUse = this.#lastReadWhere === null ? isFocused() : this.#lastReadWhere === 'here';
-    if (incoming.hasOtherDeviceOnline === true && !isInUse) this.#hold(incoming);
-    else this.#showOrQueue(incoming.group, new Map([[incoming.message, incoming]]));
+    if (held.length > 0) this.#hold(state, held);
+    this.#ringQueued(state);
   }
 
-  /**
-   * Applies an edit, deletion or hiding. A queued message notifies with its edited text. A deleted or hidden one is
-   * dropped from the queue, and its notification is withdrawn.
-   */
-  onCorrection(ref: GroupRef, change: Correction): void {
-    const { author, kind, message } = change;
-    if (kind === 'hiding' && !change.isHidden) return;
-    const isByAdmin = kind === 'hiding' || 'asAdmin' in change;
-    const isTarget = (incoming: Shown): boolean =>
-      incoming.message === message && (isByAdmin || incoming.by === author);
-    for (const batch of [this.#throttled.get(ref), this.#held.get(ref), this.#missed]) {
-      const incoming = batch?.get(message);
-      if (incoming === undefined || !isTarget(incoming)) continue;
-      if (kind === 'edit') batch?.set(message, { ...incoming, text: change.text });
-      else batch?.delete(message);
-    }
-    if (kind === 'edit') return;
-    for (const [ref, incoming] of this.#shown) if (isTarget(incoming)) this.#hide(ref);
+  /** The user has read in a group, on this device or on another. That ends its notices. */
+  onRead(ref: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
+    this.#lastReadWhere = where;
+    this.#hideNotices(ref);
+  }
+
+  /** Withdraws the notifications of a group that has left the list. */
+  forget(ref: GroupRef): void {
+    const state = this.#groups.get(ref);
+    if (state) this.update({ ...state.update, messages: [], unlisted: 0, arrivals: [] });
+    this.#groups.delete(ref);
+    this.#hideNotices(ref);
   }
 
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
   onListNotice(
-    list: Pick<NotifiableMessage, 'group' | 'title' | 'notificationLevel'>,
-    { message, question, event }: ListNotice,
+    { group, notificationLevel, title }: NotifiedGroup,
+    { event, message, question }: ListNotice,
   ): void {
-    const text = describeListNotification(event, question);
-    const notifiable = { ...list, message, author: '', by: '', text };
-    this.onMessage({ ...notifiable, isMention: true, wasSentWhileOffline: false });
+    const { notificationPreviews, notifications } = this.#deps.settings();
+    if ((notificationLevel ?? notifications) === 'off' || this.#isOnScreen(group)) return;
+    const body = notificationPreviews
+      ? previewOf(describeListNotification(event, question))
+      : t.notifications.some(1);
+    this.#ringNotice({ tag: tagOf(group, `list ${message}`), group, title, body, message });
+  }
+
+  /** A list that is deleted or hidden takes its notice along. */
+  onMessageRemoved(ref: GroupRef, message: MessageId): void {
+    this.hideNotice(ref, `list ${message}`);
   }
 
   /** Notifies of an invite request. */
@@ -156,53 +174,51 @@ export class Notifier {
     if (this.#deps.isFocused()) return;
     const shownName =
       this.#deps.settings().notificationPreviews && name.trim() !== '' ? name : t.common.somebody;
-    this.#showNotice(ref, title, t.nearby.wantsIn(shownName, sanitizeLine(title)));
+    this.showNotice(ref, 'request', title, t.nearby.wantsIn(shownName, sanitizeLine(title)));
   }
 
   /** Takes all open invitations of one kind. Notifies of new ones, and withdraws the notifications of ended ones. */
   onInvitations(kind: 'chat' | 'group', open: readonly OpenInvitation[]): void {
-    for (const [ref, { by, message }] of this.#shown)
-      if (by === kind && !open.some(({ id }) => id === message)) this.#hide(ref);
+    const ended = this.#shownInvitations.filter(
+      (shown) => shown.kind === kind && !open.some(({ id }) => id === shown.id),
+    );
+    for (const { group, id } of ended) this.hideNotice(group, `${kind} ${id}`);
+    this.#shownInvitations = this.#shownInvitations.filter((shown) => !ended.includes(shown));
     const textFor = kind === 'chat' ? t.direct.wantsToWrite : t.contacts.invites;
     const { notificationPreviews } = this.#deps.settings();
-    for (const { group, id, name, who } of open) {
+    for (const invitation of open) {
+      const { group, id, name, who } = invitation;
       if (this.knownInvitations.has(id)) continue;
       this.knownInvitations.add(id);
       if (!this.#invitations.tryTake(`${kind} ${group} ${who}`) || this.#deps.isFocused()) continue;
       const body = textFor(notificationPreviews ? sanitizeLine(name) : t.common.somebody);
-      this.#showNotice(group, 'Lockstep', body, { by: kind, message: id });
+      this.#shownInvitations = [...this.#shownInvitations, { ...invitation, kind }];
+      this.showNotice(group, `${kind} ${id}`, 'Lockstep', body);
     }
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
   onAdmitted(ref: GroupRef, title: string): void {
-    if (this.#deps.isFocused() && this.#deps.isSelected(ref)) return;
-    this.#showNotice(ref, title === '' ? 'Lockstep' : sanitizeLine(title), t.joining.isIn);
+    if (this.#isOnScreen(ref)) return;
+    const shownTitle = title === '' ? 'Lockstep' : sanitizeLine(title);
+    this.showNotice(ref, 'admission', shownTitle, t.joining.isIn);
   }
 
   /** Notifies that the user has become an admin. */
   onAppointed(ref: GroupRef, title: string): void {
-    if (this.#deps.isFocused() && this.#deps.isSelected(ref)) return;
-    this.#showNotice(ref, sanitizeLine(title), t.rows.personal.appointment);
+    if (this.#isOnScreen(ref)) return;
+    this.showNotice(ref, 'appointment', sanitizeLine(title), t.rows.personal.appointment);
   }
 
-  /** Shows a notification that is about no message, unless notifications are off. */
-  #showNotice(ref: GroupRef, title: string, body: string, invitation?: Shown): void {
-    if (this.#deps.settings().notifications === 'off') return;
-    if (invitation === undefined) this.#shown.delete(ref);
-    else this.#shown.set(ref, invitation);
-    this.#deps.show({ title, body, group: ref, message: null, isSummary: false });
+  /** Shows a notice, unless notifications are off. It replaces the group's notice on the same subject, and stays until the user reads there. */
+  showNotice(group: GroupRef, subject: string, title: string, body: string): void {
+    if (this.#deps.settings().notifications !== 'off')
+      this.#ringNotice({ tag: tagOf(group, subject), group, title, body, message: null });
   }
 
-  /** Clears a group's notifications because the user has read it, on this device or on another. */
-  onRead(ref: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
-    this.#lastReadWhere = where;
-    this.#held.delete(ref);
-    for (const [id, incoming] of this.#missed ?? [])
-      if (incoming.group === ref) this.#missed?.delete(id);
-    this.#throttled.get(ref)?.clear();
-    this.#hide(ref);
-    if (this.#summarised.delete(ref) && this.#summarised.size === 0) this.#hide(null);
+  hideNotice(group: GroupRef, subject: string): void {
+    const tag = tagOf(group, subject);
+    if (this.#notices.delete(tag)) this.#deps.hide(tag);
   }
 
   /** Drops the notifications that are still waiting. */
@@ -210,73 +226,124 @@ export class Notifier {
     this.#timeouts.close();
   }
 
-  #hold(incoming: NotifiableMessage): void {
-    const { group, message } = incoming;
-    if (this.#held.get(group)?.set(message, incoming) !== undefined) return;
-    const held: Batch = new Map([[message, incoming]]);
-    this.#held.set(group, held);
+  #isOnScreen(ref: GroupRef): boolean {
+    return this.#deps.isSelected(ref) && this.#deps.isFocused();
+  }
+
+  #ringNotice(notice: Omit<HostNotification, 'isCorrection'>): void {
+    this.#notices.set(notice.tag, notice.group);
+    this.#deps.show({ ...notice, isCorrection: false });
+  }
+
+  /** Those of pushes go too: each is either about no message, or has the tag of an unread one. */
+  #hideNotices(ref: GroupRef): void {
+    for (const [tag, group] of this.#notices)
+      if (group === ref && this.#notices.delete(tag)) this.#deps.hide(tag);
+    this.#deps.hidePushed?.(ref, [...(this.#groups.get(ref)?.shown.keys() ?? [])]);
+  }
+
+  #hold(state: GroupState, ids: readonly MessageId[]): void {
+    for (const id of ids) state.withheld.set(id, 'held');
     this.#timeouts.after(HOLD_MS, () => {
-      if (this.#held.get(group) !== held) return;
-      this.#held.delete(group);
-      this.#showOrQueue(group, held);
+      for (const id of ids) if (state.withheld.get(id) === 'held') state.withheld.set(id, 'queued');
+      this.#ringQueued(state);
     });
   }
 
-  #showOrQueue(ref: GroupRef, batch: Batch): void {
-    const waiting = this.#throttled.get(ref);
-    if (waiting !== undefined) {
-      for (const [id, incoming] of batch) waiting.set(id, incoming);
-      return;
-    }
-    this.#show(ref, batch);
-    const queued: Batch = new Map();
-    this.#throttled.set(ref, queued);
+  #ringQueued(state: GroupState): void {
+    const hasRung = this.#reconcile(state, state.isThrottled ? [] : release(state, 'queued'));
+    if (!hasRung) return;
+    state.isThrottled = true;
     this.#timeouts.after(THROTTLE_MS, () => {
-      this.#throttled.delete(ref);
-      if (queued.size > 0) this.#showOrQueue(ref, queued);
+      state.isThrottled = false;
+      this.#ringQueued(state);
     });
   }
 
-  /** Shows the summary once missed messages stop arriving; a long catch-up takes a while. */
-  #summariseWhenQuiet(missed: Batch, sizeBefore: number): void {
+  /** With the window focused, the group list already shows what was missed. */
+  #addMissed(state: GroupState, id: MessageId): void {
+    if (this.#deps.isFocused()) return void state.withheld.delete(id);
+    state.withheld.set(id, 'missed');
+    this.#missed += 1;
+    if (this.#missed === 1) this.#ringMissedWhenQuiet(0);
+  }
+
+  /** Rings once missed messages stop arriving; a long catch-up takes a while. */
+  #ringMissedWhenQuiet(missedBefore: number): void {
     this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => {
-      if (missed.size > sizeBefore) return this.#summariseWhenQuiet(missed, missed.size);
-      this.#missed = null;
-      if (!this.#deps.isFocused()) this.#show(null, missed);
+      if (this.#missed > missedBefore) return this.#ringMissedWhenQuiet(this.#missed);
+      this.#missed = 0;
+      const groups = [...this.#groups.values()].map((state) => {
+        const missed = release(state, 'missed');
+        const ids = this.#deps.isFocused() ? [] : missed;
+        const chatter = this.#wanted(state).find(({ tag }) => tag === tagOf(state.update.group));
+        return { state, ids, chatter: new Set(chatter?.messages) };
+      });
+      const withChatter = groups.filter(({ chatter, ids }) => ids.some((id) => chatter.has(id)));
+      const isSummary = withChatter.length > 1;
+      for (const { chatter, ids, state } of groups)
+        this.#reconcile(state, isSummary ? ids.filter((id) => !chatter.has(id)) : ids);
+      if (!isSummary) return;
+      for (const { state } of withChatter) this.#summarised.add(state);
+      this.#showSummary(false);
     });
   }
 
-  /** Shows a group's batch, or for null the summary of all groups. */
-  #show(ref: GroupRef | null, batch: Batch): void {
-    const all = [...batch.values()];
-    const newest = all.at(-1);
-    if (newest === undefined) return;
-    if (batch.size === 1) this.#shown.set(ref, newest);
-    else this.#shown.delete(ref);
-    const groups = new Set(all.map(({ group }) => group));
-    if (ref === null) this.#summarised = groups;
-    const content = this.#titleAndBodyOf(newest, batch.size, groups.size);
-    const message = batch.size === 1 ? newest.message : null;
-    this.#deps.show({ ...content, group: newest.group, message, isSummary: ref === null });
+  #wanted({ update, withheld }: GroupState): readonly MessageNotification[] {
+    const { group, notificationLevel, unlisted } = update;
+    const { notificationPreviews: previews, notifications } = this.#deps.settings();
+    const messages = update.messages.filter(({ id }) => !withheld.has(id));
+    const level = notificationLevel ?? notifications;
+    return notificationsFor(group, { messages, unlisted }, { level, previews });
   }
 
-  #hide(ref: GroupRef | null): void {
-    this.#shown.delete(ref);
-    this.#deps.hide(ref);
+  /** Tells the host what has changed. The notifications of the messages in `due` ring; returns whether there were any. */
+  #reconcile(state: GroupState, due: readonly MessageId[]): boolean {
+    const { group, title } = state.update;
+    const { hide, show } = this.#deps;
+    const [before, dueIds] = [state.shown, new Set(due)];
+    state.shown = new Map(this.#wanted(state).map((each) => [each.tag, { ...each, title }]));
+    for (const tag of before.keys()) if (!state.shown.has(tag)) hide(tag);
+    const rung = new Set<string>();
+    for (const { body, count, messages, tag } of state.shown.values()) {
+      const isCorrection = !messages.some((id) => dueIds.has(id));
+      const old = before.get(tag);
+      if (isCorrection && old?.body === body && old.title === title) continue;
+      if (!isCorrection) rung.add(tag);
+      const message = count === 1 ? (messages[0] ?? null) : null;
+      // A correction may pop up again, which would disturb the user who is reading this chatter.
+      if (isCorrection && tag === tagOf(group) && this.#isOnScreen(group)) hide(tag);
+      else show({ tag, title, body, group, message, isCorrection });
+    }
+    if (this.#summarised.has(state)) {
+      const [old, chatter] = [before.get(tagOf(group)), state.shown.get(tagOf(group))];
+      const hasLeft = chatter === undefined || rung.has(chatter.tag);
+      if (hasLeft) this.#summarised.delete(state);
+      if (hasLeft || old?.body !== chatter.body) this.#showSummary(true);
+    }
+    return rung.size > 0;
   }
 
-  #titleAndBodyOf(
-    { author, text, title }: NotifiableMessage,
-    count: number,
-    groupCount: number,
-  ): Pick<DesktopNotification, 'title' | 'body'> {
-    if (groupCount > 1)
-      return { title: 'Lockstep', body: t.notifications.inGroups(count, groupCount) };
-    const { notificationPreviews } = this.#deps.settings();
-    if (count > 1 || !notificationPreviews) return { title, body: t.notifications.some(count) };
-    const preview = bidiIsolate(
-      plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),
-    );
-    return { title, body: author === '' ? preview : `${sanitizeLine(author)}: ${preview}` };
+  #showSummary(isCorrection: boolean): void {
+    const parts = [...this.#summarised].flatMap(({ shown, update: { group } }) => {
+      const chatter = shown.get(tagOf(group));
+      return chatter === undefined ? [] : { ...chatter, group };
+    });
+    const last = parts.at(-1);
+    if (last === undefined || this.#deps.isFocused()) return this.#deps.hide(SUMMARY_TAG);
+    const count = parts.reduce((sum, part) => sum + part.count, 0);
+    const { body, title } =
+      parts.length === 1
+        ? last
+        : { title: 'Lockstep', body: t.notifications.inGroups(count, parts.length) };
+    const { group } = last;
+    this.#deps.show({ tag: SUMMARY_TAG, title, body, group, message: null, isCorrection });
   }
+}
+
+/** Stops withholding the messages that wait for this reason, and returns them. */
+function release({ withheld }: GroupState, reason: Withholding): readonly MessageId[] {
+  const ids = [...withheld].flatMap(([id, why]) => (why === reason ? [id] : []));
+  for (const id of ids) withheld.delete(id);
+  return ids;
 }

@@ -3,9 +3,10 @@
  * because a change may precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId } from '../../shared/model.ts';
+import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
+import type { Payload, PayloadOfKind } from '../../shared/record/payload.ts';
 import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../shared/record/record-types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
 import type { MessageVersion } from '../../shared/view/query-results.ts';
@@ -13,6 +14,7 @@ import {
   AUTHOR,
   typeAndContentOf,
   idBytes,
+  idOf,
   keyBytes,
   payloadIn,
   TEXT_ROW,
@@ -69,6 +71,8 @@ type ChangeColumns = [
   seq: number,
 ];
 
+type StoredEdit = PayloadOfKind<'edit'> & { readonly id: MessageId };
+
 export class ChangesTable {
   readonly #sql: ReturnType<typeof prepare>;
 
@@ -99,6 +103,21 @@ export class ChangesTable {
     // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
     stored.sort((a, b) => a[3] - b[3]);
     return stored.flatMap((columns) => changeOf(id, columns) ?? []);
+  }
+
+  /** The newest edits after a seq, the newest first. */
+  editsAfter(after: Seq, limit: number): readonly StoredEdit[] {
+    const stored = this.#sql.editsAfter.all(after, limit) as [Uint8Array, Uint8Array][];
+    return stored.flatMap(([id, body]) => {
+      const edit = payloadIn(body);
+      return edit.kind === 'edit' ? { ...edit, id: idOf(id) } : [];
+    });
+  }
+
+  /** A message's text as of a seq, with its mentions. */
+  versionAt(id: MessageId, seq: Seq): Payload | null {
+    const body = this.#sql.versionAt.get(seq, idBytes(id)) as Uint8Array | null | undefined;
+    return body ? payloadIn(body) : null;
   }
 
   /** The edit history of a message, oldest first. */
@@ -170,6 +189,18 @@ function prepare(db: SqlDatabase) {
            WHERE message = ? AND changes.author = ${AUTHOR} AND type = ${EDIT} ORDER BY changes.seq)`,
       )
       .raw(),
+    editsAfter: db
+      .prepare(
+        `SELECT id, body FROM changes WHERE seq > ? AND type = ${EDIT} ORDER BY seq DESC LIMIT ?`,
+      )
+      .raw(),
+    versionAt: db
+      .prepare(
+        `SELECT coalesce((
+           SELECT body FROM changes WHERE message = rows.id AND author = ${AUTHOR} AND type = ${EDIT} AND seq <= ?
+           ORDER BY seq DESC LIMIT 1), body) FROM rows WHERE id = ?`,
+      )
+      .pluck(),
     messageOf: db.prepare('SELECT message FROM changes WHERE id = ? AND author = ?').pluck(),
     remove: db.prepare('DELETE FROM changes WHERE id = ?'),
     removeAllOf: db.prepare('DELETE FROM changes WHERE message = ?'),

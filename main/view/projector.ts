@@ -320,6 +320,8 @@ export class Projector {
       }
       case 'unread':
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
+      case 'unread-rows':
+        return view.unreadRows(query);
       case 'unread-in':
         return view.unreadIn(query.topics, query);
       case 'newest-by-author':
@@ -413,6 +415,7 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   rows: [],
   rowIndex: 1,
   unread: { count: 0, first: null, mentions: 0 },
+  'unread-rows': { rows: [], parents: new Map(), unlisted: 0 },
   'unread-in': {},
   'newest-by-author': {},
   show: null,

@@ -1,6 +1,6 @@
 /** Converts between a `Row` and its columns in the `rows` table. */
 import { runtime } from '#platform/runtime';
-import type { DeviceOrPersonKey, MessageId, TopicId } from '../../shared/model.ts';
+import type { DeviceOrPersonKey, MessageId, Seq, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../shared/protocol/wire/key.ts';
 import { decodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
@@ -30,6 +30,7 @@ export type StoredRow = [
   /** The rest of the row as JSON; null for most. */
   more: string | null,
   topic: TopicId | null,
+  movedAt: Seq | null,
 ];
 
 /** SQL for the key of a row's author. */
@@ -43,7 +44,7 @@ export function isBy(key: string): string {
 const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
-export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic`;
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic, moved_at`;
 
 /**
  * Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages.
@@ -141,7 +142,7 @@ function fieldsIn(more: string): object {
 }
 
 export function rowOf(stored: StoredRow): Row {
-  const [rowIndex, seq, id, kind, author, sentAt, body, , more, topic] = stored;
+  const [rowIndex, seq, id, kind, author, sentAt, body, , more, topic, movedAt] = stored;
   const base = {
     rowIndex,
     seq,
@@ -151,6 +152,7 @@ export function rowOf(stored: StoredRow): Row {
     protocolEventsBefore: null,
     ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
+    ...(topic !== null && movedAt !== null && { isMoved: true }),
     kind: KINDS[kind],
   };
   return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadIn(body) } : base) as Row;

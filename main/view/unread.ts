@@ -24,10 +24,14 @@ export class UnreadRows {
   }
 
   /**
-   * The first `limit` unread messages. For the whole conversation, muted topics yield only possible mentions and
-   * replies.
+   * The first `limit` unread messages; for the whole conversation also the last ones, the newest first. There, muted topics yield only
+   * possible mentions and replies.
    */
-  find(query: UnreadQuery, limit = UNREAD_MAX): readonly UnreadColumns[] {
+  find(
+    query: UnreadQuery,
+    limit = UNREAD_MAX,
+    end: 'first' | 'last' = 'first',
+  ): readonly UnreadColumns[] {
     const { after, except, muted = [], readIn = {}, selfPerson, sentElsewhere, topic } = query;
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
@@ -43,7 +47,7 @@ export class UnreadRows {
     };
     if (topic === undefined) {
       const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
-      return this.#sql.inAll.all({ ...common, ...topics }) as UnreadColumns[];
+      return this.#sql.inAll[end].all({ ...common, ...topics }) as UnreadColumns[];
     }
     const readTo = Math.max(after, readIn[topic] ?? 0);
     const next = this.#rowIndexOf(readTo + 1);
@@ -79,6 +83,10 @@ function prepare(db: SqlDatabase) {
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
   const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
   const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
+  const inAll = othersIn(
+    'rows',
+    `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`,
+  );
   return {
     newestByAuthor: db
       .prepare(
@@ -86,9 +94,10 @@ function prepare(db: SqlDatabase) {
          WHERE seq <= ? AND kind < ${HIDDEN_ROW} GROUP BY author_number`,
       )
       .raw(),
-    inAll: first(
-      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`),
-    ),
+    inAll: {
+      first: first(inAll),
+      last: db.prepare(`${inAll} ORDER BY place DESC LIMIT @limit`).raw(),
+    },
     inTopic: first(
       `${othersIn('rows INDEXED BY rows_moved', movedIn)}
        UNION ALL ${othersIn('rows', 'topic = @topic AND place >= @next')}`,

@@ -4,9 +4,9 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
-import { isAnnouncement } from '../../shared/announcements.ts';
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
+import { isImportant } from '../../shared/notifications.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { LIST } from '../../shared/record/record-types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
@@ -31,6 +31,7 @@ import {
   type ProtocolSummary,
   type Row,
   TOPIC_UNREAD_MAX,
+  UNREAD_MAX,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../shared/view/seats.ts';
@@ -64,11 +65,14 @@ import {
   stateAsStored,
   type StoredFoldState,
 } from './view-file.ts';
-import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
+import type { ViewSearchQuery, UnreadQuery, UnreadRowList } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
+
+/** Unread messages that are listed although they are not important. The rest is only counted, since reading a row verifies its signature. */
+const UNREAD_ROWS_LISTED = 20;
 
 /** A transaction is committed after this many rows, even if more are coming. */
 const TRANSACTION_ROWS = 20_000;
@@ -277,6 +281,45 @@ export class ViewDatabase {
     return { count: found.length, first, mentions };
   }
 
+  unreadRows(request: UnreadQuery): UnreadRowList {
+    const { muted = [] } = request;
+    const rows: Row[] = [];
+    let [others, unlisted] = [0, 0];
+    for (const [rowIndex, mayMentionOrReply] of this.#unread.find(request, UNREAD_MAX, 'last')) {
+      const hasRoom = others < UNREAD_ROWS_LISTED;
+      const [row] = hasRoom || mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
+      if (row !== undefined && this.#isMention(row, request)) rows.push(row);
+      else if (muted.includes(row?.topic ?? '')) continue;
+      else if (row === undefined || !hasRoom) unlisted += 1;
+      else {
+        rows.push(row);
+        others += 1;
+      }
+    }
+    const all = [...rows, ...this.#mentionedByEdit(request)].toSorted((a, b) => a.seq - b.seq);
+    const parentIds = all.flatMap((row) => (row.kind === 'text' && row.replyTo) || []);
+    const parents = new Map(this.find(parentIds).map(({ author, id }) => [id, author]));
+    return { rows: all, parents, unlisted };
+  }
+
+  /** The messages that did not mention the user when they read them, and do now. */
+  #mentionedByEdit({ after, except, readIn = {}, selfPerson }: UnreadQuery): readonly Row[] {
+    const ids = this.#tables.changes
+      .editsAfter(after, UNREAD_MAX)
+      .filter((edit) => isMentioned(edit, selfPerson) && !except.includes(edit.id))
+      .map(({ message }) => message);
+    return this.find([...new Set(ids)]).filter((row) => {
+      if (row.kind !== 'text' || row.author === selfPerson) return false;
+      const read = this.#tables.changes.versionAt(
+        row.id,
+        Math.max(after, readIn[row.topic ?? ''] ?? 0),
+      );
+      const wasMentioned =
+        (read?.kind === 'text' || read?.kind === 'edit') && isMentioned(read, selfPerson);
+      return !wasMentioned && isMentioned(row, selfPerson);
+    });
+  }
+
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
   unreadIn(topics: readonly TopicId[], request: UnreadQuery): Record<TopicId, number> {
     const counts = topics.map(
@@ -416,11 +459,10 @@ export class ViewDatabase {
     return hasValidSignature ? row : { ...row, mayBeForged: true };
   }
 
-  /** Whether a message mentions `selfPerson`, replies to one of their messages, or is an announcement. */
-  #isMention(row: Row, { announcements, selfPerson }: UnreadQuery): boolean {
-    if (row.kind !== 'text' || row.mayBeForged === true) return false;
-    if (isMentioned(row, selfPerson) || isAnnouncement(row, announcements)) return true;
-    return row.replyTo !== undefined && this.find([row.replyTo])[0]?.author === selfPerson;
+  #isMention(row: Row, reader: UnreadQuery): boolean {
+    if (row.kind !== 'text') return false;
+    const [parent] = row.replyTo === undefined ? [] : this.find([row.replyTo]);
+    return isImportant(row, reader, parent?.author);
   }
 
   #begin(): void {

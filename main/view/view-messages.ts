@@ -112,6 +112,7 @@ export interface ViewAnswers {
   readonly rows: readonly Row[];
   readonly rowIndex: RowIndex;
   readonly unread: Unread;
+  readonly 'unread-rows': UnreadRowList;
   readonly 'unread-in': Readonly<Record<TopicId, number>>;
   readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
   readonly show: null;
@@ -132,6 +133,7 @@ export type ViewQuery =
   /** The index of the first row at or after this seq; one past the last row if there is none. */
   | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly topic?: TopicId | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuery)
+  | ({ readonly kind: 'unread-rows' } & UnreadQuery)
   /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
   /** Each author's newest message up to a seq. It scans all rows. */
@@ -164,6 +166,16 @@ export interface ViewSearchQuery {
 export interface SentElsewhere {
   readonly seq: Seq;
   readonly sentAt: number;
+}
+
+/** The unread messages that notifications need. */
+export interface UnreadRowList {
+  /** The important ones and the newest others, oldest first. A message that was read is among them if an unread edit mentions the user in it. */
+  readonly rows: readonly Row[];
+  /** The authors of the messages that they reply to. */
+  readonly parents: ReadonlyMap<MessageId, PersonKey>;
+  /** The number of further ones. */
+  readonly unlisted: number;
 }
 
 /** Defines which messages are unread. */

@@ -113,12 +113,15 @@ function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerK
   ];
 }
 
-/** How far a person has read, on whichever device; 0 if it is unknown. */
+/** How far a person has read, in the group or in one topic, on whichever device; 0 if it is unknown. */
 export function readMarkOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
+  topic = '',
 ): Seq {
-  return Math.max(...deviceKeysOf(status, who).map((key) => presence.readReceipts[key] ?? 0));
+  const markOf = (key: PeerKey): Seq =>
+    Math.max(presence.readReceipts[key] ?? 0, presence.readIn?.[key]?.[topic] ?? 0);
+  return Math.max(...deviceKeysOf(status, who).map(markOf));
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */

@@ -452,6 +452,8 @@ export interface PresenceView {
   readonly typing: readonly PeerKey[];
   /** Read receipts: each device's read mark. */
   readonly readReceipts: Readonly<Record<PeerKey, Seq>>;
+  /** Each device's read marks of the topics that it has read further. */
+  readonly readIn?: Readonly<Record<PeerKey, Readonly<Record<TopicId, Seq>>>>;
   /**
    * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before
    * the message was final.

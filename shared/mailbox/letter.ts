@@ -11,6 +11,7 @@ import {
   readPendingReads,
   writePendingReads,
 } from '../protocol/pending-reads.ts';
+import { readTopicReads, type TopicReads, writeTopicReads } from '../protocol/topic-reads.ts';
 import type { Entry, Epoch, Message, Position } from '../protocol/types.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
@@ -128,6 +129,8 @@ export interface Letter {
   readonly pendingReads?: PendingReads;
   /** The sender's protocol number. */
   readonly protocol: number;
+  /** The user's read marks of topics. Absent if there are none, or they are private. */
+  readonly topicReads?: TopicReads | undefined;
 }
 
 export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointRecord): Uint8Array {
@@ -169,6 +172,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
   writeBlobSection(w, letter.blobs ?? NO_BLOBS);
   writePendingReads(w, letter.pendingReads ?? []);
   w.u16(letter.protocol);
+  if (letter.topicReads !== undefined) writeTopicReads(w, letter.topicReads);
   return w.take();
 }
 
@@ -192,6 +196,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     ...(r.remaining > 0 && { blobs: readBlobSection(r) }),
     ...(r.remaining > 0 && unlessEmpty(readPendingReads(r))),
     protocol: r.remaining > 0 ? r.u16() : UNNAMED_PROTOCOL,
+    ...(r.remaining > 0 && { topicReads: readTopicReads(r) }),
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }

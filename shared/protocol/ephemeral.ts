@@ -6,6 +6,7 @@
 import type { Seq } from '../model.ts';
 import { assertNever } from '../util/assert.ts';
 import { type PendingReads, readPendingReads, writePendingReads } from './pending-reads.ts';
+import { readTopicReads, type TopicReads, writeTopicReads } from './topic-reads.ts';
 import { ByteReader } from './wire/byte-reader.ts';
 import { ByteWriter } from './wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
@@ -15,7 +16,12 @@ export type EphemeralFrame =
   /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'typing'; readonly isTyping: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
-  | { readonly kind: 'read-receipt'; readonly seq: Seq; readonly pending?: PendingReads }
+  | {
+      readonly kind: 'read-receipt';
+      readonly seq: Seq;
+      readonly pending?: PendingReads;
+      readonly topics?: TopicReads;
+    }
   /** Dial-back request: asks the recipient to dial the sender's listening address and report the result. */
   | { readonly kind: 'dial-back' }
   | { readonly kind: 'dial-back-result'; readonly isReached: boolean }
@@ -24,8 +30,8 @@ export type EphemeralFrame =
 
 export type ReadReceipt = Extract<EphemeralFrame, { readonly kind: 'read-receipt' }>;
 
-export function readReceiptOf(seq: Seq, pending?: PendingReads): ReadReceipt {
-  return { kind: 'read-receipt', seq, ...(pending && { pending }) };
+export function readReceiptOf(seq: Seq, pending?: PendingReads, topics?: TopicReads): ReadReceipt {
+  return { kind: 'read-receipt', seq, ...(pending && { pending }), ...(topics && { topics }) };
 }
 
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
@@ -59,7 +65,8 @@ export function encodeEphemeral(frame: EphemeralFrame, headroom = 0): Uint8Array
     case 'read-receipt':
       shared.u8(HAS_READ);
       shared.u53(frame.seq);
-      if (frame.pending !== undefined) writePendingReads(shared, frame.pending);
+      if (frame.pending ?? frame.topics) writePendingReads(shared, frame.pending ?? []);
+      if (frame.topics !== undefined) writeTopicReads(shared, frame.topics);
       break;
     case 'trace-subscribe':
       shared.u8(TRACE_SUBSCRIBE);
@@ -103,6 +110,7 @@ function readEphemeral(reader: ByteReader): EphemeralFrame | null {
         kind: 'read-receipt',
         seq: reader.u53(),
         ...(reader.remaining > 0 && { pending: readPendingReads(reader) }),
+        ...(reader.remaining > 0 && { topics: readTopicReads(reader) }),
       };
     case TRACE_SUBSCRIBE:
       return { kind: 'trace-subscribe', isSubscribed: reader.flag() };

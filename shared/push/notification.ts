@@ -1,19 +1,19 @@
 /** Builds push payloads in the Declarative Web Push format. Safari displays them natively; in other browsers the service worker does. */
 import { isVoice } from '../files/attachment.ts';
 import { messageSummaryOf } from '../i18n/row-text.ts';
-import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
+import type { MessageId } from '../model.ts';
+import { previewOf, tagOf } from '../notifications.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { bidiIsolate, sanitizeLine } from '../util/sanitize-line.ts';
-import type { DirectNews, DuePush, TextAlert } from './push-scheduler.ts';
+import { sanitizeLine } from '../util/sanitize-line.ts';
+import { type DirectNews, type DuePush, isMention, type TextAlert } from './push-scheduler.ts';
 import type { Subscription } from './subscription.ts';
 import { t } from '../i18n/texts.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;
-/** Lengths in UTF-16 units. A unit takes at most six bytes in JSON, so with the subscription's limits a payload always fits. */
+/** In UTF-16 units. A unit takes at most six bytes in JSON, so with the subscription's limits a payload always fits. */
 const NAME_LENGTH = 64;
-const NOTIFICATION_PREVIEW_LENGTH = 200;
 
 export interface PushedMessage {
   readonly groupName: string;
@@ -25,11 +25,24 @@ export interface PushedMessage {
   readonly isDirect?: boolean;
 }
 
-export function payloadOfPush(
-  { alerts, shown, subscriber }: DuePush,
-  names: Omit<PushedMessage, 'text'>,
-): Uint8Array {
-  const { subscription } = subscriber;
+/** The tag that the page gives the same notification (notifications.ts), so that it can correct and withdraw it. */
+export function tagOfPush({ shown, subscriber }: DuePush): string {
+  if (shown.kind === 'direct') return shown.news.chat;
+  const { tag } = subscriber.subscription;
+  if (shown.kind === 'admission') return tagOf(tag, 'admission');
+  if (shown.personal?.kind === 'appointment') return tagOf(tag, 'appointment');
+  if (shown.personal?.kind === 'approval-request') return tagOf(tag, 'request');
+  if (shown.personal !== undefined) return tagOf(tag, `list ${shown.personal.message}`);
+  return tagOf(tag, isMention(shown, subscriber) ? messageOf(shown) : undefined);
+}
+
+function messageOf({ edits, id }: TextAlert): MessageId {
+  return edits ?? id;
+}
+
+export function payloadOfPush(push: DuePush, names: Omit<PushedMessage, 'text'>): Uint8Array {
+  const { alerts, shown, subscriber } = push;
+  const subscription = { ...subscriber.subscription, tag: tagOfPush(push) };
   const { admitted, navigate, notice, previews, several } = subscription;
   if (shown.kind === 'direct') return directPush(subscription, names.author, shown.news);
   if (shown.kind === 'admission')
@@ -49,19 +62,22 @@ export function payloadOfPush(
       { groupName: names.groupName, author: words, text: shown.text },
     );
   }
-  const summary = alerts.length > 1 ? several?.replace('#', String(alerts.length)) : undefined;
+  const { size } = new Set(
+    alerts.map((alert) => (alert.kind === 'text' ? messageOf(alert) : alert)),
+  );
+  const summary = size > 1 ? several?.replace('#', String(size)) : undefined;
   return declarativePush(
     {
       ...subscription,
-      navigate: `${navigate}&message=${shown.id}`,
+      navigate: `${navigate}&message=${messageOf(shown)}`,
       notice: previews ? notice : (summary ?? notice),
     },
-    { ...names, text: previewOf(shown), summary },
+    { ...names, text: summaryOf(shown), summary },
   );
 }
 
 /** A message's summary, after an emoji for the kind of its file. “Photo” is in the sender's language, as a caption would be. */
-function previewOf(message: TextAlert): string {
+function summaryOf(message: TextAlert): string {
   const { file, text } = message;
   if (file === undefined) return text;
   const icon = file.media === 'picture' ? '📷' : '📎';
@@ -109,8 +125,7 @@ export function declarativePush(
   { author, groupName, isDirect = false, summary, text }: PushedMessage,
 ): Uint8Array {
   const nameLine = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
-  const words = plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim();
-  const preview = words === '' ? notice : bidiIsolate(words);
+  const preview = previewOf(text) || notice;
   const newest = isDirect ? preview : `${nameLine(author)}: ${preview}`;
   const body = previews ? [summary ?? [], newest].flat().join('\n') : notice;
   const title = nameLine(isDirect ? author : groupName) || 'Lockstep';

@@ -73,6 +73,8 @@ export type PushAlert = {
       readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
+      /** The record is an edit of this message, and news only for the persons whom it adds to `mentioned`. */
+      readonly edits?: MessageId;
       /** The record is no message, but news for the mentioned persons alone. `text` is then the question of the list that it is about. */
       readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'> | ApprovalRequest;
     }
@@ -135,7 +137,7 @@ interface OwnClaim {
   readonly queuedFor: Set<PeerKey>;
 }
 
-function isMention(alert: PushAlert, { person }: PushSubscriber): boolean {
+export function isMention(alert: PushAlert, { person }: PushSubscriber): boolean {
   if (alert.kind !== 'text' || alert.isAnnouncement?.() === true) return true;
   return alert.mentioned.some((who) => who === null || who === person);
 }
@@ -151,7 +153,7 @@ function wantedBy(
   return alerts.filter((alert) => {
     const needsMention =
       alert.kind === 'text' &&
-      (alert.personal !== undefined || subscription.muted.includes(alert.topic));
+      ((alert.personal ?? alert.edits) !== undefined || subscription.muted.includes(alert.topic));
     const level = needsMention ? 'calls' : subscription.level;
     return notifies(level, isMention(alert, subscriber)) && !knows(alert) && alert.isValid();
   });

@@ -34,6 +34,8 @@ interface RowBase {
   readonly protocolEventsBefore: ProtocolSummary | null;
   /** Missing if the row has no topic. */
   readonly topic?: TopicId;
+  /** The message has come into its topic by a final move. */
+  readonly isMoved?: true;
 }
 
 /** A final row. */

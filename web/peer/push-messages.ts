@@ -1,4 +1,5 @@
 /** The messages about notifications between the page and its worker. */
+import type { HostNotification } from '../../main/groups/notifier.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { PushTarget } from '../../shared/push/subscription.ts';
@@ -14,14 +15,10 @@ export interface PushTargetMessage {
 
 /** Sent by the worker to the page. */
 export type NotificationMessage =
-  | {
-      readonly kind: 'notify';
-      readonly group: GroupRef;
-      readonly message?: MessageId | null;
-      readonly title: string;
-      readonly body: string;
-    }
-  | { readonly kind: 'group-read'; readonly group: GroupRef }
+  | ({ readonly kind: 'notify' } & HostNotification)
+  | { readonly kind: 'withdraw'; readonly tag: string }
+  /** Withdraws the group's notifications, except those with these tags. */
+  | { readonly kind: 'group-read'; readonly group: GroupRef; readonly except: readonly string[] }
   /**
    * Events that call for a new VAPID key: the keys of former members, revoked invites, the end of the invite with which a group was
    * joined, and groups that were left. The page rotates a key that predates any of them.

@@ -2,7 +2,7 @@
 import { Notification } from 'electron';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import type { DesktopNotification } from '../../groups/notifier.ts';
+import type { HostNotification } from '../../groups/notifier.ts';
 import type { Logger } from '../../util/logger.ts';
 
 /** Click handler: opens the group, and the message if the notification is about a single one. */
@@ -13,16 +13,17 @@ export interface NotificationText {
   readonly body: string;
 }
 
-/** Shows at most one native notification per group, one summary, one warning and one explanation. */
+/** Shows at most one native notification per tag, one warning and one explanation. */
 export class Notifications {
   readonly #open: OnClick;
   readonly #logger: Logger;
   /**
-   * The last notification of each group; the key null is the summary. References are held because a garbage-collected
-   * notification reports no click. Those reported as closed are held too: on Windows their text stays in the Action
-   * Center until `close` is called.
+   * The notification of each tag. References are held because a garbage-collected notification reports no click. Those reported as
+   * closed are held too: on Windows their text stays in the Action Center until `close` is called.
    */
-  readonly #shown = new Map<GroupRef | null, Notification>();
+  readonly #shown = new Map<string, Notification>();
+  /** Those that the user has clicked or dismissed, or that have expired for good. A correction does not bring them back. */
+  readonly #gone = new WeakSet<Notification>();
   #warning: Notification | null = null;
   #explanation: Notification | null = null;
   #hasFailed = false;
@@ -37,19 +38,20 @@ export class Notifications {
     return this.#hasFailed;
   }
 
-  show({ body, group, isSummary, message, title }: DesktopNotification): void {
-    if (!Notification.isSupported()) return;
-    const key = isSummary ? null : group;
-    this.hide(key);
+  show({ body, group, isCorrection, message, tag, title }: HostNotification): void {
+    const before = this.#shown.get(tag);
+    const isShowing = before !== undefined && !this.#gone.has(before);
+    this.hide(tag);
+    if ((isCorrection && !isShowing) || !Notification.isSupported()) return;
     const onClick = (): void => this.#open(group, message);
-    this.#shown.set(key, this.#post(title, body, onClick));
+    this.#shown.set(tag, this.#post({ title, body, silent: isCorrection }, onClick));
   }
 
   /** Shows a warning that belongs to no group, in place of the last one; null only withdraws that. */
   warn(body: string | null, onClick: () => void): void {
     this.#warning?.close();
     const isShown = body !== null && Notification.isSupported();
-    this.#warning = isShown ? this.#post('Lockstep', body, onClick) : null;
+    this.#warning = isShown ? this.#post({ title: 'Lockstep', body }, onClick) : null;
   }
 
   /** Says what closing the window has done, in place of the last such notification. Resolves to whether it is shown, if the system tells. */
@@ -57,13 +59,22 @@ export class Notifications {
     if (!Notification.isSupported()) return Promise.resolve(false);
     this.#explanation?.close();
     return new Promise((resolve) => {
-      this.#explanation = this.#post(title, body, onClick, () => resolve(true));
+      this.#explanation = this.#post({ title, body }, onClick, () => resolve(true));
     });
   }
 
-  #post(title: string, body: string, onClick: () => void, onShown?: () => void): Notification {
-    const notification = new Notification({ title, body: withoutMarkup(body) });
-    notification.on('click', onClick);
+  #post(
+    options: NotificationText & { readonly silent?: boolean },
+    onClick: () => void,
+    onShown?: () => void,
+  ): Notification {
+    const notification = new Notification({ ...options, body: withoutMarkup(options.body) });
+    notification.on('click', () => {
+      this.#gone.add(notification);
+      onClick();
+    });
+    // Only Windows gives a reason. There, a notification that has timed out stays in the Action Center.
+    notification.on('close', ({ reason }) => reason === 'timedOut' || this.#gone.add(notification));
     if (onShown !== undefined) notification.once('show', onShown);
     notification.on('show', () => (this.#hasFailed = false));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
@@ -75,15 +86,14 @@ export class Notifications {
     return notification;
   }
 
-  /** Withdraws a group's notification; null for the summary. */
-  hide(group: GroupRef | null): void {
-    this.#shown.get(group)?.close();
-    this.#shown.delete(group);
+  hide(tag: string): void {
+    this.#shown.get(tag)?.close();
+    this.#shown.delete(tag);
   }
 
   /** Withdraws all notifications. After the app has exited none could be withdrawn, not even for a deleted message. */
   hideAll(): void {
-    for (const group of this.#shown.keys()) this.hide(group);
+    for (const tag of this.#shown.keys()) this.hide(tag);
     this.#explanation?.close();
     this.#warning?.close();
   }

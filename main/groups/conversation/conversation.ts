@@ -5,7 +5,7 @@
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import {
   type DecodedMessage,
@@ -22,11 +22,6 @@ import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts
 import { createGuard } from '../../util/guard.ts';
 import type { TopicUpdate, ViewUpdate } from '../../view/view-messages.ts';
 import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
-import {
-  IncomingMessages,
-  type IncomingMessagesDeps,
-  type MessageSummary,
-} from './incoming-messages.ts';
 import { PendingMessages } from './pending-messages.ts';
 import { UnreadCounter, type UnreadCounterDeps } from './unread-counter.ts';
 
@@ -42,8 +37,12 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
   rows: [],
 };
 
-export interface ConversationDeps
-  extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps, IncomingMessagesDeps {
+/** A message as the group list shows it. */
+export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
+  readonly text: string;
+};
+
+export interface ConversationDeps extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
   readonly personOf: (device: PeerKey) => PersonKey;
@@ -53,11 +52,10 @@ export interface ConversationDeps
   readonly listener: ConversationListener;
 }
 
-export type ConversationListener = UnreadCounterDeps['listener'] &
-  IncomingMessagesDeps['listener'] & {
-    readonly onRowsChanged: (update: RowsUpdate) => void;
-    readonly onListNotice: (notice: ListNotice) => void;
-  };
+export type ConversationListener = UnreadCounterDeps['listener'] & {
+  readonly onRowsChanged: (update: RowsUpdate) => void;
+  readonly onListNotice: (notice: ListNotice) => void;
+};
 
 /** The `rowGeneration` of the first conversation that the app opens. A generation identifies one numbering of the rows. */
 export const FIRST_ROW_GENERATION = 1;
@@ -68,7 +66,6 @@ let nextRowGeneration = FIRST_ROW_GENERATION;
 export class Conversation {
   readonly unread: UnreadCounter;
   readonly #deps: ConversationDeps;
-  readonly #incoming: IncomingMessages;
   readonly #viewHandle: ViewHandle;
   readonly #pending: PendingMessages;
   #allTopics = NO_CONVERSATION_ROWS;
@@ -96,15 +93,8 @@ export class Conversation {
       guard,
       pending: this.#pending,
       topic: () => this.#topicRows?.topic,
+      seq: () => this.#allTopics.seq,
       viewHandle: () => this.#viewHandle,
-    });
-    this.#incoming = new IncomingMessages(deps, {
-      guard,
-      unread: this.unread,
-      authorOf: (id) => this.#authorOf(id),
-      isPending: (id) => this.#pending.has(id),
-      showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
-      isClosed: () => this.#closing !== null,
     });
     const onUpdate = (update: ViewUpdate): void => this.#onUpdate(update);
     const read: ViewOptions['read'] = async (from) => ({
@@ -129,7 +119,7 @@ export class Conversation {
    */
   async load(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
-    this.unread.applyPendingMarks(pending);
+    this.unread.trackStored(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
     this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
@@ -150,9 +140,7 @@ export class Conversation {
       if (entry.kind !== 'message') continue;
       if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
-        this.#incoming.report(
-          this.#registerArrival(decodedMessageOf(entry, null, isPermitted, personOf)),
-        );
+        this.#registerArrival(decodedMessageOf(entry, null, isPermitted, personOf));
     }
     const last = entries.at(-1);
     if (last === undefined) return;
@@ -177,7 +165,6 @@ export class Conversation {
     if (existing === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.markMessageRead(message);
-      else this.#incoming.report(message);
     }
     this.unread.recountSoon();
     return message;
@@ -189,6 +176,7 @@ export class Conversation {
     if (existing === undefined || this.#pending.isFinal(id)) return null;
     const message = { ...existing, payload };
     this.#pending.set(message);
+    this.unread.recountSoon();
     return message;
   }
 
@@ -288,12 +276,6 @@ export class Conversation {
     this.#closing ??= this.#viewHandle.close();
     this.#onProjected();
     return this.#closing;
-  }
-
-  async #authorOf(id: MessageId): Promise<PersonKey | null> {
-    const known =
-      this.#pending.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
-    return known?.author ?? null;
   }
 
   #onUpdate(update: ViewUpdate): void {

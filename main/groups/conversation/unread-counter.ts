@@ -1,6 +1,8 @@
 /** Counts the unread messages of one conversation, final and pending ones. `ReadState` persists the marks. */
 import type { AnnouncementScope } from '../../../shared/announcements.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
+import { isMentioned } from '../../../shared/mentions.ts';
+import type { UnreadMessages } from '../../../shared/notifications.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
@@ -11,6 +13,12 @@ import type { SentElsewhere } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingMessages } from './pending-messages.ts';
+import {
+  UnreadList,
+  type UnreadListDeps,
+  type UnreadMessage,
+  type UnreadSnapshot,
+} from './unread-list.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -45,25 +53,25 @@ export interface StoredReadState {
   readonly topics: () => TopicReadState;
 }
 
-export interface UnreadCounterDeps {
+export interface UnreadCounterDeps extends UnreadListDeps {
   readonly selfPerson: PersonKey;
-  /** The commit index when the group was opened. */
-  readonly commit: Seq;
   /** The sequence number of the user's admission; null until that is final. */
   readonly admissionSeq: () => Seq | null;
   readonly readState: StoredReadState;
   readonly listener: {
     /** The newest text or the number of unread messages may have changed. */
-    readonly onCounted: () => void;
+    readonly onCounted: (unread: UnreadMessages<UnreadMessage>) => void;
   };
 }
 
 /** The conversation's messages. */
 interface MessageSource {
   readonly guard: Guard;
-  readonly pending: Pick<PendingMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
+  readonly pending: Pick<PendingMessages, 'folded' | 'get' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
+  /** The seq up to which the view has its rows. */
+  readonly seq: () => Seq;
   readonly viewHandle: () => Pick<ViewHandle, 'query'>;
 }
 
@@ -83,8 +91,9 @@ export class UnreadCounter {
   #unreadIn: Readonly<Record<TopicId, number>> = {};
   /** Detached messages that are never unread: they predate the user's admission, or were shown before the app last started. */
   readonly #oldDetachedIds = new Set<MessageId>();
-  /** Pending messages that mention or reply to the user. */
-  readonly #mentions = new Set<MessageId>();
+  readonly #list: UnreadList;
+  /** The important messages at the last recount. */
+  #mentions: ReadonlySet<MessageId> = new Set();
   readonly #recount = new Alarm(() => this.#source.guard(() => this.recount()));
   /** The number of view updates that added chat messages (`arrived`), and how many of them the last recount included (`counted`). */
   readonly #updates = { arrived: 0, counted: 0 };
@@ -93,34 +102,36 @@ export class UnreadCounter {
   constructor(deps: UnreadCounterDeps, source: MessageSource) {
     this.#deps = deps;
     this.#source = source;
+    this.#list = new UnreadList(deps);
     this.#readTo = deps.readState.readTo ?? deps.commit;
     this.#hasViewed = deps.readState.readTo !== null;
   }
 
-  /** Marks the pending messages that `marks` cover as read. `marks` defaults to those stored when the group was opened. */
-  applyPendingMarks(
+  /** Call with the messages that are pending when the group is opened. */
+  trackStored(pending: readonly DecodedMessage[]): void {
+    this.#list.trackStored(pending);
+    this.#applyPendingMarks(pending, this.#deps.readState.readPending);
+  }
+
+  /** Marks the pending messages that `marks` cover as read. */
+  #applyPendingMarks(
     pending: readonly DecodedMessage[],
-    marks = this.#deps.readState.readPending,
+    marks: StoredReadState['readPending'],
   ): void {
     for (const message of pending)
       if (wasReadWhilePending(message, marks)) this.#readIds.add(message.id);
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
-  trackArrived({ id, isDetached, writtenAt }: PendingMessage): void {
+  trackArrived(message: PendingMessage): void {
+    const { id, isDetached, writtenAt } = message;
+    this.#list.trackArrived(message);
     if (isDetached === true && writtenAt < this.#deps.readState.joinedAt())
       this.#oldDetachedIds.add(id);
   }
 
-  /** Records that a pending message mentions or replies to the user. */
-  trackMention(id: MessageId): void {
-    this.#mentions.add(id);
-    this.#deps.listener.onCounted();
-  }
-
   /** Call when a message has its final row, and is no longer pending. */
   trackProjected(id: MessageId): void {
-    this.#mentions.delete(id);
     this.#oldDetachedIds.delete(id);
   }
 
@@ -232,7 +243,7 @@ export class UnreadCounter {
   raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.applyPendingMarks(this.#source.pending.folded.messages, readPending);
+    this.#applyPendingMarks(this.#source.pending.folded.messages, readPending);
     this.recountSoon();
   }
 
@@ -265,13 +276,28 @@ export class UnreadCounter {
     };
     const topic = this.#source.topic();
     const { arrived } = this.#updates;
-    [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
+    const [unread, unreadInTopic, unreadIn, list] = await Promise.all([
       query({ kind: 'unread', ...criteria }),
       topic === undefined ? null : query({ kind: 'unread', ...criteria, topic }),
       topics.length === 0 ? {} : query({ kind: 'unread-in', ...criteria, topics }),
+      this.#list.read(query, criteria, this.#snapshot),
     ]);
+    [this.#unread, this.#unreadInTopic, this.#unreadIn] = [unread, unreadInTopic, unreadIn];
+    this.#mentions = new Set(list.messages.flatMap(({ id, isMention }) => (isMention ? id : [])));
     this.#updates.counted = arrived;
-    if (!this.#isClosed) this.#deps.listener.onCounted();
+    if (!this.#isClosed) this.#deps.listener.onCounted(list);
+  }
+
+  get #snapshot(): UnreadSnapshot {
+    const { selfPerson } = this.#deps;
+    const pending = this.#source.pending.folded;
+    const edited = pending.messages.flatMap(({ author, id, payload }) => {
+      const isUnread = author !== selfPerson && !this.#readIds.has(id);
+      if (payload.kind !== 'edit' || !isUnread || !isMentioned(payload, selfPerson)) return [];
+      const original = this.#source.pending.get(payload.message)?.payload;
+      return original?.kind === 'text' && isMentioned(original, selfPerson) ? [] : payload.message;
+    });
+    return { seq: this.#source.seq(), pending, unreadRows: this.#unreadPending, edited };
   }
 
   recountSoon(): void {

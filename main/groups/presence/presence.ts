@@ -69,6 +69,7 @@ export class PresenceTracker {
     return {
       typing: typingIndicators ? [...this.#typing.keys()] : [],
       readReceipts: readReceipts ? this.#mapLastKnown(({ readTo }) => readTo) : {},
+      readIn: readReceipts ? this.#mapLastKnown(({ readIn = {} }) => readIn) : {},
       readOwnTo: readReceipts ? this.#mapLastKnown(({ readOwnTo = '' }) => readOwnTo) : {},
       lastSeen: this.#mapLastKnown(({ activeAt, aliveAt, at, confirmedTo, holds, storedTo }) => ({
         activeAt,
@@ -89,7 +90,7 @@ export class PresenceTracker {
 
   receive(device: PeerKey, frame: PresenceFrame): void {
     if (frame.kind === 'read-receipt') {
-      this.#update(device, { readTo: frame.seq });
+      this.#update(device, { readTo: frame.seq, readIn: frame.topics });
       this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();
       this.#onViewChanged();
@@ -211,6 +212,7 @@ export class PresenceTracker {
       this.#update(device, {
         confirmedTo: Math.min(confirmedTo, seq),
         readTo: Math.min(readTo, seq),
+        readIn: undefined,
         storedTo: Math.min(storedTo, seq),
       });
     this.#persist();

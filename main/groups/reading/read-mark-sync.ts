@@ -10,13 +10,14 @@ import {
   signerOf,
 } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
+import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
+import { type TopicReads, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
-import type { ReadMarks } from './read-state.ts';
+import { highest, type ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -31,8 +32,8 @@ export interface ReadMarkSyncDeps {
 export class ReadMarkSync {
   readonly #context: SessionContext;
   readonly #deps: ReadMarkSyncDeps;
-  /** The user's other connected devices, each with the last read mark exchanged with it. */
-  #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
+  /** The user's other connected devices, each with the highest read marks exchanged with it. */
+  #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq; knowsIn?: TopicReads }>();
   #ownDevices: ReadonlySet<PeerKey> = new Set();
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
@@ -70,11 +71,14 @@ export class ReadMarkSync {
   }
 
   /** Handles a read receipt. Those of other people are ignored. */
-  onReadReceipt(sender: PeerKey, readTo: Seq): void {
+  onReadReceipt(sender: PeerKey, { seq: readTo, topics }: ReadReceipt): void {
     if (!this.#ownDevices.has(sender)) return;
     const device = this.#connected.get(sender);
-    if (device !== undefined) device.knows = Math.max(device.knows, readTo);
-    this.adopt({ readTo });
+    if (device !== undefined) {
+      device.knows = Math.max(device.knows, readTo);
+      device.knowsIn = highest(device.knowsIn ?? {}, topics);
+    }
+    this.adopt({ readTo, readIn: topics });
   }
 
   adopt(marks: ReadMarks): void {
@@ -140,10 +144,14 @@ export class ReadMarkSync {
   #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#context.groupSettings?.readTo ?? 0;
+    const topics = topicReadsOf(this.#context.groupSettings?.readIn, seq);
     for (const device of this.#connected.values()) {
-      if (device.knows >= seq) continue;
-      device.knows = seq;
-      this.#context.peerHandle?.sendReadReceipt(readReceiptOf(seq), device.id);
+      const { knows, knowsIn = {} } = device;
+      const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);
+      if (knows >= seq && !Object.entries(topics ?? {}).some(lacks)) continue;
+      device.knows = Math.max(knows, seq);
+      device.knowsIn = highest(knowsIn, topics);
+      this.#context.peerHandle?.sendReadReceipt(readReceiptOf(seq, undefined, topics), device.id);
     }
   }
 }

@@ -5,6 +5,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
+import { topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
 
@@ -30,7 +31,8 @@ export class ReadReceiptSender {
       ([author]) => author !== selfPerson,
     );
     const pending = others.length > 0 ? pendingReadsOf(Object.fromEntries(others)) : undefined;
-    return { readTo, receipt: readReceiptOf(readTo, pending) };
+    const topics = topicReadsOf(groupSettings?.readIn, readTo);
+    return { readTo, receipt: readReceiptOf(readTo, pending, topics) };
   }
 
   sendSoon(): void {

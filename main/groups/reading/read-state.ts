@@ -128,6 +128,7 @@ export class ReadState {
       readIn: { ...this.#context.groupSettings?.readIn, [topic]: seq },
     });
     conversation.unread.markReadIn(topic);
+    this.#onRead();
     await conversation.unread.recount();
     const isAllRead =
       conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;

@@ -1,10 +1,13 @@
 /** Passes the events of one group's conversation to the windows and the notifier. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
+import type { UnreadMessages } from '../../../shared/notifications.ts';
+import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import { wallNow } from '../../util/clock.ts';
 import { createGuard } from '../../util/guard.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
-import type { NotifiableMessage, Notifier } from '../notifier.ts';
+import type { UnreadMessage } from '../conversation/unread-list.ts';
+import type { NotifiedGroup, Notifier } from '../notifier.ts';
 import type { PeerWithGroup } from '../opener/group-opener.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
@@ -16,7 +19,7 @@ import type { SessionParts } from './peer-event-handler.ts';
 export function createConversationListener(
   context: SessionContext,
   { groupListPreferences, readTracker }: SessionParts,
-  notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>,
+  notifier: Pick<Notifier, 'onListNotice' | 'onMessageRemoved' | 'update'>,
   { onFailed, selfPerson }: PeerWithGroup,
 ): ConversationListener {
   const { attempt, emit, ref } = context;
@@ -34,42 +37,44 @@ export function createConversationListener(
     if (attempt !== context.attempt || attempt?.isOpen !== true) return;
     guard(async () => (await takeSeatNews(context, selfPerson)).forEach(onListNotice));
   };
+  const notify = ({ messages, unlisted }: UnreadMessages<UnreadMessage>): void => {
+    const { conversation, groupSettings: settings, lastStatus } = context;
+    if (settings === null || attempt !== context.attempt) return;
+    const fresh = messages.filter(({ isNew }) => isNew);
+    for (const message of fresh) groupListPreferences.onReceived(message);
+    const shownTopic = conversation?.shown.topic;
+    notifier.update({
+      ...notificationFieldsOf(settings),
+      messages: messages.map((message) => ({
+        ...message,
+        author: newestMessageOf(message, lastStatus)?.author ?? t.people.newcomer,
+      })),
+      unlisted,
+      arrivals: fresh.map(({ id, topic, wasSentWhileOffline }) => {
+        const isInOtherTopic = shownTopic !== undefined && shownTopic !== topic;
+        return { id, wasSentWhileOffline, isInOtherTopic };
+      }),
+      hasOtherDeviceOnline: readTracker.sync.hasConnectedDevice,
+    });
+  };
   return {
     onRowsChanged: (update) => {
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
       if (attempt !== context.attempt || attempt?.isOpen !== true) return;
       emit({ kind: 'rows-changed', payload: update });
+      for (const { id } of update.rows.filter(isErasedOrHidden)) notifier.onMessageRemoved(ref, id);
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
-    onCounted: () => {
+    onCounted: (unread) => {
+      notify(unread);
       readTracker.onCounted();
       tellSeatNews();
     },
-    onUnread: ({ isInOtherTopic, isMention, wasSentWhileOffline, message, ...unread }) => {
-      const summary = newestMessageOf(unread, context.lastStatus);
-      const settings = context.groupSettings;
-      if (summary === null || settings === null) return;
-      groupListPreferences.onReceived({ isMention });
-      notifier.onMessage({
-        ...notificationFieldsOf(settings),
-        message,
-        author: summary.author,
-        by: unread.author,
-        text: summary.text,
-        isMention,
-        wasSentWhileOffline,
-        ...(isInOtherTopic && { isInOtherTopic }),
-        ...(readTracker.sync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
-      });
-    },
     onListNotice,
-    onCorrection: (correction) => notifier.onCorrection(ref, correction),
   };
 }
 
-function notificationFieldsOf(
-  settings: GroupSettings,
-): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {
+function notificationFieldsOf(settings: GroupSettings): NotifiedGroup {
   const { ref, title } = settings;
   const notificationLevel = notificationLevelAt(settings, wallNow());
   return { group: ref, title: title === '' ? t.common.newGroup : title, notificationLevel };

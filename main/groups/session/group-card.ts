@@ -13,7 +13,7 @@ import { isMutedForNow } from '../../../shared/mute.ts';
 import { personKeyOf, personsOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
-import type { MessageSummary } from '../conversation/incoming-messages.ts';
+import type { MessageSummary } from '../conversation/conversation.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';

@@ -198,6 +198,14 @@ export class GroupSession {
     });
   }
 
+  /** Applies the user's changed settings. */
+  applySettings(): void {
+    this.readTracker.receipts.sendIfChanged();
+    this.presence.applySettings();
+    this.traceSharing.applySettings();
+    this.#context.conversation?.unread.recountSoon();
+  }
+
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
     await this.#context.conversation?.unread.recount();
@@ -230,6 +238,7 @@ export class GroupSession {
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
     this.#context.updateSettingsNow({ notificationLevel, mutedUntil });
+    this.#context.conversation?.unread.recountSoon();
     return null;
   }
 

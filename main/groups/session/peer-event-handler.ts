@@ -9,6 +9,8 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
+import { announcementScopeOf } from '../../../shared/announcements.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opener/group-opener.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
@@ -77,11 +79,14 @@ export class PeerEventHandler implements GroupOpenerListener {
     const context = this.#context;
     const { mailboxSetup, presence, readTracker, turnedAway } = this.#parts;
     turnedAway.onStatus(status);
-    const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
+    const haveTopicsChanged = !isDeepEqual(
+      topicRightsIn(status),
+      topicRightsIn(context.lastStatus),
+    );
     const isAppointed = hasBecomeAdmin(context.lastStatus, status);
     const applicant = newApplicantIn(context.lastStatus, status);
     context.setStatus(status);
-    if (hasTopicCountChanged) void context.conversation?.unread.recount();
+    if (haveTopicsChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged !== (context.groupSettings?.diverged ?? false))
       context.updateSettingsNow({ diverged: status.diverged });
@@ -140,7 +145,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   #onEphemeral(from: PeerKey, frame: EphemeralFrame): void {
     const { presence, readTracker, traceSharing } = this.#parts;
-    if (frame.kind === 'read-receipt') readTracker.sync.onReadReceipt(from, frame.seq);
+    if (frame.kind === 'read-receipt') readTracker.sync.onReadReceipt(from, frame);
     if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
       traceSharing.receive(from, frame);
     else presence.receive(from, frame);
@@ -176,6 +181,11 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isNewest = isText && message.writtenAt > (this.#context.groupSettings?.activeAt ?? 0);
     groupListPreferences.onActivity(isNewest ? message : null);
   }
+}
+
+/** What decides who writes in each topic, and what is an announcement. */
+function topicRightsIn(status: PeerStatus | null): unknown {
+  return status?.topics && [status.topics, announcementScopeOf(status)];
 }
 
 /** False for a device that only learns from the history that its user is an admin. */

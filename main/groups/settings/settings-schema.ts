@@ -140,6 +140,8 @@ export const groupSchema = v.object({
       storedTo: number,
       /** The person's read receipt; 0 if they send none. */
       readTo: number,
+      /** See `PresenceView.readIn`. */
+      readIn: v.optional(v.record(topic, number)),
       /** See `PresenceView.readOwnTo`. */
       readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),

@@ -40,8 +40,9 @@ export function createGroupFixture(
     forgetInvite: later,
     notifier: {
       close: nothing,
-      onCorrection: nothing,
-      onMessage: nothing,
+      forget: nothing,
+      update: nothing,
+      onMessageRemoved: nothing,
       onAdmitted: nothing,
       onAppointed: nothing,
       onRead: nothing,

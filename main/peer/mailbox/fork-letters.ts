@@ -62,6 +62,6 @@ export function acrossFork(mail: ReceivedLetter, { sharedTo }: OtherFork): Recei
   const messages = recordsIn(letter).map(messageOf);
   return {
     ...mail,
-    letter: { ...letter, receipt, messages, segment: null, checkpoints: [] },
+    letter: { ...letter, receipt, messages, segment: null, checkpoints: [], topicReads: undefined },
   };
 }

@@ -203,11 +203,10 @@ export class LetterApplier {
     const isOther =
       held.some(({ kind }) => kind === 'conflict') ||
       (exceedsVoter && recovery.current.doubt === null);
-    if (isOther) return { ...letter, segment: null, receipt: { ...receipt, commit: 0, readTo: 0 } };
+    const unread = { ...letter, receipt: { ...receipt, readTo: 0 }, topicReads: undefined };
+    if (isOther) return { ...unread, segment: null, receipt: { ...unread.receipt, commit: 0 } };
     const isUnchecked = exceedsVoter || held.some(({ checkpoint }) => checkpoint.seq > commitIndex);
-    return isUnchecked && commitIndex > 0
-      ? { ...letter, receipt: { ...receipt, readTo: 0 } }
-      : letter;
+    return isUnchecked && commitIndex > 0 ? unread : letter;
   }
 
   /**

@@ -85,7 +85,7 @@ export class LetterComposer {
       wantsRefill: false,
       readTo: readReceipts.own.seq,
     };
-    const pendingReads = readReceipts.own.pending;
+    const { pending: pendingReads, topics: topicReads } = readReceipts.own;
     const blank: Letter = {
       groupId: current.id,
       sender: network.member,
@@ -102,6 +102,7 @@ export class LetterComposer {
       welcome: null,
       ...(pendingReads && { pendingReads }),
       protocol: group.protocol,
+      ...(topicReads && { topicReads }),
     };
     const trailing = history.trailingEntries().slice(-TRAILING_ENTRIES_MAX);
     await Promise.all([runner.whenDurable(), detachedMessages.flush()]);

@@ -3,7 +3,7 @@ import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { PostJob } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { payloadOfPush } from '../../../shared/push/notification.ts';
+import { payloadOfPush, tagOfPush } from '../../../shared/push/notification.ts';
 import {
   type PushAlert,
   type DirectNews,
@@ -318,7 +318,6 @@ export class PushSender implements MailPushSender {
     const { direct, groupName, members } = this.#deps.status.current();
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
     const payload = payloadOfPush(push, { author, groupName, isDirect: direct !== undefined });
-    const chat = shown.kind === 'direct' ? shown.news.chat : undefined;
-    return pushRequestFor(subscriber.subscription, payload, chat);
+    return pushRequestFor(subscriber.subscription, payload, tagOfPush(push));
   }
 }

@@ -1,13 +1,13 @@
 /**
  * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice and request for approval among them into an alert (a reason for a push
- * notification), and applies later edits and deletions to it.
+ * notification), and applies later edits and deletions to it. An edit that adds a mention is an alert too.
  */
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
 import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
 import { withoutDateLine } from '../../../shared/record/schedule.ts';
 import type { GroupState } from '../group/group-state.ts';
@@ -34,6 +34,8 @@ interface TrackedRecord {
   alert?: TextAlert;
   /** A topic assignment's topic, which applies to the text that follows it. */
   topic?: TopicId;
+  /** Everybody whom an edit has mentioned in this message. */
+  mentionedByEdits?: readonly (PersonKey | null)[];
   isHidden?: boolean;
   isDeletedByAdmin?: true;
   deleters?: readonly PersonKey[];
@@ -42,7 +44,7 @@ interface TrackedRecord {
 export class PushRecordTracker {
   readonly #deps: PushRecordTrackerDeps;
   readonly #tracked = new Map<MessageId, TrackedRecord>();
-  /** The replies and seat notices whose target is not looked up yet, with its id. */
+  /** The replies, edits and seat notices whose target is not looked up yet, with its id. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
   #resolving: Promise<unknown> = Promise.resolve();
 
@@ -65,7 +67,7 @@ export class PushRecordTracker {
     });
   }
 
-  /** Adds to each reply's `mentioned` the person that it answers, and to each seat notice its list's question. */
+  /** Completes the alerts that refer to a message: whom a reply answers, whom an edit mentions anew, and a seat notice's question. */
   async resolveReplies(): Promise<void> {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
@@ -75,9 +77,18 @@ export class PushRecordTracker {
       }
       const found =
         this.#tracked.get(target)?.alert ?? (await history.find(target).catch(() => null));
-      if (found !== null) alert.mentioned.push(group.personOf(found.author));
+      if (alert.edits !== undefined) this.#keepAddedMentions(alert, found);
+      else if (found !== null) alert.mentioned.push(group.personOf(found.author));
     });
     await (this.#resolving = Promise.all([this.#resolving, ...lookups]).then(() => null));
+  }
+
+  #keepAddedMentions(edit: TextAlert, original: TextAlert | Message | null): void {
+    const { personOf } = this.#deps.group;
+    const isOwn = original !== null && personOf(original.author) === personOf(edit.author);
+    const before = isOwn ? mentionedIn(original) : [null];
+    const added = edit.mentioned.filter((who) => !before.includes(who) && !before.includes(null));
+    edit.mentioned.splice(0, Infinity, ...added);
   }
 
   async #questionOf(list: MessageId): Promise<string> {
@@ -129,12 +140,29 @@ export class PushRecordTracker {
     if (payload.kind === 'hiding') target.isHidden = payload.isHidden;
     else if (payload.kind === 'deletion' && payload.asAdmin) target.isDeletedByAdmin = true;
     else if (payload.kind === 'deletion') target.deleters = [...(target.deleters ?? []), person];
-    else if (
-      target.alert &&
-      !target.alert.personal &&
-      group.personOf(target.alert.author) === person
-    )
-      target.alert.text = payload.text;
+    else this.#applyEdit(record, payload, tracked, target);
+  }
+
+  #applyEdit(
+    record: Message,
+    { mentions = [], message, text }: PayloadOfKind<'edit'>,
+    tracked: TrackedRecord,
+    target: TrackedRecord,
+  ): void {
+    const { personOf } = this.#deps.group;
+    const { alert, mentionedByEdits = [] } = target;
+    if (alert && (alert.personal || personOf(alert.author) !== personOf(record.author))) return;
+    if (alert) alert.text = text;
+    const added = mentions.filter(({ who }) => !mentionedByEdits.includes(who));
+    if (added.length === 0) return;
+    target.mentionedByEdits = [...mentionedByEdits, ...added.map(({ who }) => who)];
+    const { isAnnouncement: _, ...plain } = this.#alertOf(
+      record,
+      { text, mentions: added },
+      target,
+    );
+    tracked.alert = { ...plain, edits: message };
+    this.#lookUpLater(tracked.alert, message);
   }
 
   #personalAlertOf(record: Message, personal: NonNullable<TextAlert['personal']>): TextAlert {
@@ -196,4 +224,10 @@ export class PushRecordTracker {
     if (replyTo !== undefined) this.#lookUpLater(alert, replyTo);
     return alert;
   }
+}
+
+function mentionedIn(message: TextAlert | Message): readonly (PersonKey | null)[] {
+  if ('mentioned' in message) return message.mentioned;
+  const payload = payloadOf(message.body);
+  return payload.kind === 'text' ? (payload.mentions ?? []).map(({ who }) => who) : [null];
 }

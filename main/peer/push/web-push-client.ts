@@ -29,13 +29,14 @@ export interface PushRequest {
   readonly page: string;
 }
 
-/** The push topic is a keyed hash of the chat, so it is equal for all senders and meaningless to the push service. */
+/** The push topic is a keyed hash of the notification's tag, so it is equal for all senders and meaningless to the push service. */
 export function pushRequestFor(
-  { navigate, tag, target }: Subscription,
+  subscription: Subscription,
   payload: Uint8Array,
-  chat = tag,
+  tag = subscription.tag,
 ): PushRequest {
-  const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(chat))).slice(0, 32);
+  const { navigate, target } = subscription;
+  const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(tag))).slice(0, 32);
   return { target, payload, topic, page: navigate };
 }
 

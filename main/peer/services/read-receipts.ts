@@ -46,14 +46,14 @@ export class ReadReceipts {
   }
 
   /** Call with a member's newest letter. `postedAt` is by that member's clock. */
-  onLetter({ pendingReads, receipt, sender }: Letter, postedAt: number): void {
-    const read = readReceiptOf(receipt.readTo, pendingReads);
+  onLetter({ pendingReads, receipt, sender, topicReads }: Letter, postedAt: number): void {
+    const read = readReceiptOf(receipt.readTo, pendingReads, topicReads);
     if (isEmptyReceipt(read)) return;
     this.#deps.lifecycle.emit({ kind: 'read-by-mail', from: sender.key, postedAt });
     this.receive(sender.key, read);
   }
 }
 
-function isEmptyReceipt({ pending, seq }: ReadReceipt): boolean {
-  return seq === 0 && pending === undefined;
+function isEmptyReceipt({ pending, seq, topics }: ReadReceipt): boolean {
+  return seq === 0 && pending === undefined && topics === undefined;
 }

@@ -92,7 +92,13 @@ export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
 /** The persons whose read receipt covers a message, except its author and the user. */
 export function readersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
-  { author, id, seq }: Pick<ShownMessage, 'author' | 'id' | 'seq'>,
+  {
+    author,
+    id,
+    isMoved,
+    seq,
+    topic,
+  }: Pick<ShownMessage, 'author' | 'id' | 'isMoved' | 'seq' | 'topic'>,
 ): readonly PersonKey[] {
   const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
   const storedBy = marks.some(([, last]) => id < last)
@@ -104,8 +110,10 @@ export function readersOf(
       ? personOf(key, status?.members ?? [])
       : [],
   );
+  // A moved message may have come into its topic after the person has read there.
+  const readIn = isMoved ? undefined : topic;
   const hasRead = (who: PersonKey): boolean =>
     readersByMessageId.includes(who) ||
-    (seq !== null && readMarkOf({ presence, status }, who) >= seq);
+    (seq !== null && readMarkOf({ presence, status }, who, readIn) >= seq);
   return recipientsOf(status).filter((who) => who !== author && hasRead(who));
 }

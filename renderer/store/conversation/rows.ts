@@ -68,6 +68,8 @@ export interface ShownMessage {
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly finalList?: List | undefined;
   readonly topic?: TopicId | undefined;
+  /** The message was written outside its topic. */
+  readonly isMoved?: boolean;
   readonly writtenAt: number;
   /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
@@ -240,7 +242,8 @@ function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
   if (!isMessageRow(row))
     return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
   const finalList = stored.kind === 'text' ? stored.list : undefined;
-  return toShownMessage(row, { state: 'final', seq, protocolEventsBefore, finalList });
+  const shown = toShownMessage(row, { state: 'final', seq, protocolEventsBefore, finalList });
+  return row.isMoved === true || row.topic !== stored.topic ? { ...shown, isMoved: true } : shown;
 }
 
 function toShownMessage(

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { syncHistory } from '../../../renderer/ui/touch/back-stack.ts';
-import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { isTagOfGroup } from '../../../shared/notifications.ts';
 import { classifyPushEndpoint } from '../../../shared/push/services.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
 import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
@@ -90,6 +90,8 @@ export class PageNotifications {
   readonly #worker: Pick<WorkerClient, 'tell'>;
   /** The changes to key and subscription, one at a time. */
   #queue: Promise<void> = Promise.resolve();
+  /** The changes to the notifications, one at a time: a withdrawal must not overtake its notification. */
+  #changes: Promise<void> = Promise.resolve();
   readonly #removals = new Set<string>();
 
   constructor(worker: Pick<WorkerClient, 'tell'>) {
@@ -120,7 +122,8 @@ export class PageNotifications {
       for (const removal of message.removals) this.#removals.add(removal);
       this.#refreshState();
     } else if (Notification.permission === 'granted' && loadKeyState() !== null) {
-      void (message.kind === 'notify' ? show(message) : hide(message.group));
+      // The browser refuses if the permission has just been withdrawn.
+      this.#changes = this.#changes.then(() => apply(message)).catch(() => undefined);
     }
   }
 
@@ -147,15 +150,21 @@ export class PageNotifications {
   }
 }
 
-async function show(notification: Extract<NotificationMessage, { kind: 'notify' }>): Promise<void> {
-  const { body, group, message, title } = notification;
-  const options = { body, tag: group, data: groupFragment(group, message), renotify: true };
-  await (await navigator.serviceWorker.ready).showNotification(title, options);
-}
-
-async function hide(tag: GroupRef): Promise<void> {
+async function apply(change: Exclude<NotificationMessage, { kind: 'removals' }>): Promise<void> {
   const registration = await navigator.serviceWorker.ready;
-  for (const shown of await registration.getNotifications({ tag })) shown.close();
+  if (change.kind === 'notify') {
+    const { body, group, isCorrection, message, tag, title } = change;
+    const [shown] = isCorrection ? await registration.getNotifications({ tag }) : [];
+    if (isCorrection && (shown === undefined || shown.body === body)) return;
+    const data = groupFragment(group, message);
+    const options = { body, tag, data, renotify: !isCorrection, silent: isCorrection };
+    return registration.showNotification(title, options);
+  }
+  const isWithdrawn = ({ tag }: Notification): boolean =>
+    change.kind === 'withdraw'
+      ? tag === change.tag
+      : isTagOfGroup(tag, change.group) && !change.except.includes(tag);
+  for (const shown of await registration.getNotifications()) if (isWithdrawn(shown)) shown.close();
 }
 
 /** Calls `select` for the target of a tapped notification: it is in the page's address, or the service worker names it. */

@@ -363,9 +363,9 @@ export class BrowserHost {
       settings: () => settingsStore.settings(),
       isFocused: () => this.#isFocused,
       isSelected: (group) => this.#window.selected === group,
-      show: ({ body, group, message, title }) =>
-        this.#post({ kind: 'notify', body, group, message, title }),
-      hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
+      show: (notification) => this.#post({ kind: 'notify', ...notification }),
+      hide: (tag) => this.#post({ kind: 'withdraw', tag }),
+      hidePushed: (group, except) => this.#post({ kind: 'group-read', group, except }),
     });
     const groups = assembleGroups({
       openPeerHandle: peers.openPeerHandle,

@@ -19,7 +19,7 @@ import {
   valueOf,
 } from '../../../peer/testing/peers.ts';
 import type { GroupManager } from '../../../groups/group-manager.ts';
-import { type DesktopNotification, Notifier } from '../../../groups/notifier.ts';
+import { type HostNotification, Notifier } from '../../../groups/notifier.ts';
 import { SuspendablePeers } from '../../../groups/peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../../../groups/session/group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../../groups/settings/settings-store.ts';
@@ -38,8 +38,8 @@ const HOST = '127.0.0.1';
 export class TestApp {
   readonly root = temporaryFolder();
   readonly name: string;
-  /** The notifications that are on screen, by group. */
-  readonly ringing = new Map<string | null, DesktopNotification>();
+  /** The notifications that are on screen, by tag. That of a group's chatter is its ref. */
+  readonly ringing = new Map<string, HostNotification>();
   store!: SettingsStore;
   manager!: GroupManager;
   session!: WindowController;
@@ -83,8 +83,10 @@ export class TestApp {
       settings: () => settingsStore.settings(),
       isFocused: () => false,
       isSelected: () => false,
-      show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
-      hide: (group) => this.ringing.delete(group),
+      show: (shown) => {
+        if (!shown.isCorrection || this.ringing.has(shown.tag)) this.ringing.set(shown.tag, shown);
+      },
+      hide: (tag) => this.ringing.delete(tag),
     });
     const { drafts, manager, user } = assembleGroups({
       openPeerHandle,

@@ -1,0 +1,36 @@
+/**
+ * The part of a read receipt that covers topics which were read beyond its seq. It ends a presence frame or a letter, and is
+ * left out if it is empty.
+ *
+ *     count 1 · [topic 8 · seq 8]
+ */
+import type { Seq, TopicId } from '../model.ts';
+import type { ByteReader } from './wire/byte-reader.ts';
+import type { ByteWriter } from './wire/byte-writer.ts';
+
+const TOPICS_MAX = 16;
+const MARK_BYTES = 16;
+
+export type TopicReads = Readonly<Record<TopicId, Seq>>;
+
+/** The highest marks beyond `readTo`; undefined if there are none. */
+export function topicReadsOf(readIn: TopicReads | undefined, readTo: Seq): TopicReads | undefined {
+  const ahead = Object.entries(readIn ?? {}).filter(([, seq]) => seq > readTo);
+  const highest = ahead.toSorted((a, b) => a[1] - b[1]).slice(-TOPICS_MAX);
+  return highest.length === 0 ? undefined : Object.fromEntries(highest);
+}
+
+export function writeTopicReads(w: ByteWriter, reads: TopicReads): void {
+  w.u8(Object.keys(reads).length);
+  for (const [topic, seq] of Object.entries(reads)) {
+    w.u32(Number.parseInt(topic.slice(0, 8), 16));
+    w.u32(Number.parseInt(topic.slice(8), 16));
+    w.u53(seq);
+  }
+}
+
+export function readTopicReads(r: ByteReader): TopicReads {
+  const half = (): string => r.u32().toString(16).padStart(8, '0');
+  const length = r.count(r.u8(), MARK_BYTES);
+  return Object.fromEntries(Array.from({ length }, () => [half() + half(), r.u53()]));
+}
