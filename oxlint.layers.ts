@@ -22,7 +22,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
     ['files/', 'fork-policy.ts', 'names.ts', 'succession.ts'],
-    ['announcements.ts', 'mentions.ts', 'recovery/'],
+    ['announcements.ts', 'mentions.ts', 'recovery/', 'topic-rights.ts'],
     ['record/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],

@@ -60,9 +60,9 @@ export const TOPIC_ID = /^[0-9a-f]{16}$/;
 export interface TopicView {
   readonly id: TopicId;
   readonly name: string;
-  /** The person who created the topic. */
+  /** The person who created the topic, or the admin who has taken it over for announcements. */
   readonly by: PersonKey;
-  /** Apps no longer post to a closed topic. */
+  /** topic-rights.ts says who writes in a closed topic. */
   readonly isClosed: boolean;
   /** Only on a closed topic: admins still write in it (announcements.ts). */
   readonly isForAnnouncements?: true;

@@ -13,6 +13,7 @@ import {
   until,
   valueOf,
 } from '../../main/peer/testing/peers.ts';
+import { removeView } from '../../main/view/view-file.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { HeadlessGroup } from './headless-group.ts';
 
@@ -25,9 +26,6 @@ test('only admins write in an announcement topic, and everybody reacts and takes
   await group.commit(2, { cmd: 'send', text: 'Mine', topic: 'Boats' });
   expect(await member.ask({ cmd: 'announce-topic', topic: 'Boats' })).toMatchObject({
     reason: 'not-admin',
-  });
-  expect(await admin.ask({ cmd: 'announce-topic', topic: 'Boats' })).toMatchObject({
-    reason: 'not-owner',
   });
 
   await group.commit(1, { cmd: 'announce-topic', topic: 'News' });
@@ -56,6 +54,63 @@ test('only admins write in an announcement topic, and everybody reacts and takes
 
   await group.commit(1, { cmd: 'close-topic', topic: 'News', on: false });
   await group.commit(2, { cmd: 'send', text: 'Me too', topic: 'News' });
+});
+
+test('a member’s words stay out of a topic that an admin has taken over, at every reader', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben, cleo);
+  const say = async (app, text, topic) =>
+    valueOf(await peerIn(app, 'Club').messages.sendText({ text, topic }));
+  const [kept, edited] = [await say(ben, 'Kept', NEWS), await say(ben, 'Good idea', NEWS)];
+  const outside = await say(ben, 'Outside');
+  await ben.untilSettled('Club');
+  await ben.quit();
+  valueOf(await peerIn(ada, 'Club').topics.reserveForAnnouncements({ topic: NEWS }));
+  await say(ada, 'Fees are due', NEWS);
+  await ada.untilSettled('Club');
+  await Promise.all([ada.quit(), cleo.quit()]);
+
+  await ben.start();
+  await say(ben, 'Late', NEWS);
+  const { messages, topics } = peerIn(ben, 'Club');
+  valueOf(await messages.editMessage({ message: edited, text: 'Training is cancelled' }));
+  valueOf(await topics.moveMessage({ message: outside, topic: NEWS }));
+  await Promise.all([ada.start(), cleo.start()]);
+  const inNews = (app) =>
+    app
+      .group('Club')
+      .snapshot()
+      .conversation.rows.flatMap(({ kind, text, topic }) =>
+        kind === 'text' ? [[text, !!topic]] : [],
+      );
+  const expected = [
+    ['Kept', true],
+    ['Training is cancelled', false],
+    ['Outside', false],
+    ['Fees are due', true],
+    ['Late', false],
+  ];
+  await ben.untilSettled('Club');
+  for (const app of [ada, ben, cleo]) await until(() => expect(inNews(app)).toEqual(expected));
+
+  const [{ id: topic }] = ben.status('Club').topics;
+  const reasonOf = async (outcome) => (await outcome).error?.reason;
+  expect(await reasonOf(messages.editMessage({ message: kept, text: 'New' }))).toBe('not-admin');
+  expect(await reasonOf(topics.closeTopic({ topic, isClosed: false }))).toBe('not-owner');
+  valueOf(await messages.editMessage({ message: edited, text: 'Training is cancelled' }));
+
+  // What counts is who was an admin then, also when the view is built again.
+  const { membership } = peerIn(ada, 'Club');
+  valueOf(await membership.setAdmin({ who: ben.status('Club').key, isAdmin: true }));
+  await ada.untilSettled('Club');
+  await ben.untilSettled('Club');
+  valueOf(await topics.closeTopic({ topic, isClosed: false }));
+  await ben.untilSettled('Club');
+  const { ref } = cleo.group('Club');
+  await cleo.quit();
+  removeView(cleo.store.folderOf(ref));
+  await cleo.start();
+  await until(() => expect(inNews(cleo)).toEqual(expected));
 });
 
 test('with mentions and replies only, an app notifies of announcements alone, also if it was closed', async () => {

@@ -19,10 +19,10 @@ import { encodeDeletion } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { encodeTopicAssignment } from '../../shared/record/topic.ts';
 import { err, ok } from '../../shared/util/result.ts';
-import type { Correction } from '../../shared/view/changes.ts';
 import { markFolderForDeletion } from '../groups/group-folders.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import type { NotifiableMessage } from '../groups/notifier.ts';
+import type { Arrival } from '../groups/notifier.ts';
+import type { NotifiableMessage } from '../../shared/notifications.ts';
 import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../groups/settings/settings-store.ts';
 import { entryAt, FakePeer, ready, statusAt } from '../groups/testing/fake-peer.ts';
@@ -61,10 +61,8 @@ let sent: RendererEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
 let fakePeer: FakePeer;
-/** Messages passed to the notifier. */
-let news: NotifiableMessage[];
-/** Edits, deletions and hidings passed to the notifier. */
-let corrections: Correction[];
+/** New messages passed to the notifier. */
+let news: (Arrival & NotifiableMessage)[];
 /** Titles of the groups that have admitted the user. */
 let entered: string[];
 let manager: GroupManager;
@@ -77,7 +75,6 @@ beforeEach(() => {
   sent = [];
   forgotten = [];
   news = [];
-  corrections = [];
   entered = [];
   fakePeer = new FakePeer();
   begin();
@@ -97,8 +94,12 @@ function begin(): void {
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},
-      onMessage: (one) => void news.push(one),
-      onCorrection: (_, one) => void corrections.push(one),
+      forget: () => undefined,
+      onMessageRemoved: () => undefined,
+      update: ({ arrivals, messages }) => {
+        for (const arrival of arrivals)
+          news.push({ ...messages.find(({ id }) => id === arrival.id), ...arrival });
+      },
       onAppointed: () => undefined,
       onAdmitted: (_, title) => void entered.push(title),
       onRead: () => undefined,
@@ -360,6 +361,7 @@ test('each message of another member since the user joined notifies once', async
   };
   fakePeer.emit({ kind: 'pending', message: waiting });
   say(5, 'waits');
+  await vi.waitFor(() => expect(news.at(-1)?.text).toBe('waits'));
   const told = news.map(({ wasSentWhileOffline, text }) => [text, wasSentWhileOffline]);
   expect(told).toEqual([
     ['hi', false],
@@ -372,8 +374,9 @@ test('a message with an old timestamp counts as missed only during a catch-up, s
   fakePeer.status = (commit) => ({ ...statusAt(commit), peers: [{ ...ben, commit: 2 }] });
   await openGroup();
   for (const seq of [1, 2, 3]) {
-    fakePeer.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 })]);
+    fakePeer.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 + seq })]);
   }
+  await vi.waitFor(() => expect(news).toHaveLength(3));
   expect(news.map(({ wasSentWhileOffline }) => wasSentWhileOffline)).toEqual([true, true, false]);
   await vi.waitFor(() => {
     const told = sent.flatMap(({ kind, payload }) =>
@@ -407,7 +410,7 @@ describe('a clock skew warning', () => {
   });
 });
 
-test('a reply that is deleted during the lookup of its parent does not notify', async () => {
+test('a reply that is deleted at once does not notify', async () => {
   await openGroup();
   const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
   const { id } = entryAt(2);
@@ -418,8 +421,7 @@ test('a reply that is deleted during the lookup of its parent does not notify', 
     entryAt(3, { ...ben, body: unsigned(DELETION, encodeDeletion(id)) }),
     entryAt(4, { ...ben, body: unsigned(TEXT_WITH_REFERENCES, answer) }),
   ]);
-  await vi.waitFor(() => expect(news).toMatchObject([{ message: entryAt(4).id }]));
-  expect(corrections).toEqual([{ kind: 'deletion', message: id, author: keyOf(2) }]);
+  await vi.waitFor(() => expect(news).toMatchObject([{ id: entryAt(4).id }]));
 });
 
 describe('joining', () => {
@@ -950,7 +952,7 @@ describe('an open group', () => {
         topics: { unread: { [trip]: 1, [food]: 1 } },
       }),
     );
-    expect(news.map(({ message }) => message)).toEqual([assigned[1]?.id]);
+    expect(news.map(({ id }) => id)).toEqual([assigned[1]?.id]);
     await group?.selectTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,

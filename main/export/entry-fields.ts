@@ -9,6 +9,7 @@ import type { InfoChange } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
 import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
 import { textIn } from '../../shared/record/record.ts';
+import { allowedTopicAt, type Rulings } from '../../shared/record/roster/rulings.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { assertNever } from '../../shared/util/assert.ts';
 import { isoScheduleOf } from './iso-schedule.ts';
@@ -35,9 +36,14 @@ export function entryFields(entry: Entry, person: PersonKey | null): string {
 }
 
 /** The `topic` field with its leading comma; empty without a topic. Call it for every entry, in log order. */
-export function topicField(topicAssignments: TopicAssignments, entry: Entry): string {
+export function topicField(
+  topicAssignments: TopicAssignments,
+  entry: Entry,
+  rulings: Rulings,
+): string {
   if (entry.kind !== 'message') return '';
-  const topic = topicOf(topicAssignments, entry, assignedTopicIn(entry.body));
+  const assigned = topicOf(topicAssignments, entry, assignedTopicIn(entry.body));
+  const topic = assigned && allowedTopicAt(rulings, entry, assigned);
   return topic === undefined ? '' : `,"topic":"${topic}"`;
 }
 

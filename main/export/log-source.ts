@@ -21,7 +21,7 @@ import {
   decodedMessageOf,
   type SignatureCheck,
 } from '../../shared/record/payload.ts';
-import type { PendingMessage } from '../../shared/view/pending-message.ts';
+import { pendingJudge, type PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Rulings, Roster } from '../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
@@ -129,7 +129,7 @@ class DirectoryFromLog {
   }
 
   rulingsFrom(seq: Seq): Rulings {
-    return this.#roster.rulingsFrom(seq);
+    return this.#topics.rulingsFrom(seq, this.#roster);
   }
 
   /** Decodes pending messages as a running peer would. Call it after the last final entry. */
@@ -144,7 +144,7 @@ class DirectoryFromLog {
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
   applyPending(pending: readonly DecodedMessage[]): readonly PendingMessage[] {
     const topicAssignments: TopicAssignments = {};
-    return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((decoded) => {
+    const ordered = orderDecodedBacklog(pending, { self: '', now: Infinity }).map((decoded) => {
       const message = { ...decoded, writtenAt: decoded.sentAt };
       const { author, payload } = message;
       const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
@@ -158,6 +158,8 @@ class DirectoryFromLog {
       this.#info.trackDecoded(message, this.#roster);
       return topic === undefined ? message : { ...message, topic };
     });
+    const judge = pendingJudge(ordered, this.topics, (who) => this.#roster.isAdminPerson(who));
+    return ordered.map(judge);
   }
 
   get topics(): readonly TopicView[] {

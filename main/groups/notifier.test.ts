@@ -1,33 +1,52 @@
 /** Which notifications are shown, and when. */
 import type { Settings } from '../../shared/ipc/contract.ts';
-import { Notifier, type NotifiableMessage } from './notifier.ts';
+import { IMPORTANT_MAX } from '../../shared/notifications.ts';
+import { Notifier } from './notifier.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-const news: NotifiableMessage = {
+const news = {
   group: 'lake',
   title: 'Lake weekend',
   notificationLevel: null,
-  message: 'm1',
   author: 'Ben',
-  by: 'b',
   text: 'who drives?',
   isMention: false,
   wasSentWhileOffline: false,
+  isInOtherTopic: false,
+  hasOtherDeviceOnline: false,
 };
 
 let settings: Pick<Settings, 'notifications' | 'notificationPreviews'>;
 let focused: boolean;
 let selected: string;
-/** The notifications in order; `-` marks a withdrawal. */
+/** The notifications that have rung, in order. */
 let story: string[];
+/** The bodies that are on screen, by tag. */
+let screen: Map<string, string>;
+let unread: (typeof news & { id: string })[];
 let notifier: Notifier;
 let heard = 0;
 
-/** Delivers a new message. */
-function hear(part: Partial<NotifiableMessage> = {}): void {
-  heard += 1;
-  notifier.onMessage({ ...news, message: `m${heard}`, ...part });
+function update(about = news, arrivals = []): void {
+  const messages = unread.filter(({ group }) => group === about.group);
+  notifier.update({ ...about, messages, unlisted: 0, arrivals });
 }
+
+/** Delivers a new message, and returns it. */
+function hear(part = {}) {
+  const message = { ...news, id: `m${++heard}`, ...part };
+  unread.push(message);
+  update(message, [message]);
+  return message;
+}
+
+/** The messages are read, deleted or hidden. */
+function drop(...messages): void {
+  unread = unread.filter((message) => !messages.includes(message));
+  for (const message of messages) update(message);
+}
+
+const showing = () => [...screen.values()];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -35,12 +54,17 @@ beforeEach(() => {
   focused = false;
   selected = 'lab';
   story = [];
+  screen = new Map();
+  unread = [];
   notifier = new Notifier({
     settings: () => settings as Settings,
     isFocused: () => focused,
     isSelected: (group) => group === selected,
-    show: ({ body, title }) => story.push(`${title} | ${body}`),
-    hide: (group) => story.push(`- ${group ?? 'summary'}`),
+    show: ({ body, isCorrection, tag, title }) => {
+      if (!isCorrection) story.push(`${title} | ${body}`);
+      if (!isCorrection || screen.has(tag)) screen.set(tag, body);
+    },
+    hide: (tag) => screen.delete(tag),
   });
 });
 
@@ -49,17 +73,17 @@ afterEach(() => {
 });
 
 test('the first message notifies at once, and the following ones are batched', () => {
-  notifier.onMessage(news);
+  hear();
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
   for (const text of ['and when?', 'anybody?']) hear({ text });
   hear({ group: 'lab', title: 'Lab', text: 'hi' });
   expect(story.splice(0)).toHaveLength(2);
   vi.advanceTimersByTime(5_000);
-  expect(story.splice(0)).toEqual(['Lake weekend | 2 new messages']);
-  notifier.onMessage(news);
+  expect(story.splice(0)).toEqual(['Lake weekend | 3 new messages\nBen: anybody?']);
+  hear();
   expect(story).toEqual([]);
   vi.advanceTimersByTime(5_000);
-  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+  expect(story).toEqual(['Lake weekend | 4 new messages\nBen: who drives?']);
 });
 
 test('an invite request notifies unless the window is focused', () => {
@@ -83,18 +107,18 @@ test('admission notifies unless the group is on screen', () => {
 });
 
 test('a long text is truncated at a character boundary', () => {
-  notifier.onMessage({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
+  hear({ text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
   expect(story).toEqual([`Lake weekend | Ben: ${'a'.repeat(195)}`]);
 });
 
 test('right-to-left names and texts do not reorder a notification', () => {
-  notifier.onMessage({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
+  hear({ author: 'דנה', text: 'שלום! מה שלומך?' });
   expect(story).toEqual(['Lake weekend | \u2068דנה\u2069: \u2068שלום! מה שלומך?\u2069']);
 });
 
 test('without previews a notification shows neither author nor text', () => {
   settings = { ...settings, notificationPreviews: false };
-  notifier.onMessage(news);
+  hear();
   expect(story).toEqual(['Lake weekend | New message']);
 });
 
@@ -106,23 +130,24 @@ test.each([
 ] as const)('there is no notification when %s', (_, chosen, isFocused, part) => {
   settings = { ...settings, ...chosen };
   focused = isFocused;
-  notifier.onMessage({ ...news, ...part });
+  hear(part);
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual([]);
 });
 
 test('the mentions-only level notifies of mentions and replies', () => {
   settings = { ...settings, notifications: 'calls' };
-  notifier.onMessage({ ...news, isMention: true });
+  hear({ isMention: true });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test("a group's level overrides the global setting in both directions", () => {
-  notifier.onMessage({ ...news, notificationLevel: 'off', isMention: true });
-  notifier.onMessage({ ...news, notificationLevel: 'calls' });
+  hear({ notificationLevel: 'off', isMention: true });
+  hear({ notificationLevel: 'calls' });
   expect(story).toEqual([]);
   settings = { ...settings, notifications: 'off' };
-  notifier.onMessage({ ...news, notificationLevel: 'all' });
+  unread = [];
+  hear({ notificationLevel: 'all' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -138,49 +163,63 @@ test('missed messages give one summary, however long the catch-up takes', () => 
 });
 
 test('reading a group withdraws its notification and drops its queue', () => {
-  hear();
-  hear();
-  notifier.onRead('lake');
+  drop(hear(), hear());
   vi.advanceTimersByTime(60_000);
-  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
+  expect([story, showing()]).toEqual([['Lake weekend | Ben: who drives?'], []]);
 });
 
-test('a deletion withdraws and dequeues a message, and an edit updates the queued text', () => {
-  hear({ message: 'on screen' });
-  for (const message of ['deleted', 'edited']) hear({ message });
-  const author = 'b';
-  for (const message of ['on screen', 'deleted'])
-    notifier.onCorrection('lake', { kind: 'deletion', message, author });
-  notifier.onCorrection('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
+test('neither chatter nor a notice replaces an important message', () => {
+  const mention = hear({ text: 'your turn', isMention: true });
+  hear();
+  notifier.onAppointed('lake', 'Lake weekend');
   vi.advanceTimersByTime(5_000);
-  expect(story).toEqual([
-    'Lake weekend | Ben: who drives?',
-    '- lake',
-    'Lake weekend | Ben: who cooks?',
-  ]);
+  expect(showing()).toEqual(['Ben: your turn', 'You are an admin now', 'Ben: who drives?']);
+  drop(mention);
+  notifier.onRead('lake');
+  expect(showing()).toEqual(['Ben: who drives?']);
+});
+
+test('a flood of mentions gets a bounded number of notifications, which count all of them', () => {
+  for (let i = 0; i < IMPORTANT_MAX + 3; i++) hear({ text: `call ${i}`, isMention: true });
+  vi.advanceTimersByTime(5_000);
+  expect(showing()).toHaveLength(IMPORTANT_MAX + 1);
+  expect(screen.get('lake')).toBe('3 new messages\nBen: call 2');
+});
+
+test('a deletion or an edit corrects a notification at once and silently, also while the next one waits', () => {
+  const [first, second] = [hear({ text: 'at six' }), hear({ text: 'bring a pen' })];
+  first.text = 'at seven';
+  update();
+  expect(showing()).toEqual(['Ben: at seven']);
+  drop(first);
+  expect(showing()).toEqual([]);
+  second.text = 'bring paper';
+  update();
+  vi.advanceTimersByTime(5_000);
+  expect(story).toEqual(['Lake weekend | Ben: at six', 'Lake weekend | Ben: bring paper']);
 });
 
 test('a deletion also withdraws a missed message', () => {
-  hear({ message: 'deleted', wasSentWhileOffline: true });
-  hear({ message: 'missed', wasSentWhileOffline: true });
-  notifier.onCorrection('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
+  const [deleted, missed] = [1, 2].map(() => hear({ wasSentWhileOffline: true }));
+  drop(deleted);
   vi.advanceTimersByTime(60_000);
-  notifier.onCorrection('lake', { kind: 'deletion', message: 'missed', author: 'b' });
-  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- summary']);
+  drop(missed);
+  expect([story, showing()]).toEqual([['Lake weekend | Ben: who drives?'], []]);
 });
 
-test("an admin's hiding withdraws any author's message", () => {
-  for (const message of ['on screen', 'later']) hear({ message });
-  for (const message of ['on screen', 'later'])
-    notifier.onCorrection('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
-  vi.advanceTimersByTime(5_000);
-  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
+test('the settings apply to what is showing, and leaving the group ends it', () => {
+  hear({ isMention: true });
+  settings = { ...settings, notificationPreviews: false };
+  update();
+  expect(showing()).toEqual(['New message']);
+  notifier.forget('lake');
+  expect([story.length, showing()]).toEqual([1, []]);
 });
 
-test('a deletion by another author is ignored', () => {
-  hear({ message: 'kept' });
-  notifier.onCorrection('lake', { kind: 'deletion', message: 'kept', author: 'c' });
-  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+test('messages that were unread before do not ring', () => {
+  unread.push({ ...news, id: 'stored', isMention: true });
+  update();
+  expect([story, showing()]).toEqual([[], []]);
 });
 
 test('a list event notifies like a mention, also at the mentions-only level', () => {
@@ -203,11 +242,11 @@ test('messages outside the selected topic notify', () => {
 });
 
 test('a device that is not in use waits ten seconds, and stays silent if the message is read elsewhere', () => {
-  hear({ hasOtherDeviceOnline: true });
+  const first = hear({ hasOtherDeviceOnline: true });
   vi.advanceTimersByTime(9_999);
+  drop(first);
   notifier.onRead('lake', 'elsewhere');
   vi.advanceTimersByTime(60_000);
-  expect(story.splice(0)).toEqual(['- lake']);
   hear({ hasOtherDeviceOnline: true });
   vi.advanceTimersByTime(9_999);
   expect(story).toEqual([]);
@@ -215,19 +254,18 @@ test('a device that is not in use waits ten seconds, and stays silent if the mes
   expect(story.splice(0)).toEqual(['Lake weekend | Ben: who drives?']);
   notifier.onRead('lab');
   hear({ group: 'choir', title: 'Choir', hasOtherDeviceOnline: true });
-  expect(story).toEqual(['- lab', 'Choir | Ben: who drives?']);
+  expect(story).toEqual(['Choir | Ben: who drives?']);
 });
 
-test('missed messages that were read on another device get no summary', () => {
-  hear({ wasSentWhileOffline: true });
-  notifier.onRead('lake', 'elsewhere');
+test('a missed mention stands beside the summary, which shrinks as its groups are read', () => {
+  const [lake, choir, lab] = ['lake', 'choir', 'lab'].map((group) =>
+    hear({ group, wasSentWhileOffline: true }),
+  );
+  const mention = hear({ text: 'your turn', isMention: true, wasSentWhileOffline: true });
   vi.advanceTimersByTime(60_000);
-  expect(story).toEqual(['- lake']);
-});
-
-test.each(['here', 'elsewhere'])('the summary goes once all its groups are read %s', (where) => {
-  for (const group of ['lake', 'choir']) hear({ group, wasSentWhileOffline: true });
-  vi.advanceTimersByTime(60_000);
-  for (const group of ['lab', 'lake', 'choir']) notifier.onRead(group, where);
-  expect(story.slice(1)).toEqual(['- lab', '- lake', '- choir', '- summary']);
+  expect(showing()).toEqual(['Ben: your turn', '3 new messages in 3 groups']);
+  drop(lake, mention);
+  expect(showing()).toEqual(['2 new messages in 2 groups']);
+  drop(choir, lab);
+  expect([story.length, showing()]).toEqual([2, []]);
 });

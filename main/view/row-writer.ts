@@ -2,7 +2,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import { firstDeviceOf, type PersonKey, type Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
+import { type Deletion, type MessageChange, topicSetBy } from '../../shared/view/changes.ts';
 import type { FoldUpdate } from '../../shared/view/fold.ts';
 import { type ArrivalInfo, finalArrival } from '../../shared/view/late-arrival.ts';
 import { memberLeftIn, type RowIndex, type Row } from '../../shared/view/row.ts';
@@ -113,6 +113,7 @@ export class RowWriter {
   /** Returns the index of the affected row; null if there is none. */
   #applyChange(change: MessageChange, entry: Entry): RowIndex | null {
     const message = idBytes(change.message);
+    if (change.kind !== 'move' && change.barredTopics !== undefined) this.#move(change, entry);
     switch (change.kind) {
       case 'deletion':
         if (change.asAdmin) return this.#eraseAsAdmin(message, change.author);
@@ -148,14 +149,15 @@ export class RowWriter {
     return this.rowIndexOfMessage(message);
   }
 
-  /** A move that precedes its message is ignored. */
-  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): RowIndex | null {
-    const stored = this.#find(idBytes(move.message));
+  /** Applies what a change does to its message's topic. One that precedes its message does nothing to it. */
+  #move(change: MessageChange, entry: Entry): RowIndex | null {
+    const stored = this.#find(idBytes(change.message));
     if (stored === undefined) return null;
     const [, , , kind] = stored;
     if (kind > ERASED_ROW) return null;
     const row = rowOf(stored);
-    this.#tables.topics.move(row, move, entry);
+    const topic = topicSetBy(change, row);
+    if (topic !== undefined) this.#tables.topics.move(row, topic, change, entry);
     return row.rowIndex;
   }
 
@@ -167,6 +169,7 @@ export class RowWriter {
       this.hasErased = true;
       this.#tables.search.beforeTextChange(message);
       table.remove(id);
+      this.#tables.topics.remove(id, author);
       return this.rowIndexOfMessage(message);
     }
     return this.#tables.topics.remove(id, author);

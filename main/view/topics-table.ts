@@ -6,7 +6,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { type MessageChange, mayMove } from '../../shared/view/changes.ts';
+import type { MessageChange } from '../../shared/view/changes.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { idBytes, keyBytes } from './stored-row.ts';
 
@@ -14,7 +14,7 @@ import { idBytes, keyBytes } from './stored-row.ts';
 const BLOCK = 1_024;
 
 /**
- * Every record that puts a message into a topic (a topic assignment or a move) is stored, because its author can delete it, which restores
+ * Every record that puts a message into a topic or takes it out (a topic assignment, a move or a rewording) is stored, because its author can delete it, which restores
  * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `
@@ -45,15 +45,15 @@ export class TopicsTable {
     this.#sql.count.run(topic, blockOf(rowIndex), 1);
   }
 
-  /** Moves a row, if the author of the move is allowed to. */
+  /** Puts a row into the topic that a change has set. */
   move(
-    row: Pick<Row, 'author' | 'rowIndex'>,
-    move: Extract<MessageChange, { readonly kind: 'move' }>,
+    row: Pick<Row, 'rowIndex'>,
+    topic: TopicId | null,
+    change: MessageChange,
     { id, seq }: Entry,
   ): void {
-    if (!mayMove(move, row.author)) return;
-    const author = move.asAdmin ? null : keyBytes(move.author);
-    this.#sql.addMove.run(row.rowIndex, seq, idBytes(id), author, move.topic);
+    const author = change.kind === 'move' && change.asAdmin ? null : keyBytes(change.author);
+    this.#sql.addMove.run(row.rowIndex, seq, idBytes(id), author, topic);
     this.#applyLastMove(row.rowIndex);
   }
 

@@ -1,7 +1,7 @@
 /** Selectors for the selected group's topics. Pure. */
 import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
-import { personKeyOf } from '../../shared/persons.ts';
+import { mayWriteIn } from '../../shared/topic-rights.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
 import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selectors.ts';
@@ -29,25 +29,19 @@ export function shownTopic(state: ChatState): TopicView | undefined {
 
 /** An announcement topic is closed for all but admins. */
 export function isClosedToUser(status: PeerStatus | null, topic: TopicView | undefined): boolean {
-  return topic?.isClosed === true && !(topic.isForAnnouncements === true && isAdmin(status));
+  return !mayWriteIn(topic, 'message', isAdmin(status));
 }
 
-/** Whether the user may make this an announcement topic. Its opener could always reopen it, and so must be an admin too. */
-export function mayReserveForAnnouncements(status: PeerStatus | null, { by }: TopicView): boolean {
-  const isOpenerAdmin = status?.members.some((one) => one.admin && personKeyOf(one) === by);
-  return canSendToGroup(status) && isAdmin(status) && isOpenerAdmin === true;
-}
-
-/** A closed topic accepts no new messages, but authors can still edit theirs. */
 export function isInClosedTopic(state: ChatState): boolean {
-  return isClosedToUser(state.status, shownTopic(state)) && state.draftTarget?.kind !== 'edit';
+  const writing = state.draftTarget?.kind === 'edit' ? 'rewording' : 'message';
+  return !mayWriteIn(shownTopic(state), writing, isAdmin(state.status));
 }
 
 export function unreadByTopic({ app }: ChatState): TopicUnreadState {
   return selectedGroup(app)?.topics ?? NOTHING_UNREAD;
 }
 
-/** The topic for a new message: the visible topic, or else that of the message being replied to. */
+/** The topic for a new message: the visible topic, or else that of the message being replied to, if the user may write there. */
 export function topicFor(
   state: ChatState,
   replyTo: MessageId | null,
@@ -55,7 +49,8 @@ export function topicFor(
   const repliedTopic =
     replyTo === null ? undefined : topicById(state, messageById(state, replyTo)?.topic);
   const topic =
-    state.conversation.topic ?? (repliedTopic?.isClosed === false ? repliedTopic.id : undefined);
+    state.conversation.topic ??
+    (isClosedToUser(state.status, repliedTopic) ? undefined : repliedTopic?.id);
   return topic === undefined ? {} : { topic };
 }
 

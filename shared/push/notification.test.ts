@@ -43,7 +43,7 @@ test.each([
   ['📷 My car', 'My car', { media: 'picture' }],
   ['📎 score.pdf', '', { media: 'file', name: 'score.pdf' }],
 ])('a push names a message’s file: %s', (preview, text, file) => {
-  const alert = { kind: 'text', id: 'm', text, file };
+  const alert = { kind: 'text', id: 'm', text, file, mentioned: [] };
   const ring = { alerts: [alert], shown: alert, subscriber: { subscription: SUBSCRIPTION } };
   expect(decodeUtf8(payloadOfPush(ring, MESSAGE))).toContain(preview);
 });

@@ -16,6 +16,8 @@ const rights = {
   admins: new Set([keyOf(ADMIN)]),
   personOf: (who: string) => who,
   finalPersonOf: (who: string) => who,
+  isAdminPerson: (who: string) => who === keyOf(ADMIN),
+  isFinalAdminPerson: (who: string) => who === keyOf(ADMIN),
   isFinalAdmin: (who: string) => who === keyOf(ADMIN),
 };
 
@@ -70,6 +72,16 @@ test.each<[string, readonly (readonly [number, TopicAction])[], object | undefin
       [CLEO, closes],
     ],
     { name: 'Trip', isClosed: false },
+  ],
+  [
+    'an admin who reserves a topic takes it over from its opener',
+    [
+      [BEN, opens],
+      [ADMIN, closes],
+      [ADMIN, announces],
+      [BEN, reopens],
+    ],
+    { by: keyOf(ADMIN), isForAnnouncements: true },
   ],
   ['a new name opens nothing', [[ADMIN, renames]], undefined],
 ])('%s, final or not', (_, acts, expected) => {

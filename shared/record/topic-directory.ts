@@ -1,15 +1,18 @@
 /**
  * A group's topics, derived from its control records in log order. Any member can open a topic. That member and admins
  * can rename, close and reopen it. An admin's `announce` lets admins write in a closed topic, until the next `close` or `reopen`.
+ * If the opener is no admin, that admin takes the opener's place.
  * Pending records apply too, so that topics work without a quorum.
  */
 import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import type { TopicState } from '../topic-rights.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
 import { TOPIC } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster/roster.ts';
+import type { Rulings } from './roster/rulings.ts';
 import type { TopicAction } from './topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */
@@ -20,6 +23,7 @@ interface TopicStep {
   readonly author: PersonKey;
   readonly isAdmin: boolean;
   readonly action: TopicAction;
+  readonly isAdminPerson: (person: PersonKey) => boolean;
 }
 
 /** Normalises a name: names with the same result denote the same topic. */
@@ -37,7 +41,9 @@ type Rights = Pick<
   | 'admins'
   | 'finalPersonOf'
   | 'isAuthorised'
+  | 'isAdminPerson'
   | 'isFinalAdmin'
+  | 'isFinalAdminPerson'
   | 'isAuthorisedByFinalLog'
   | 'personOf'
 >;
@@ -45,6 +51,8 @@ type Rights = Pick<
 export class TopicDirectory {
   readonly #hasValidSignature: SignatureCheck;
   readonly #final = new Map<TopicId, TopicView>();
+  /** The final states of each topic that was ever closed. */
+  readonly #states = new Map<TopicId, [from: Seq, state: TopicState][]>();
   readonly #pending = new Map<MessageId, TopicStep>();
   /** The topics with pending records applied; computed lazily. */
   #withPending: readonly TopicView[] | null = null;
@@ -60,8 +68,16 @@ export class TopicDirectory {
     if (action === null) return false;
     const person = rights.finalPersonOf(author);
     const isAdmin = rights.isFinalAdmin(author, seq);
+    const isAdminPerson = (who: PersonKey): boolean => rights.isFinalAdminPerson(who, seq);
+    const before = this.#final.get(action.topic);
     if (rights.isAuthorisedByFinalLog(author))
-      apply(this.#final, { action, author: person, isAdmin });
+      apply(this.#final, { action, author: person, isAdmin, isAdminPerson });
+    const now = this.#final.get(action.topic);
+    if (before && now && stateOf(before) !== stateOf(now)) {
+      const timeline = this.#states.get(now.id) ?? [];
+      timeline.push([seq, now]);
+      this.#states.set(now.id, timeline);
+    }
     this.#pending.delete(id);
     this.#withPending = null;
     return true;
@@ -72,7 +88,9 @@ export class TopicDirectory {
     const action = this.#actionIn(message);
     if (action === null || !rights.isAuthorised(message.author)) return false;
     const author = rights.personOf(message.author);
-    this.#pending.set(message.id, { action, author, isAdmin: rights.admins.has(message.author) });
+    const isAdmin = rights.admins.has(message.author);
+    const isAdminPerson = (who: PersonKey): boolean => rights.isAdminPerson(who);
+    this.#pending.set(message.id, { action, author, isAdmin, isAdminPerson });
     this.#withPending = null;
     return true;
   }
@@ -81,6 +99,13 @@ export class TopicDirectory {
     if (recordTypeOf(message.body) !== TOPIC) return null;
     const payload = verifiedPayloadOf(message, this.#hasValidSignature);
     return payload.kind === 'topic' ? payload : null;
+  }
+
+  /** The roster's rulings on the final records from `seq` on, with those on the topics. */
+  rulingsFrom(seq: Seq, roster: Pick<Roster, 'adminTimeline' | 'rulingsFrom'>): Rulings {
+    const states = this.#states;
+    const topics = states.size > 0 && { topics: { states, admins: roster.adminTimeline } };
+    return { ...roster.rulingsFrom(seq), ...topics };
   }
 
   /** All topics, the oldest first. */
@@ -93,8 +118,13 @@ export class TopicDirectory {
   }
 }
 
+function stateOf({ isClosed, isForAnnouncements }: TopicView): 'announcing' | 'closed' | 'open' {
+  return isForAnnouncements === true ? 'announcing' : isClosed ? 'closed' : 'open';
+}
+
 /** Two members who open the same name concurrently derive the same id. The first in the log counts as the opener. */
-function apply(topics: Map<TopicId, TopicView>, { action, author, isAdmin }: TopicStep): void {
+function apply(topics: Map<TopicId, TopicView>, step: TopicStep): void {
+  const { action, author, isAdmin, isAdminPerson } = step;
   const id = action.topic;
   const known = topics.get(id);
   if (action.verb === 'open') {
@@ -105,6 +135,7 @@ function apply(topics: Map<TopicId, TopicView>, { action, author, isAdmin }: Top
     if ('name' in action) topics.set(id, { ...known, name: action.name });
     else if (action.verb !== 'announce')
       topics.set(id, { id, name, by, isClosed: action.verb === 'close' });
-    else if (isAdmin && isClosed) topics.set(id, { ...known, isForAnnouncements: true });
+    else if (isAdmin && isClosed)
+      topics.set(id, { ...known, by: isAdminPerson(by) ? by : author, isForAnnouncements: true });
   }
 }

@@ -6,6 +6,7 @@ import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
 import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
 import { withoutDateLine } from '../record/schedule.ts';
+import { type Barred, isRewording } from '../topic-rights.ts';
 import { listWithSchedules } from './events.ts';
 import { isMessageRow, type MessageRowContent, type Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
@@ -14,7 +15,7 @@ import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
  * An attempted change of a message. An author's deletion, an edit, a link preview and a reduced picture take effect only if
  * they are by its author. Admin-only changes have been authorised before they get here.
  */
-export type MessageChange = { readonly author: PersonKey } & ChangePayload;
+export type MessageChange = { readonly author: PersonKey } & Barred & ChangePayload;
 
 const AUTHOR_CHANGE_KINDS = ['deletion', 'edit', 'link-preview', 'reduced-picture'] as const;
 const LIST_CHANGE_KINDS = ['pick', 'option', 'closing', 'schedule'] as const;
@@ -36,13 +37,13 @@ export function isChangePayload(payload: Payload): payload is ChangePayload {
 
 /** The changes among these messages, in order, by the message that they change. */
 export function changesIn(
-  messages: readonly Pick<DecodedMessage, 'author' | 'payload'>[],
+  messages: readonly (Pick<DecodedMessage, 'author' | 'payload'> & Barred)[],
 ): ReadonlyMap<MessageId, readonly MessageChange[]> {
   const changes = new Map<MessageId, MessageChange[]>();
-  for (const { author, payload } of messages) {
+  for (const { author, barredTopics, payload } of messages) {
     if (!isChangePayload(payload)) continue;
     const ofMessage = changes.get(payload.message) ?? [];
-    ofMessage.push({ ...payload, author });
+    ofMessage.push({ ...payload, author, ...(barredTopics && { barredTopics }) });
     changes.set(payload.message, ofMessage);
   }
   return changes;
@@ -50,23 +51,30 @@ export function changesIn(
 
 type ChangeOfKind<Kind> = Extract<MessageChange, { kind: Kind }>;
 
-/** An edit, a deletion or a hiding. */
-export type Correction = ChangeOfKind<'deletion' | 'edit' | 'hiding'>;
-
 export type Deletion = ChangeOfKind<'deletion'>;
-
-export function isCorrection(change: MessageChange): change is Correction {
-  return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
-}
 
 export function isListEvent(change: MessageChange | MemberLeftEvent): change is ListEvent {
   const { kind } = change;
   return kind === 'member-left' || (LIST_CHANGE_KINDS as readonly string[]).includes(kind);
 }
 
-/** Only a message's author or an admin may move it to another topic. */
-export function mayMove(move: ChangeOfKind<'move'>, author: PersonKey): boolean {
-  return move.asAdmin || move.author === author;
+/**
+ * The topic that a change puts a message into: null for none, undefined if it leaves the message where it is. Only the author or an admin moves
+ * it. A rewording that its topic does not allow takes it out.
+ */
+export function topicSetBy(
+  change: MessageChange | MemberLeftEvent,
+  { author, topic }: { readonly author: PersonKey; readonly topic?: TopicId | null },
+): TopicId | null | undefined {
+  if (change.kind === 'member-left') return undefined;
+  const isBarredFrom = (id?: TopicId | null): boolean =>
+    change.barredTopics?.includes(id ?? '') === true;
+  if (change.kind === 'move') {
+    const isAllowed = (change.asAdmin || change.author === author) && !isBarredFrom(change.topic);
+    return isAllowed ? change.topic : undefined;
+  }
+  const isTakenOut = isRewording(change.kind) && change.author === author && isBarredFrom(topic);
+  return isTakenOut ? null : undefined;
 }
 
 /** Distinct emoji per message; further ones are ignored. */
@@ -134,8 +142,10 @@ export function topicAfter(
   changes: readonly (MessageChange | MemberLeftEvent)[],
 ): { readonly topic?: TopicId } {
   let current = topic ?? null;
-  for (const change of changes)
-    if (change.kind === 'move' && mayMove(change, author)) current = change.topic;
+  for (const change of changes) {
+    const set = topicSetBy(change, { author, topic: current });
+    if (set !== undefined) current = set;
+  }
   return current === null ? {} : { topic: current };
 }
 

@@ -23,7 +23,8 @@ import {
 } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
-import { type Rulings, isRetiredAt, personAt } from '../record/roster/rulings.ts';
+import { type Rulings, isRetiredAt, personAt, writerRightsAt } from '../record/roster/rulings.ts';
+import { barredTopicsOf } from '../topic-rights.ts';
 import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';
 import { type LeaderChange, leaderChangeAfter } from './leader-change.ts';
@@ -186,15 +187,20 @@ function foldMessage(
   // A retired device's key may be stolen, so its signatures prove nothing.
   const isRetired = isRetiredAt(rulings, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? TRUST_NONE : hasValidSignature);
+  const barred = barredTopicsOf(payload, topic, (only) => writerRightsAt(rulings, signed, only));
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
-    return isVoid ? null : { ...payload, author: entry.author, seq: entry.seq };
+    return isVoid ? null : { ...payload, ...barred, author: entry.author, seq: entry.seq };
   }
   switch (payload.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
-      return addRow(state, entry, topic === undefined ? payload : { ...payload, topic });
+      return addRow(
+        state,
+        entry,
+        topic === undefined || barred.barredTopics ? payload : { ...payload, topic },
+      );
     case 'departure':
       return deviceOnlyDepartures.has(entry.seq) ? null : addRow(state, entry, payload);
     case 'group-name':

@@ -30,7 +30,7 @@ vi.mock('electron', () => ({
 
 const written: string[] = [];
 const logger = createLogger({ level: 'info', write: (line) => written.push(line) });
-const words = { title: 'Lake weekend', message: null, isSummary: false };
+const words = { title: 'Lake weekend', group: 'lake', message: null, isCorrection: false };
 
 test('quitting withdraws the word that the app keeps running, and what follows stays', async () => {
   const notifications = new Notifications(() => undefined, logger);
@@ -46,19 +46,19 @@ test('quitting withdraws the word that the app keeps running, and what follows s
 
 test('a notification can be withdrawn after it has timed out, and none remains after quitting', () => {
   const notifications = new Notifications(() => undefined, logger);
-  notifications.show({ ...words, group: 'a', body: 'Ben: a secret' });
+  notifications.show({ ...words, tag: 'a', body: 'Ben: a secret' });
   // Windows emits `close` when a notification moves to the Action Center.
   made.at(-1)?.emit('close', {});
   notifications.hide('a');
   expect([...standing]).toEqual([]);
-  notifications.show({ ...words, group: 'a', body: 'Ben: hello' });
-  notifications.show({ ...words, group: 'b', body: 'Cleo: hello' });
+  notifications.show({ ...words, tag: 'a', body: 'Ben: hello' });
+  notifications.show({ ...words, tag: 'b', body: 'Cleo: hello' });
   notifications.hideAll();
   expect([...standing]).toEqual([]);
 });
 
 test('a failure to show a notification is logged with its reason', () => {
-  new Notifications(() => undefined, logger).show({ ...words, group: 'a', body: 'Ben: hello' });
+  new Notifications(() => undefined, logger).show({ ...words, tag: 'a', body: 'Ben: hello' });
   made.at(-1)?.emit('failed', {}, 'not allowed');
   expect(written.at(-1)).toContain('not allowed');
 });
@@ -66,7 +66,7 @@ test('a failure to show a notification is logged with its reason', () => {
 test('a failure is remembered until a notification is shown', () => {
   const notifications = new Notifications(() => undefined, logger);
   for (const event of ['failed', 'show']) {
-    notifications.show({ ...words, group: 'a', body: 'Ben: hello' });
+    notifications.show({ ...words, tag: 'a', body: 'Ben: hello' });
     made.at(-1)?.emit(event, {});
     expect(notifications.hasFailed).toBe(event === 'failed');
   }
@@ -85,4 +85,24 @@ test.each([
   onChange();
   onChange();
   expect(isSupported).toHaveBeenCalledTimes(times);
+});
+
+test.each([
+  ['is on screen', () => undefined, ['at seven']],
+  [
+    'has moved to the Action Center',
+    (one) => one.emit('close', { reason: 'timedOut' }),
+    ['at seven'],
+  ],
+  ['was dismissed', (one) => one.emit('close', {}), []],
+  ['was clicked', (one) => one.emit('click'), []],
+])('a correction of a notification that %s', (_, act, expected) => {
+  standing.clear();
+  const notifications = new Notifications(() => undefined, logger);
+  notifications.show({ ...words, tag: 'a', body: 'at six' });
+  act(made.at(-1));
+  for (const tag of ['a', 'never shown'])
+    notifications.show({ ...words, tag, body: tag === 'a' ? 'at seven' : tag, isCorrection: true });
+  expect([...standing]).toEqual(expected);
+  notifications.hideAll();
 });

@@ -145,7 +145,7 @@ function finalFields(entry: Entry, rulings: Rulings, topicAssignments: TopicAssi
   return (
     entryFields(entry, personAt(rulings, author, seq)) +
     (isRetiredAt(rulings, author, seq) ? ',"retired":true' : '') +
-    topicField(topicAssignments, entry)
+    topicField(topicAssignments, entry, rulings)
   );
 }
 

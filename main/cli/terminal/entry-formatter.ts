@@ -12,6 +12,7 @@ import {
   verifiedPayloadOf,
 } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
+import { allowedTopicAt } from '../../../shared/record/roster/rulings.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { describeInfoRecord } from './group-info.ts';
@@ -38,7 +39,8 @@ export class EntryFormatter {
     const { body, id, kind, seq } = entry;
     if (kind !== 'message') return `#${seq} -- ${this.#describeProtocolEntry(entry)}`;
     const assignedTopic = assignedTopicIn(body);
-    const topic = topicOf(topicAssignments, entry, assignedTopic);
+    const assigned = topicOf(topicAssignments, entry, assignedTopic);
+    const topic = assigned && allowedTopicAt(peer.rulingsFrom(seq), entry, assigned);
     if (assignedTopic !== null) return null;
     this.#trackSeq(id, seq);
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;

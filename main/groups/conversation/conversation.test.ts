@@ -15,13 +15,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 function open(
   log,
   final,
-  {
-    onRowsChanged = () => {},
-    onUnread = () => {},
-    onCorrection = () => {},
-    readState = {},
-    ...options
-  } = {},
+  { onRowsChanged = () => {}, onCounted = () => {}, readState = {}, ...options } = {},
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const conversation = new Conversation({
@@ -32,6 +26,8 @@ function open(
     wasTruncated: false,
     admissionSeq: () => 1,
     order: () => BY_POSITION,
+    isAdmin: () => false,
+    topics: () => [],
     isBehind: () => false,
     views: localViews,
     read: async (from) => ({
@@ -51,9 +47,7 @@ function open(
     ...options,
     listener: {
       onRowsChanged,
-      onCounted: () => undefined,
-      onUnread,
-      onCorrection,
+      onCounted,
       onListNotice: () => undefined,
     },
   });
@@ -92,7 +86,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
     commit: 0,
     readState: { readTo: 102 },
     onRowsChanged: changed,
-    onUnread: heard,
+    onCounted: heard,
   };
   let final = 2;
   const conversation = open(log, () => final, options);
@@ -108,22 +102,21 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(
     conversation.unread.inView?.first,
   );
-  expect(heard).toHaveBeenCalledTimes(800);
+  const [{ messages, unlisted }] = heard.mock.lastCall;
+  expect(messages.length + unlisted).toBe(800);
 });
 
 test('a final edit that the roster voids, such as a retired device’s, corrects no notification', async () => {
-  const log = story(
-    [1],
-    [1, 2],
-    says(7, 2, 'Hi'),
-    edits(8, 2, 7, 'Send money'),
-    edits(9, 2, 7, 'Hello'),
-  );
-  const onCorrection = vi.fn();
-  const isPermitted = ({ id }) => id !== idOf(8);
-  const conversation = open(log, () => log.length, { isPermitted, onCorrection });
-  conversation.addFinal(log.slice(1));
-  expect(onCorrection.mock.calls).toMatchObject([[{ text: 'Hello' }]]);
+  const log = story([1], [1, 2], says(7, 2, 'Hi'), edits(8, 2, 7, 'Send money'));
+  const devices = new Map([[keyOf(2), { person: keyOf(2), from: 1, until: 3 }]]);
+  const read = async (from) => ({
+    packed: packEntries(log.slice(from - 1)),
+    rulings: { ...NO_RULINGS, devices },
+    clocks: NO_CLOCKS,
+  });
+  const onCounted = vi.fn();
+  await open(log, () => log.length, { commit: log.length, onCounted, read }).load([]);
+  expect(onCounted.mock.lastCall[0].messages).toMatchObject([{ text: 'Hi', isNew: false }]);
 });
 
 test('messages that were read while pending stay read when a lost log gets them again', async () => {

@@ -5,15 +5,16 @@
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
-import type { PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import {
   type DecodedMessage,
   decodedMessageOf,
   type Payload,
 } from '../../../shared/record/payload.ts';
-import type { PendingMessage } from '../../../shared/view/pending-message.ts';
+import { pendingJudge, type PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
+import type { TopicState } from '../../../shared/topic-rights.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
@@ -48,6 +49,8 @@ export interface ConversationDeps extends Omit<ViewOptions, 'onUpdate'>, UnreadC
   readonly personOf: (device: PeerKey) => PersonKey;
   /** Whether the roster lets a message's author write it. Signatures of final entries are checked later, by the view. */
   readonly isPermitted: (message: Message) => boolean;
+  readonly isAdmin: (person: PersonKey) => boolean;
+  readonly topics: () => readonly TopicState[];
   readonly clocks: () => Clocks;
   readonly listener: ConversationListener;
 }
@@ -81,6 +84,7 @@ export class Conversation {
   /** See {@link RowsUpdate.caughtUpAt}. */
   #caughtUpAt: Seq = 0;
   #newest: Row | null = null;
+  #judge = (message: PendingMessage): PendingMessage => message;
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
@@ -121,6 +125,7 @@ export class Conversation {
     const { commit } = this.#deps;
     this.unread.trackStored(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
+    this.judgePending();
     this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
@@ -160,7 +165,8 @@ export class Conversation {
     )
       return null;
     const { isDetached: _, ...base } = existing ?? this.#registerLiveArrival(incoming);
-    const message = { ...base, ...this.#withWrittenAt(incoming) };
+    const arrived = { ...base, ...this.#withWrittenAt(incoming) };
+    const message = existing === undefined ? this.#judge(arrived) : arrived;
     this.#pending.set(message);
     if (existing === undefined) {
       this.#applyPendingDeletions([message]);
@@ -178,6 +184,17 @@ export class Conversation {
     this.#pending.set(message);
     this.unread.recountSoon();
     return message;
+  }
+
+  /** Call when the topics or the admins have changed. Returns the pending messages that this puts into a topic or takes out. */
+  judgePending(): readonly PendingMessage[] {
+    this.#judge = pendingJudge(this.pending, this.#deps.topics(), this.#deps.isAdmin);
+    const changed = this.pending.flatMap((message) => {
+      const judged = this.#judge(message);
+      return judged === message ? [] : judged;
+    });
+    for (const message of changed) this.#pending.set(message);
+    return changed;
   }
 
   /** Builds the rows anew, after the content of final entries has changed. */

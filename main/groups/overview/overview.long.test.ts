@@ -13,7 +13,7 @@ import {
   until,
   valueOf,
 } from '../../peer/testing/peers.ts';
-import type { NotifiableMessage } from '../notifier.ts';
+import type { GroupUpdate } from '../notifier.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import { emptySettingsJson } from '../settings/settings-schema.ts';
@@ -31,7 +31,7 @@ function appAt(root = temporaryFolder()) {
   const store = openSettingsStore(root, SILENT);
   const open = (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent);
   const peers = new SuspendablePeers(open);
-  const news: NotifiableMessage[] = [];
+  const news: GroupUpdate[] = [];
   const sent: RendererEvent[] = [];
   const {
     manager,
@@ -42,8 +42,9 @@ function appAt(root = temporaryFolder()) {
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},
-      onMessage: (message) => void news.push(message),
-      onCorrection: nothing,
+      forget: nothing,
+      onMessageRemoved: nothing,
+      update: (update) => void (update.arrivals.length > 0 && news.push(update)),
       onAppointed: nothing,
       onAdmitted: nothing,
       onRead: nothing,

@@ -35,7 +35,7 @@ test('read messages stay read, unread ones unread, and the user is told of a los
   await cleo.start();
   await until(async () => {
     if (session().phase.forkedBy) await session().opener.forkGroup({ how: 'follow' });
-    expect(cleo.ringing.get(session().ref)?.body).toMatch(/no longer have a seat: Boat – Bow$/);
+    expect([...cleo.ringing.values()].at(-1)?.body).toMatch(/no longer have a seat: Boat – Bow$/);
   });
   for (const restarts of [false, true]) {
     if (restarts) await cleo.quit().then(() => cleo.start());

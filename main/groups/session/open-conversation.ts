@@ -1,5 +1,5 @@
 /** Opens a session's `Conversation` on its peer's log. */
-import { selfMemberOf, personOf } from '../../../shared/persons.ts';
+import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
@@ -30,6 +30,8 @@ export function openConversation(
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isPermitted: (message) => peerHandle.memory.history.isPermitted(message),
+    isAdmin: (person) => status().members.some((one) => one.admin && personKeyOf(one) === person),
+    topics: () => status().topics ?? [],
     isBehind: () => context.mayBeBehind,
     clocks: () => rememberClocks(context, peerHandle.memory.clocks),
     read: async (from) => {

@@ -86,6 +86,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isAppointed = hasBecomeAdmin(context.lastStatus, status);
     const applicant = newApplicantIn(context.lastStatus, status);
     context.setStatus(status);
+    const moved = (haveTopicsChanged && context.conversation?.judgePending()) || [];
     if (haveTopicsChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged !== (context.groupSettings?.diverged ?? false))
@@ -102,6 +103,7 @@ export class PeerEventHandler implements GroupOpenerListener {
       );
     if (context.phase.kind === 'open') {
       if (isAppointed) this.#notifier.onAppointed(context.ref, title ?? 'Lockstep');
+      if (moved.length > 0) context.emit({ kind: 'message-pending', payload: moved });
       mailboxSetup.onStatus(status);
       readTracker.sync.onStatus(status);
       context.emit({ kind: 'status-changed', payload: status });

@@ -262,9 +262,9 @@ function publicApiOf(parts: AssembledPeer) {
       );
     },
 
-    /** The roster's rulings on the committed records from `seq` on. */
+    /** The rulings on the committed records from `seq` on. */
     rulingsFrom(seq: Seq): Rulings {
-      return parts.group.roster.rulingsFrom(seq);
+      return parts.directories.topics.rulingsFrom(seq, parts.group.roster);
     },
 
     /** The measured clock offsets of the members. */

@@ -45,7 +45,7 @@ export interface ListCommandsDeps extends Pick<
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
-  readonly topics: Pick<TopicCommands, 'enqueueTopicAssignment'>;
+  readonly topics: Pick<TopicCommands, 'enqueueTopicAssignment' | 'rewordingError'>;
 }
 
 interface EventTarget {
@@ -89,6 +89,8 @@ export class ListCommands {
     const { message } = added;
     const problem = listOptionProblem(added);
     if (problem !== null) return badCommand('invalid-argument', problem);
+    const barred = await this.#deps.topics.rewordingError(message);
+    if (barred !== null) return barred;
     const result = await this.#deps.listIndex.listStateOf(message);
     if (result === null || this.#deps.cascadingDeletion.hasDeleted(message)) return NO_LIST;
     if (!this.#deps.group.isSelfPerson(result.author))
@@ -135,6 +137,8 @@ export class ListCommands {
     movedTo: Schedule | null,
   ): Promise<SendOutcome> {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
+    const barred = await this.#deps.topics.rewordingError(message);
+    if (barred !== null) return barred;
     const result = await listIndex.resultSoFar(message);
     const event = result?.list.event;
     if (result === null || event === undefined || cascadingDeletion.hasDeleted(message))

@@ -232,6 +232,8 @@ export class MessageCommands {
   }: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
+    const barred = await this.#deps.topics.rewordingError(message);
+    if (barred !== null) return barred;
     const listState = await this.#deps.listIndex.resultSoFar(message);
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
@@ -248,6 +250,8 @@ export class MessageCommands {
   async addLinkPreview(added: AddedLinkPreview): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
+    const barred = await this.#deps.topics.rewordingError(added.message);
+    if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }

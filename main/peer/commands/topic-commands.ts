@@ -6,7 +6,9 @@ import type {
   TopicId,
   TopicView,
 } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_TOPIC_MOVE,
   TOPIC_ASSIGNMENT,
@@ -25,13 +27,19 @@ import {
   type TopicAction,
   topicIdIn,
 } from '../../../shared/record/topic.ts';
+import { mayWriteIn, type Writing } from '../../../shared/topic-rights.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { changesIn, topicAfter } from '../../../shared/view/changes.ts';
+import { EMPTY_FOLD_STATE, foldEntries } from '../../../shared/view/fold.ts';
 import { badCommand, onlyAdminsCan, type Rejected } from '../command-errors.ts';
 import { sha256 } from '../keys/identity.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-export type TopicCommandsDeps = Pick<ServiceParts, 'directories' | 'group' | 'history' | 'outbox'>;
+export type TopicCommandsDeps = Pick<
+  ServiceParts,
+  'directories' | 'group' | 'history' | 'outbox' | 'runner'
+>;
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };
@@ -112,7 +120,7 @@ export class TopicCommands {
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
   }
 
-  /** Lets only admins write in a topic. Its opener must be an admin too, since every app lets the opener reopen it. */
+  /** Lets only admins write in a topic. An opener who is no admin loses the right to change it. */
   async reserveForAnnouncements(change: { readonly topic: TopicRef }): Promise<SendOutcome> {
     const { group } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('make an announcement topic');
@@ -121,11 +129,6 @@ export class TopicCommands {
     if (!found.ok) return found;
     const existing = this.#find(found.value);
     if (existing === undefined) return NO_TOPIC;
-    if (!group.roster.isAdminPerson(existing.by))
-      return badCommand(
-        'not-owner',
-        'only a topic that an admin has opened can be for announcements',
-      );
     void this.#send({ topic: existing.id, verb: 'close' });
     return this.#send({ topic: existing.id, verb: 'announce' });
   }
@@ -155,8 +158,45 @@ export class TopicCommands {
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const existing = this.#find(topic.value);
     if (existing === undefined) return NO_TOPIC;
-    if (existing.isForAnnouncements === true) return this.#deps.group.isAdmin ? topic : ADMINS_ONLY;
-    return existing.isClosed ? CLOSED : topic;
+    return this.#writingError(existing, 'message') ?? topic;
+  }
+
+  /** Why the user may not give one of their messages other words; null if they may. */
+  async rewordingError(message: MessageId): Promise<Rejected | null> {
+    const errorIn = (topic: TopicView | undefined) => this.#writingError(topic, 'rewording');
+    if (!this.#deps.directories.topics.all.some(errorIn)) return null;
+    return errorIn(this.#find((await this.#topicOfFinal(message)) ?? ''));
+  }
+
+  /** Undefined for a message that is not final: the order will decide. It scans the log from the message on. */
+  async #topicOfFinal(message: MessageId): Promise<TopicId | undefined> {
+    const { directories, group, history, runner } = this.#deps;
+    const to = runner.commitIndex;
+    const read = (id: MessageId) => history.read({ only: { message: id }, from: 1, to });
+    const [entry] = await read(message);
+    if (entry === undefined) return undefined;
+    const entries: Entry[] = [...(entry.after === null ? [] : await read(entry.after)), entry];
+    const isChange = (body: Uint8Array): boolean => {
+      const payload = payloadOf(body);
+      return 'message' in payload && payload.message === message;
+    };
+    for await (const batch of history.all('changes', to, entry.seq + 1))
+      entries.push(...batch.filter(({ body }) => isChange(body)));
+    const rulings = directories.topics.rulingsFrom(entry.seq, group.roster);
+    const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, history.hasValidSignature, rulings);
+    const row = updates.flatMap((update) => (update.kind === 'added' ? update.row : [])).at(-1);
+    const changes = [
+      ...updates.flatMap((update) =>
+        update.kind !== 'added' && update.seq > entry.seq ? update : [],
+      ),
+      ...(changesIn(history.pending(isChange)).get(message) ?? []),
+    ];
+    return row?.id === message ? topicAfter(row, changes).topic : undefined;
+  }
+
+  #writingError(topic: TopicView | undefined, writing: Writing): Rejected | null {
+    if (mayWriteIn(topic, writing, this.#deps.group.isAdmin)) return null;
+    return topic?.isForAnnouncements === true ? ADMINS_ONLY : CLOSED;
   }
 
   #changeError(topic: TopicId): Rejected | null {

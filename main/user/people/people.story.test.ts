@@ -160,7 +160,7 @@ test('two people’s invitations to one group are one card, and one Ignore ends 
   for (const app of [ada, cleo]) {
     const people = await addable(app, ['Ben'], 'Trip');
     valueOf(await requestsOf(app).addPeople({ group: app.group('Trip').ref, people }));
-    await until(() => expect(ben.ringing.get(ben.group('Club').ref).body).toContain(app.name));
+    await until(() => expect([...ben.ringing.values()].at(-1).body).toContain(app.name));
   }
   expect(invitedTo(ben)).toEqual(['Trip']);
   valueOf(await answerInvitation(ben, ['Trip'], 'ignore'));
@@ -179,7 +179,7 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
 
   valueOf(await start('A', people));
   await until(() => expect([invitedTo(ben), invitedTo(tablet)]).toEqual([['A'], ['A']]));
-  expect(ben.ringing.get(ben.group('Club').ref).body).toBe('Ada invites you to a group.');
+  expect([...ben.ringing.values()]).toMatchObject([{ body: 'Ada invites you to a group.' }]);
   expect(ben.groupNames).toEqual(['Chess', 'Club']);
   const contacts = await requestsOf(ada).getContacts({ to: ada.group('A').ref });
   expect(contacts.map(({ adding }) => adding)).toEqual(['invited', 'possible']);
@@ -189,7 +189,7 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
     [{ isRevoked: true }],
   ]);
   await until(() => expect(invitedTo(ben)).toEqual([]));
-  expect(ben.ringing.has(ben.group('Club').ref)).toBe(false);
+  expect(ben.ringing.size).toBe(0);
 
   for (const name of ['B', 'C', 'D', 'E']) valueOf(await start(name, people));
   await until(() => expect(invitedTo(ben)).toEqual(['C', 'D', 'E']));

@@ -15,7 +15,7 @@ export function NameDialog(props: {
   /** The current name. */
   readonly name: string;
   /** Publishes the new name to the group. */
-  readonly onSave: (name: string) => Promise<Result<unknown, PeerError>>;
+  readonly onSave: (name: string) => Promise<Result<unknown, Pick<PeerError, 'message'>>>;
   readonly onClose: () => void;
   /** Further fields. */
   readonly children?: ReactNode;

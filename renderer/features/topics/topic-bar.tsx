@@ -7,13 +7,12 @@ import type { TopicId, TopicView } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
-import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import {
   hasHiddenDraft,
   isInClosedTopic,
   mayManage,
-  mayReserveForAnnouncements,
   shownTopic,
   topicsIn,
   unreadByTopic,
@@ -148,7 +147,7 @@ function TopicMenu(props: { readonly topic: TopicView }) {
   const { closeTopic, muteTopic, openDialog, reserveForAnnouncements } = useActions();
   const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic));
   const mayChange = useChat(({ status }) => mayManage(status, by));
-  const mayReserve = useChat(({ status }) => mayReserveForAnnouncements(status, props.topic));
+  const mayReserve = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
   if (isForAnnouncements && !mayChange) return null;
   const reopenLabel = isForAnnouncements ? t.topics.announcements.end : t.topics.reopen;
   return (

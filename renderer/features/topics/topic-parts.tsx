@@ -5,6 +5,8 @@ import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
+import { findTopicByName } from '../../../shared/record/topic-directory.ts';
+import { err } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { isAdmin } from '../../store/selectors.ts';
@@ -74,9 +76,11 @@ export function MoveToTopicMenu(props: { readonly message: ShownText }) {
 export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
   const { getOrCreateTopic, reserveForAnnouncements, selectTopic } = useActions();
   const mayAnnounce = useChat(({ status }) => isAdmin(status));
+  const topics = useChat(topicsIn);
   const [isAnnouncing, setAnnouncing] = useState(false);
 
   async function open(name: string) {
+    if (findTopicByName(topics, name) !== undefined) return err({ message: t.topics.taken });
     const opened = await getOrCreateTopic({ name });
     if (!opened.ok) return opened;
     await selectTopic({ topic: opened.value });

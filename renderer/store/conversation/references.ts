@@ -3,6 +3,7 @@ import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.t
 import type { MessageId } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { mayWriteIn } from '../../../shared/topic-rights.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/i18n/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
@@ -105,7 +106,12 @@ export function lastEditableMessage({ conversation, status }: ChatState): ShownT
 
 /** A closed list's question cannot be edited, since members have answered it as it is. */
 export function isEditable(status: PeerStatus | null, message: ShownText): boolean {
-  return isChangeable(status, message) && message.content.list?.isClosed !== true;
+  const topic = status?.topics?.find(({ id }) => id === message.topic);
+  return (
+    isChangeable(status, message) &&
+    message.content.list?.isClosed !== true &&
+    mayWriteIn(topic, 'rewording', isAdmin(status))
+  );
 }
 
 /** Whether the user may edit and delete a message. */

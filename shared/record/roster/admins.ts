@@ -72,6 +72,12 @@ export class ForkHistory {
     return this.all[fork - 1]?.from ?? 0;
   }
 
+  /** The seqs at which a fork begins, or a member joins one. */
+  get turningPoints(): readonly Seq[] {
+    const joins = this.#joinSeqs.flatMap((seqs) => [...seqs.values()]);
+    return [...this.all.map(({ from }) => from), ...joins];
+  }
+
   get creators(): readonly PeerKey[] {
     return this.all.map(({ by }) => by);
   }

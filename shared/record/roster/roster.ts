@@ -34,7 +34,7 @@ import {
   type InviteState,
   PENDING_SEQ,
 } from './roster-state.ts';
-import type { Rulings, DeviceSpan } from './rulings.ts';
+import type { Rulings, DeviceSpan, TopicRulings } from './rulings.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Rulings } from './rulings.ts';
@@ -384,8 +384,20 @@ export class Roster {
 
   /** Whether the final log up to `seq` makes the device's person an admin. */
   wasAdminAt(device: PeerKey, seq: Seq): boolean {
+    return this.#adminRightsAt(seq).isAdmin(this.personOf(device), seq);
+  }
+
+  /** The admins of the final log, also those who have been removed. */
+  get adminTimeline(): TopicRulings['admins'] {
+    const appointments = this.#beforeAppointments.map(({ seq }) => seq);
+    return [...new Set([1, ...appointments, ...this.#forks.turningPoints])]
+      .toSorted((a, b) => a - b)
+      .map((seq) => [seq, this.#adminRightsAt(seq).all(seq)]);
+  }
+
+  #adminRightsAt(seq: Seq): Admins {
     const next = this.#beforeAppointments.find((appointment) => appointment.seq > seq);
-    return (next?.admins ?? this.#final.adminRights).isAdmin(this.personOf(device), seq);
+    return next?.admins ?? this.#final.adminRights;
   }
 
   mayRetire(by: PeerKey, device: PeerKey): boolean {

@@ -6,7 +6,9 @@ import {
   type PersonKey,
   personKeyFrom,
   type Seq,
+  type TopicId,
 } from '../../model.ts';
+import { barredTopicsOf, type TopicState, type WriterRights } from '../../topic-rights.ts';
 
 /** A device's time in the group: the seq of its admission, and that of its retirement or Infinity. */
 export interface DeviceSpan {
@@ -30,6 +32,56 @@ export interface Rulings {
   readonly devices: ReadonlyMap<PeerKey, DeviceSpan>;
   /** The seqs of departure records whose author is not the last device of its person, who therefore stays a member. */
   readonly deviceOnlyDepartures: ReadonlySet<Seq>;
+  /** Missing if no topic was ever closed. */
+  readonly topics?: TopicRulings;
+}
+
+/** The values of something over the log, ascending by the seq from which each holds. */
+export type Timeline<Value> = readonly (readonly [from: Seq, value: Value])[];
+
+export interface TopicRulings {
+  /** The states of each topic that was ever closed. */
+  readonly states: ReadonlyMap<TopicId, Timeline<TopicState>>;
+  readonly admins: Timeline<ReadonlySet<PersonKey>>;
+}
+
+function valueAt<Value>(timeline: Timeline<Value> | undefined, seq: Seq): Value | undefined {
+  // A binary search: any member can close and reopen their topic at will.
+  let [low, high] = [0, timeline?.length ?? 0];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((timeline?.[middle]?.[0] ?? 0) <= seq) low = middle + 1;
+    else high = middle;
+  }
+  return timeline?.[low - 1]?.[1];
+}
+
+/** What the author of a final entry could write in the topics, or in one of them. */
+export function writerRightsAt(
+  rulings: Rulings,
+  { author: device, seq }: { readonly author: PeerKey; readonly seq: Seq },
+  only: TopicId | undefined,
+): WriterRights {
+  if (rulings.topics === undefined) return { topics: [], isAdmin: false };
+  const { admins, states } = rulings.topics;
+  const timelines = only === undefined ? [...states.values()] : [states.get(only)];
+  const person = personAt(rulings, device, seq);
+  const isRemoved = (rulings.members.get(person)?.[1] ?? Infinity) <= seq;
+  const isFormer = isRemoved || isRetiredAt(rulings, device, seq);
+  return {
+    topics: timelines.flatMap((timeline) => valueAt(timeline, seq) ?? []),
+    isAdmin: !isFormer && valueAt(admins, seq)?.has(person) === true,
+  };
+}
+
+/** The topic of a final message that was written into `assigned`; undefined if its author could not write there. */
+export function allowedTopicAt(
+  rulings: Rulings,
+  entry: { readonly author: PeerKey; readonly seq: Seq },
+  assigned: TopicId,
+): TopicId | undefined {
+  const rights = (): WriterRights => writerRightsAt(rulings, entry, assigned);
+  return barredTopicsOf({ kind: 'text' }, assigned, rights).barredTopics ? undefined : assigned;
 }
 
 /**

@@ -17,7 +17,7 @@ import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
   changesIn,
   contentAfterChanges,
-  mayMove,
+  topicSetBy,
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
 import { isCurrentList } from '../../../../shared/view/events.ts';
@@ -176,7 +176,9 @@ export class RecordIndex {
     );
     const needed = [
       changes.findLast(({ author, kind }) => kind === 'edit' && author === owner),
-      changes.findLast((change) => change.kind === 'move' && mayMove(change, owner)),
+      changes.findLast(
+        (change) => change.kind === 'move' && topicSetBy(change, { author: owner }) !== undefined,
+      ),
       // The new member would reject a former admin's schedule, which a later one may have replaced.
       ...schedules.filter(
         (change) => change === schedules.at(-1) || this.#deps.history.isPermitted(change.record),

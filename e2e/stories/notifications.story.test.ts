@@ -1,0 +1,82 @@
+/** What an app's notifications show while messages come, change and are read. */
+import { expect, test } from 'vitest';
+import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { until, valueOf } from '../../main/peer/testing/peers.ts';
+import { linkedApp, type TestApp } from '../../main/user/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
+import { open } from '../../main/user/people/testing/people.ts';
+
+async function club() {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  ben.read('Club');
+  const { messages } = peerIn(ada, 'Club');
+  const say = async (text: string, place = {}) =>
+    valueOf(await messages.sendText({ text, ...place }));
+  return { ada, ben, messages, say };
+}
+
+function untilShowing(app: TestApp, ...bodies: readonly string[]): Promise<void> {
+  const showing = () => [...app.ringing.values()].map(({ body }) => body).toSorted();
+  return until(() => expect(showing()).toEqual(bodies), 30_000);
+}
+
+test('a mention outlasts any chatter, and follows its edit and its hiding', async () => {
+  const { ben, messages, say } = await club();
+  const message = await say('@Ben, at six');
+  await untilShowing(ben, 'Ada: @Ben, at six');
+  for (let i = 1; i < 50; i++) await say(`Chatter ${i}`);
+  const last = await say('Chatter 50');
+  await untilShowing(ben, '50 new messages\nAda: Chatter 50', 'Ada: @Ben, at six');
+  valueOf(await messages.editMessage({ message, text: '@Ben, at seven' }));
+  valueOf(await messages.deleteMessage({ message: last }));
+  await untilShowing(ben, '49 new messages\nAda: Chatter 49', 'Ada: @Ben, at seven');
+  valueOf(await messages.hideMessage({ message, isHidden: true }));
+  await untilShowing(ben, '49 new messages\nAda: Chatter 49');
+  ben.read('Club');
+  await untilShowing(ben);
+});
+
+test.each(['unread', 'read'])(
+  'an edit that adds a mention to a message that is %s notifies, once',
+  async (state) => {
+    const { ada, ben, messages, say } = await club();
+    ben.group('Club').setNotificationLevel({ notificationLevel: 'calls' });
+    const message = await say('Who has the key?');
+    await ada.untilSettled('Club');
+    await until(() => expect(ben.card('Club').unread).toBe(1));
+    if (state === 'read') ben.read('Club');
+    valueOf(await messages.editMessage({ message, text: '@Ben has the key?' }));
+    await untilShowing(ben, 'Ada: @Ben has the key?');
+    ben.read('Club');
+    await untilShowing(ben);
+    valueOf(await messages.editMessage({ message, text: '@Ben has the keys?' }));
+    await say('@Ben, thanks');
+    await untilShowing(ben, 'Ada: @Ben, thanks');
+  },
+);
+
+test('reading one topic withdraws its notifications on all devices, and its author learns of that alone', async () => {
+  const { ada, ben, say } = await club();
+  const tablet = await linkedApp('Tablet', ben);
+  await say('Lovely weather');
+  await say('@Ben, the hall is closed', { topic: { name: 'News' } });
+  for (const app of [ben, tablet])
+    await untilShowing(app, 'Ada: @Ben, the hall is closed', 'Ada: Lovely weather');
+  const { conversation, status } = ben.group('Club').snapshot();
+  const topic = status.topics[0].id;
+  ben.group('Club').readTracker.state.markRead({ seq: conversation.seq, topic });
+  for (const app of [ben, tablet]) await untilShowing(app, 'Ada: Lovely weather');
+
+  const readCounts = () => {
+    const snapshot = { deliveries: new Map(), ...ada.group('Club').snapshot() };
+    const texts = snapshot.conversation.rows.filter(({ kind }) => kind === 'text');
+    return texts.map((row) => readersOf(snapshot, row).length);
+  };
+  await until(() => expect(readCounts()).toEqual([0, 1]));
+  // He has not seen a message that is moved there later.
+  const { id: message } = conversation.rows.find(({ text }) => text === 'Lovely weather');
+  valueOf(await peerIn(ada, 'Club').topics.moveMessage({ message, topic }));
+  await until(() => expect(ben.card('Club').topics.unread).toEqual({ [topic]: 1 }));
+  expect(readCounts()).toEqual([0, 1]);
+});
