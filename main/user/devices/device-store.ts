@@ -14,6 +14,7 @@ import {
 } from './device-note.ts';
 import { DEVICES_FILE } from './device-service-deps.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
+import { syncedPrivacySchema } from './synced-privacy.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 
@@ -69,6 +70,7 @@ const stateSchema = v.object({
   withheld: v.array(v.string()),
   /** This device is retiring: it hands its groups over to the user's other devices, and leaves them. */
   isMoving: v.boolean(),
+  privacy: v.optional(syncedPrivacySchema),
 });
 
 /** A field gets a new value, and is never changed in place: the values are shared with notes and snapshots. */

@@ -25,7 +25,7 @@ import {
   joinObstacleFor,
   type SyncedGroup,
 } from './synced-groups.ts';
-import { marksAndMutesIn, ownDeviceProofIn } from './state-notes.ts';
+import { ownDeviceProofIn, sharedStateIn } from './state-notes.ts';
 
 /** A note about one group is sent through at most this many other groups, its carriers. */
 const CARRIERS_MAX = 2;
@@ -50,7 +50,7 @@ export async function makeOffers(
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const { name, origin } = settings;
         const { offeredBy } = syncState;
-        const current = marksAndMutesIn(membership);
+        const current = sharedStateIn(deps, membership);
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );

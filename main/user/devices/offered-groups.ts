@@ -6,13 +6,15 @@ import { joinTargetOf } from '../../groups/opener/join-target.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
-import { adoptMarksAndMutes, trackDeviceProof } from './state-notes.ts';
+import { adoptMarksAndMutes, adoptPrivacy, trackDeviceProof } from './state-notes.ts';
 import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../../groups/joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
-export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
-  const { data } = deviceStore;
+export function addOffers(deps: DeviceContext, offers: readonly GroupOffer[]): void {
+  const { data } = deps.deviceStore;
   for (const offer of offers) {
+    // Before the join, or the first read receipt would be out already.
+    adoptPrivacy(deps, offer.choices?.privacy);
     const key = inviteKeyOf(offer.invite);
     if (key !== null && !data.spent.includes(key))
       data.arrivals = { ...data.arrivals, [offer.group]: offer };

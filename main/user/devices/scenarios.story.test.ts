@@ -194,6 +194,26 @@ describe('staying in step', () => {
     }
   });
 
+  test('a choice about privacy holds on all devices, also on one that is linked later or was off', async () => {
+    const { desktop, laptop } = await choir();
+    const choose = ({ manager, store }: TestApp, chosen: object): void => {
+      store.saveSettings({ ...store.settings(), ...chosen });
+      manager.applySettings();
+    };
+    choose(laptop, { readReceipts: false, linkPreviews: true, nearby: false });
+    const first = { readReceipts: false, linkPreviews: true, typingIndicators: true, nearby: true };
+    await until(() => expect(desktop.store.settings()).toMatchObject(first));
+    const tablet = await linkedApp('Tablet', desktop);
+    await laptop.quit();
+    expect(tablet.store.settings()).toMatchObject(first);
+
+    choose(tablet, { readReceipts: true, typingIndicators: false });
+    const second = { readReceipts: true, linkPreviews: true, typingIndicators: false };
+    await until(() => expect(desktop.store.settings()).toMatchObject(second));
+    await laptop.start();
+    await until(() => expect(laptop.store.settings()).toMatchObject(second));
+  });
+
   test('leaving a group on one device leaves it on the other, and no other member can ask for that', async () => {
     const { ben, desktop, laptop } = await choir();
     const { key } = desktop.status('Choir');

@@ -1,5 +1,5 @@
 /**
- * Syncs a group's read marks and mutes between the user's devices, and announces this device's profile. A note stays on
+ * Syncs a group's read marks and mutes, and the privacy settings, between the user's devices, and announces this device's profile. A note stays on
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
@@ -12,6 +12,12 @@ import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
 import type { DeviceProof, DeviceNote, GroupOffer } from './device-note.ts';
 import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 import { type SyncedMutes, mergeMutes, NO_MUTES, withLocalMutes } from './synced-mutes.ts';
+import {
+  mergePrivacy,
+  settingsWithPrivacy,
+  type SyncedPrivacy,
+  withLocalPrivacy,
+} from './synced-privacy.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -23,8 +29,37 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
 }
 
+/** The user's privacy settings. As a side effect, stores changed ones with a new timestamp. */
+function privacyIn({ deviceStore: { data }, settingsStore }: DeviceContext): SyncedPrivacy {
+  data.privacy = withLocalPrivacy(data.privacy ?? {}, settingsStore.settings(), wallNow());
+  return data.privacy;
+}
+
+/** Merges another device's privacy settings into this device's. */
+export function adoptPrivacy(deps: DeviceContext, privacy: SyncedPrivacy | undefined): void {
+  if (privacy === undefined) return;
+  const { deviceStore, manager, settingsStore } = deps;
+  deviceStore.data.privacy = mergePrivacy(privacyIn(deps), privacy);
+  const settings = settingsWithPrivacy(settingsStore.settings(), deviceStore.data.privacy);
+  if (isDeepEqual(settings, settingsStore.settings())) return;
+  settingsStore.saveSettings(settings);
+  // If only the timestamps reached the disk, the old settings would count as a newer choice.
+  settingsStore.flush();
+  manager.applySettings();
+}
+
+/** What the user's other devices get of a group. */
+export function sharedStateIn(
+  deps: DeviceContext,
+  membership: SyncedGroup,
+): ReturnType<typeof marksAndMutesIn> {
+  const { choices, marks } = marksAndMutesIn(membership);
+  const privacy = privacyIn(deps);
+  return { marks, choices: isDeepEqual(privacy, {}) ? choices : { ...choices, privacy } };
+}
+
 /** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
-export function marksAndMutesIn({ session, settings: stored, syncState }: SyncedGroup): {
+function marksAndMutesIn({ session, settings: stored, syncState }: SyncedGroup): {
   marks: ReadMarks;
   choices: SyncedMutes;
 } {
@@ -58,8 +93,8 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
 }
 
 /**
- * Writes a state note if there is a new device, or the mutes or this device's name have changed. With `includesReadMarks`, unsent read
- * marks also trigger a note. Recovery files get one only for the mutes and the no. Resolves with whether a note was written.
+ * Writes a state note if there is a new device, or the mutes, the privacy settings or this device's name have changed. With `includesReadMarks`, unsent read
+ * marks also trigger a note. Recovery files get one only for the mutes, the privacy settings and the no. Resolves with whether a note was written.
  */
 export async function sendStateIfDue(
   deps: DeviceContext,
@@ -71,7 +106,7 @@ export async function sendStateIfDue(
   if (siblings.length + files.length === 0) return false;
   const device = deps.deviceStore.data.self;
   const { version = 0 } = device;
-  const { choices, marks } = marksAndMutesIn(membership);
+  const { choices, marks } = sharedStateIn(deps, membership);
   const { told, toldFiles } = syncState;
   const isDue =
     siblings.some(({ key }) => !told.keys.includes(key)) ||
@@ -135,6 +170,7 @@ export function adoptMarksAndMutes(
 ): void {
   const { session, ref, syncState } = membership;
   const { settingsStore } = deps;
+  adoptPrivacy(deps, choices?.privacy);
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   marksAndMutesIn(membership);

@@ -3,6 +3,7 @@ import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.t
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { GroupSettings } from '../../groups/settings/settings-schema.ts';
 import { timestampAfter, lastWriteOf } from '../common/last-writer-wins.ts';
+import { mergePrivacy, syncedPrivacySchema } from './synced-privacy.ts';
 import * as v from 'valibot';
 
 const time = integer(0, TIME_MAX);
@@ -18,6 +19,8 @@ export const syncedMutesSchema = v.object({
   topics: v.record(topic, v.object({ isMuted: v.boolean(), at: time })),
   /** Only in what is sent, while the sender stays out: see `ReachSetup.adoptStayingOut`. */
   stayedOutAt: v.optional(time),
+  /** Only in what is sent, and the same in every group. */
+  privacy: v.optional(syncedPrivacySchema),
 });
 
 export type SyncedMutes = v.InferOutput<typeof syncedMutesSchema>;
@@ -49,5 +52,6 @@ export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {
   const topics = { ...a.topics };
   for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);
   const mute = b.mute === undefined ? a.mute : lastWriteOf(a.mute, b.mute);
-  return { ...a, ...(mute && { mute }), topics };
+  const privacy = b.privacy && mergePrivacy(a.privacy ?? {}, b.privacy);
+  return { ...a, ...(mute && { mute }), topics, ...(privacy && { privacy }) };
 }
