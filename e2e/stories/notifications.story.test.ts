@@ -1,6 +1,8 @@
 /** What an app's notifications show while messages come, change and are read. */
 import { expect, test } from 'vitest';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
+import { startClub } from '../../main/peer/push/testing/club.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { linkedApp, type TestApp } from '../../main/user/devices/testing/apps.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
@@ -79,4 +81,26 @@ test('reading one topic withdraws its notifications on all devices, and its auth
   valueOf(await peerIn(ada, 'Club').topics.moveMessage({ message, topic }));
   await until(() => expect(ben.card('Club').topics.unread).toEqual({ [topic]: 1 }));
   expect(readCounts()).toEqual([0, 1]);
+});
+
+test('on a closed phone chatter replaces no mention, and an edit rings only for whom it adds', async () => {
+  const { addPhone, openLaptop, service } = await startClub();
+  const [ben, cleo] = [await addPhone('Ben'), await addPhone('Cleo')];
+  const onLaptop = async (act) => {
+    const ada = await openLaptop();
+    const message = valueOf(await act(ada.messages));
+    await quit(ada);
+    return message;
+  };
+  /** A push replaces the notification with its tag. */
+  const showing = ({ target }) => {
+    const pushes = service.received.filter(({ endpoint }) => endpoint === target.endpoint);
+    const shown = pushes.slice(1).map(({ text }) => JSON.parse(text).notification);
+    return [...new Map(shown.map(({ body, tag }) => [tag, body])).values()];
+  };
+  const message = await onLaptop((messages) => messages.sendText({ text: '@Ben, the key?' }));
+  await onLaptop((messages) => messages.sendText({ text: 'Lovely weather' }));
+  await onLaptop((messages) => messages.editMessage({ message, text: '@Ben @Cleo, the key?' }));
+  expect(showing(ben)).toEqual(['Ada: @Ben, the key?', 'Ada: Lovely weather']);
+  expect(showing(cleo)).toEqual(['Ada: Lovely weather', 'Ada: @Ben @Cleo, the key?']);
 });

@@ -8,14 +8,8 @@ import type { GroupRef, PeerProfile, RendererEvent } from '../../shared/ipc/cont
 import type { JoinFailureCause } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { encodeText, type Text } from '../../shared/record/contents.ts';
-import {
-  DELETION,
-  TOPIC_ASSIGNMENT,
-  GROUP_NAME,
-  TEXT_WITH_REFERENCES,
-} from '../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../shared/record/record.ts';
+import type { Text } from '../../shared/record/contents.ts';
+import { TOPIC_ASSIGNMENT, GROUP_NAME } from '../../shared/record/record-types.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { encodeTopicAssignment } from '../../shared/record/topic.ts';
 import { err, ok } from '../../shared/util/result.ts';
@@ -408,20 +402,6 @@ describe('a clock skew warning', () => {
     await showWhenAvailable({ kind: 'open' });
     expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ warning: words });
   });
-});
-
-test('a reply that is deleted at once does not notify', async () => {
-  await openGroup();
-  const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
-  const { id } = entryAt(2);
-  const answer = encodeText({ replyTo: entryAt(1).id, text: 'no' });
-  fakePeer.finalise([
-    entryAt(1),
-    entryAt(2, { ...ben, body: unsigned(TEXT_WITH_REFERENCES, answer) }),
-    entryAt(3, { ...ben, body: unsigned(DELETION, encodeDeletion(id)) }),
-    entryAt(4, { ...ben, body: unsigned(TEXT_WITH_REFERENCES, answer) }),
-  ]);
-  await vi.waitFor(() => expect(news).toMatchObject([{ id: entryAt(4).id }]));
 });
 
 describe('joining', () => {

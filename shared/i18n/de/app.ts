@@ -134,7 +134,8 @@ export const app = {
     others: 'Was ihr voneinander seht',
     typingIndicators: 'Wer gerade schreibt',
     readReceipts: 'Wie weit jemand gelesen hat',
-    showHint: 'Was du ausschaltest, sehen andere nicht von dir, und du nicht von ihnen.',
+    showHint:
+      'Was du ausschaltest, sehen andere nicht von dir, und du nicht von ihnen. Das gilt auf all deinen Geräten.',
     shareProtocol: 'Was dein Computer im Protokoll tut',
     shareProtocolHint:
       'Wer in der Gruppe „Dem Protokoll zusehen“ öffnet, sieht dann, was dein Computer sendet und speichert. Du siehst, wer zusieht.',

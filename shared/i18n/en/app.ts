@@ -129,7 +129,8 @@ export const app = {
     others: 'What you see of each other',
     typingIndicators: 'Who is writing',
     readReceipts: 'How far everybody has read',
-    showHint: 'What you switch off, others don’t see of you, and you don’t see of them.',
+    showHint:
+      'What you switch off, others don’t see of you, and you don’t see of them. It holds on all your devices.',
     shareProtocol: 'Your computer’s part in the protocol',
     shareProtocolHint:
       'Members who open “Watch the protocol” then see what your computer sends and stores. You see who is watching.',
