@@ -204,7 +204,9 @@ function signedSubscription(content: string, { member, time }: Values) {
 }
 
 /** The sections that the poster adds to a letter. */
-function sectionsOf(values: Values): Pick<Letter, 'push' | 'blobs' | 'pendingReads'> {
+function sectionsOf(
+  values: Values,
+): Pick<Letter, 'push' | 'blobs' | 'pendingReads' | 'topicReads'> {
   const { letter, member, other, seq, time, voters } = values;
   const json = encodeSubscription(longestSubscription(letter), member.key);
   const all = many(DEVICES_MAX, signedSubscription(new TextDecoder().decode(json), values));
@@ -225,6 +227,7 @@ function sectionsOf(values: Values): Pick<Letter, 'push' | 'blobs' | 'pendingRea
       pointer: { to: ids, key: other, parts: many(HISTORY_PARTS_MAX, other), checkpoint },
     },
     pendingReads: pendingReadsOf(Object.fromEntries(voters.map(({ key }) => [key, ID]))),
+    topicReads: { '00ffee00c0ffee0f': Number.MAX_SAFE_INTEGER, ffffffff00000000: 1 },
   };
 }
 

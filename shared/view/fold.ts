@@ -190,7 +190,7 @@ function foldMessage(
   const barred = barredTopicsOf(payload, topic, (only) => writerRightsAt(rulings, signed, only));
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
-    return isVoid ? null : { ...payload, ...barred, author: entry.author, seq: entry.seq };
+    return isVoid ? null : { ...payload, author: entry.author, seq: entry.seq, ...barred };
   }
   switch (payload.kind) {
     case 'text':

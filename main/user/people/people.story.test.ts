@@ -157,6 +157,7 @@ test('two people’s invitations to one group are one card, and one Ignore ends 
   const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
   await meet('Club', ada, ben, cleo);
   await meet('Trip', ada, cleo);
+  ben.ringing.clear();
   for (const app of [ada, cleo]) {
     const people = await addable(app, ['Ben'], 'Trip');
     valueOf(await requestsOf(app).addPeople({ group: app.group('Trip').ref, people }));
@@ -177,6 +178,7 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
   const start = async (groupName, people) => requestsOf(ada).startGroupWith({ groupName, people });
   const people = [placeOf(ben, 'Club', ada)];
 
+  ben.ringing.clear();
   valueOf(await start('A', people));
   await until(() => expect([invitedTo(ben), invitedTo(tablet)]).toEqual([['A'], ['A']]));
   expect([...ben.ringing.values()]).toMatchObject([{ body: 'Ada invites you to a group.' }]);

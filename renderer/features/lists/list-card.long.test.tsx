@@ -211,9 +211,17 @@ test('an admin writes in an announcement topic, and can open it for everybody', 
   expect(asked('closeTopic')).toEqual([{ group: 'here', topic: TRIP, isClosed: false }]);
 });
 
+test('a new topic can’t have the name of one that exists', async () => {
+  showTopic([1], {});
+  await userEvent.click(await screen.findByRole('button', { name: t.topics.open.title }));
+  await userEvent.type(await screen.findByLabelText(t.topics.open.label), 'trip{Enter}');
+  await screen.findByText(t.topics.taken);
+  expect(asked('getOrCreateTopic')).toEqual([]);
+});
+
 test.each([
   [[1, 2], 1],
-  [[1], 0],
+  [[1], 1],
   [[2], 0],
 ])(
   'with the admins %j, Ben’s topic is offered for announcements %i times',
