@@ -28,7 +28,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['archive/', 'i18n/'],
     ['notifications.ts'],
     ['diagnostics/', 'push/', 'event-records.ts'],
-    ['mailbox/'],
+    ['application.ts', 'mailbox/'],
     ['ipc/', 'sim/'],
     ['direct-partner.ts'],
   ],

@@ -84,7 +84,7 @@ export const NOTE = define(38, 'member');
 export const REDUCED_PICTURE = define(39, 'member', ['deleted-with-message']);
 /** Makes a list of the same author an event, or moves or cancels that event (schedule.ts). */
 export const SCHEDULE = define(40, 'member', ['deleted-with-message']);
-/** Who asks in the author's next record, an APPROVAL_REQUEST (roster/approvals.ts). */
+/** Who asks in the author's next record, an APPROVAL_REQUEST (../application.ts). */
 export const APPLICATION = define(41, 'member');
 
 // Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who

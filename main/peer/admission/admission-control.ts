@@ -18,7 +18,8 @@ import {
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
-import { type Application, approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
+import type { Application } from '../../../shared/application.ts';
+import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';

@@ -10,14 +10,12 @@ import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { deletedIdIn, encodeDeletion, recordTypeOf } from '../../../shared/record/record.ts';
+import { type Application, applicationIn, encodeApplication } from '../../../shared/application.ts';
 import {
-  type Application,
-  applicationIn,
   approvalKeyOf,
   approvalRecordIn,
   type ApprovalState,
   type ApprovalSubject,
-  encodeApplication,
   encodeApprovalRecord,
 } from '../../../shared/record/roster/approvals.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';

@@ -1,50 +1,21 @@
 /**
  * The records of approval invites. Such an invite admits nobody: its holder, the *applicant*, asks, and a member who hears that writes an
- * application and a request. Whoever may answer sees the request, and admits the applicant with an ordinary invite, or declines.
+ * application (../../application.ts) and a request. Whoever may answer sees the request, and admits the applicant with an ordinary invite, or declines.
  *
- *     application   member, without an address · is a learner 1 · length 2 · first message · has mail keys 1 · mail keys
- *                   · subscriptions · has greetings 1 · greetings
  *     request       invite 32 · applicant 32 · rings 1
  *     answer        invite 32 · applicant 32 · is admitted 1
- *
- * The application is the record before its request. It is a record of its own so that it can be deleted once the request has ended.
  */
 import { truncateWithEllipsis } from '../../markup/truncate.ts';
-import type { InviteKey, MessageId, PeerInfo, PeerKey } from '../../model.ts';
-import type { Message } from '../../protocol/types.ts';
+import type { InviteKey, MessageId, PeerKey } from '../../model.ts';
 import { type ByteReader, decodeWhole } from '../../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../protocol/wire/byte-writer.ts';
-import {
-  readMember,
-  readMessages,
-  readText,
-  writeMember,
-  writeMessages,
-} from '../../protocol/wire/entry-codec.ts';
+import { readText } from '../../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
-import {
-  readSubscriptions,
-  type SignedSubscription,
-  writeSubscriptions,
-} from '../../push/section.ts';
-import { type MailKeys, readMailKeys, writeMailKeys } from '../mailbox.ts';
-import { APPLICATION, APPROVAL_ANSWER, APPROVAL_REQUEST } from '../record-types.ts';
+import { APPROVAL_ANSWER, APPROVAL_REQUEST } from '../record-types.ts';
 import { decodeRecord, recordTypeOf } from '../record.ts';
 
 /** A first message is cut to this many UTF-16 units. */
 const FIRST_MESSAGE_LENGTH = 300;
-
-/** Who asks, and all that a member needs to admit them while they are offline. */
-export interface Application {
-  readonly member: PeerInfo;
-  readonly isLearner: boolean;
-  /** Empty until the applicant writes. */
-  readonly firstMessage: string;
-  /** These three come only with a join request by mail. */
-  readonly keys?: MailKeys | undefined;
-  readonly signed?: SignedSubscription | undefined;
-  readonly greetings: readonly Message[];
-}
 
 export interface ApprovalSubject {
   readonly invite: InviteKey;
@@ -104,32 +75,4 @@ export function writeFirstMessage(w: ByteWriter, text: string): void {
 
 export function readFirstMessage(r: ByteReader): string {
   return readText(r, r.u16(), 3 * (FIRST_MESSAGE_LENGTH + 1));
-}
-
-export function encodeApplication(application: Application): Uint8Array {
-  const { firstMessage, greetings, isLearner, keys, member, signed } = application;
-  const w = new ByteWriter();
-  writeMember(w, { ...member, address: '' });
-  w.u8(Number(isLearner));
-  writeFirstMessage(w, firstMessage);
-  w.u8(Number(keys !== undefined));
-  if (keys !== undefined) writeMailKeys(w, keys);
-  writeSubscriptions(w, signed === undefined ? [] : [signed]);
-  w.u8(Number(greetings.length > 0));
-  if (greetings.length > 0) writeMessages(w, greetings);
-  return w.take();
-}
-
-/** Null for other records, and if erased or malformed. */
-export function applicationIn(body: Uint8Array): Application | null {
-  const record = decodeRecord(body);
-  if (record?.type !== APPLICATION) return null;
-  return decodeWhole(record.content, (r) => ({
-    member: readMember(r),
-    isLearner: r.flag(),
-    firstMessage: readFirstMessage(r),
-    keys: r.flag() ? readMailKeys(r) : undefined,
-    signed: readSubscriptions(r)[0],
-    greetings: r.flag() ? readMessages(r) : [],
-  }));
 }

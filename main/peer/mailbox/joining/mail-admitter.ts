@@ -9,7 +9,7 @@ import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import type { Application } from '../../../../shared/record/roster/approvals.ts';
+import type { Application } from '../../../../shared/application.ts';
 import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
