@@ -5,7 +5,7 @@ import { proseIn } from './markup/prose.ts';
 import { truncateToBytes } from './markup/truncate.ts';
 import { REFERENCE_START, WIDE_AT_SIGNS, wordEndAfter } from './markup/word-boundaries.ts';
 import type { MemberDevice, Mention, PersonKey } from './model.ts';
-import { displayNamesOf, windowNamesOf } from './names.ts';
+import { type DisplayNames, displayNamesOf, hasTypedIds, windowNamesOf } from './names.ts';
 import { personOf } from './persons.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 
@@ -86,7 +86,7 @@ export function hasAtSign(text: string): boolean {
 
 /**
  * A typed text as it is sent, with its mentions. A wide at sign before a mentioned name becomes `@`, because a record is
- * valid only if its text has that sign before each name.
+ * valid only if its text has that sign before each name. A label becomes the name that the whole group knows the member by.
  */
 export function resolveMentions(
   typed: string,
@@ -97,7 +97,46 @@ export function resolveMentions(
   const text = typed.replaceAll(WIDE_MENTION_START, (sign, at: number) =>
     mentions.some(({ name }) => typed.startsWith(name, at + 1)) ? '@' : sign,
   );
-  return { text, mentions };
+  return respelled({ text, mentions }, members, displayNamesOf);
+}
+
+/** A sent text with this device's labels in its mentions, for wherever it shows, or is edited, as plain text. */
+export function withLabels(
+  { mentions = [], text }: { readonly text: string; readonly mentions?: readonly Mention[] },
+  members: readonly MemberDevice[],
+): string {
+  return respelled({ text, mentions }, members, windowNamesOf).text;
+}
+
+/** Writes each mention of a member whose label is not their name in the group as `namesOf` has it. */
+function respelled(
+  sent: { readonly text: string; readonly mentions: readonly Mention[] },
+  members: readonly MemberDevice[],
+  namesOf: (members: readonly MemberDevice[]) => DisplayNames,
+): typeof sent {
+  if (sent.mentions.length === 0 || hasTypedIds({ members })) return sent;
+  const spellingOf = ({ name, who }: Mention): string =>
+    who === null || windowNamesOf(members).get(who) === displayNamesOf(members).get(who)
+      ? name
+      : typedNameOf(namesOf(members).get(who) ?? name);
+  const longestFirst = sent.mentions.toSorted((a, b) => b.name.length - a.name.length);
+  const mentions = new Map<string, Mention>();
+  let [text, from] = ['', 0];
+  for (const { index } of sent.text.matchAll(MENTION_START)) {
+    const at = index + 1;
+    const mention = longestFirst.find(
+      ({ name }) => sent.text.startsWith(name, at) && endsAt(sent.text, at + name.length),
+    );
+    if (mention === undefined || at < from) continue;
+    const name = spellingOf(mention);
+    mentions.set(mention.name, { ...mention, name });
+    text += sent.text.slice(from, at) + name;
+    from = at + mention.name.length;
+  }
+  const byName = new Map(
+    sent.mentions.map((one) => mentions.get(one.name) ?? one).map((one) => [one.name, one]),
+  );
+  return { text: text + sent.text.slice(from), mentions: [...byName.values()] };
 }
 
 /** The mention at this offset, with the name as it was typed. */

@@ -198,6 +198,8 @@ export interface MemberDevice extends PeerInfo {
   readonly departed?: true;
   /** The same in each group in which the device has proven it (record/device-proof.ts). */
   readonly deviceId?: string;
+  /** What this app calls its person (main/user/people/labels.ts); absent on a headless peer, and in a group with typed ids. */
+  readonly label?: string;
   /** The avatar's colour (group-info/member-colours.ts); absent until this peer has read the admission. */
   readonly colour?: number;
   readonly picture?: PictureView;
@@ -238,7 +240,7 @@ export interface MemberDevice extends PeerInfo {
 /** A person in a group: the entries of their devices, merged by `personsOf`. */
 export interface MemberPerson extends Omit<
   MemberDevice,
-  'deviceId' | 'key' | 'linkedAt' | 'linkedBy' | 'person' | 'retired'
+  'deviceId' | 'key' | 'label' | 'linkedAt' | 'linkedBy' | 'person' | 'retired'
 > {
   readonly key: PersonKey;
 }

@@ -1,5 +1,5 @@
 /** Mentions and the disambiguation of display names. */
-import { mentionCandidates, mentionsIn, resolveMentions } from './mentions.ts';
+import { mentionCandidates, mentionsIn, resolveMentions, withLabels } from './mentions.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
 import { displayNamesOf, isStoredCutOf, seniorNamesakeOf, windowNamesOf } from './names.ts';
 import { expect, test } from 'vitest';
@@ -175,32 +175,21 @@ test.each([
   expect(besides(first, second)).not.toContain('(2)');
 });
 
-test.each([
-  [[{ excluded: true }], ['Ben']],
-  [
-    [{ excluded: true }, {}, {}],
-    ['Ben (1)', 'Ben', 'Ben (3)'],
-  ],
-  [
-    [{ excluded: true }, { excluded: true }, {}],
-    ['Ben (1)', 'Ben (2)', 'Ben'],
-  ],
-  [
-    [{}, { excluded: true }, {}],
-    ['Ben', 'Ben (2)', 'Ben (3)'],
-  ],
-  [
-    [{ excluded: true }, {}, { name: 'Ben (1)' }],
-    ['Ben (1)', 'Ben', 'Ben (1) (1)'],
-  ],
-])('a removal frees a name in the window: %j', (fields, names) => {
-  const bens = fields.map((one, i) => ({
-    id: APP_FOUNDER_ID - i,
-    key: `k${i}`,
-    name: 'Ben',
-    ...one,
-  }));
-  expect([...windowNamesOf(bens).values()]).toEqual(names);
+const TOMS = ['Tom (3)', 'Tom'].map((label, i) => {
+  return { id: APP_FOUNDER_ID - i, key: `k${i}`, name: 'Tom', nameSeq: i, label };
+});
+
+test('a label is sent as the name that the group knows, and shown as the label again', () => {
+  const typed = '@Tom (3) and _@Tom_, not @Tommy';
+  const sent = resolveMentions(typed, TOMS);
+  expect(sent).toEqual({
+    text: '@Tom and _@Tom (2)_, not @Tommy',
+    mentions: [
+      { name: 'Tom', who: 'k0' },
+      { name: 'Tom (2)', who: 'k1' },
+    ],
+  });
+  expect(withLabels(sent, TOMS)).toBe(typed);
 });
 
 test('only the later of exactly two namesakes can replace the other', () => {
@@ -229,10 +218,9 @@ test('earlier persons have the name of their last heir, who needs no number', ()
     { name: 'Ben', excluded: true, replacedBy: 'k5' },
     { name: 'Ben' },
   ].map((one, i) => ({ id: APP_FOUNDER_ID - i, key: `k${i}`, nameSeq: i, ...one }));
-  const namesBy = (namesOf) => bens.map(({ key }) => namesOf(bens).get(key));
+  const names = bens.map(({ key }) => displayNamesOf(bens).get(key));
   const heirs = ['Benjamin', 'Benjamin', 'Benjamin', 'Benjamin (2)'];
-  expect(namesBy(displayNamesOf)).toEqual([...heirs, 'Ben', 'Ben (2)']);
-  expect(namesBy(windowNamesOf)).toEqual([...heirs, 'Ben (1)', 'Ben']);
+  expect(names).toEqual([...heirs, 'Ben', 'Ben (2)']);
 });
 
 test.each([

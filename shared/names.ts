@@ -22,6 +22,11 @@ export function plainName({ id, name }: Pick<PeerInfo, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
+/** “Ann” for 1, “Ann (2)” for 2. */
+export function numberedName(name: string, number: number): string {
+  return number === 1 ? name : `${name} (${number})`;
+}
+
 /** Old logs, folders, links and recovery files hold a name of more than this many UTF-8 bytes cut, with an ellipsis. */
 const STORED_CUT_BYTES = 64;
 
@@ -55,8 +60,9 @@ export function hasTypedIds({ members }: { readonly members: readonly MemberDevi
 const namesCache = new WeakMap<readonly MemberDevice[], DisplayNames>();
 
 /**
- * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
- * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key
+ * The names that all peers of a group agree on, for records, exports and the terminal:
+ * “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
+ * longest keeps it, so a later one cannot take it over. A linked device's key
  * gives the name of its person.
  */
 export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
@@ -68,10 +74,9 @@ export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
     const name = plainName(member);
     const skeleton = skeletonOf(name);
     let ordinal = (namesakes.get(skeleton) ?? 0) + 1;
-    const numbered = (): string => (ordinal === 1 ? name : `${name} (${ordinal})`);
-    while (isTaken(numbered())) ordinal += 1;
+    while (isTaken(numberedName(name, ordinal))) ordinal += 1;
     namesakes.set(skeleton, ordinal);
-    return numbered();
+    return numberedName(name, ordinal);
   });
   namesCache.set(members, names);
   return names;
@@ -81,13 +86,13 @@ export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
 const windowNamesCache = new WeakMap<readonly MemberDevice[], DisplayNames>();
 
 /**
- * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so namesakes are
- * “Ann (id 1)” and “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
+ * The names in the GUI: this device's labels. In a group with typed ids, “Ann (2)” would read as the id 2, so namesakes are
+ * “Ann (id 1)” and “Ann (id 3)” there.
  */
 export function windowNamesOf(members: readonly MemberDevice[]): DisplayNames {
   const cached = windowNamesCache.get(members);
   if (cached !== undefined) return cached;
-  const names = hasTypedIds({ members }) ? namesWithIds(members) : namesAfterRemovals(members);
+  const names = hasTypedIds({ members }) ? namesWithIds(members) : labelsOf(members);
   windowNamesCache.set(members, names);
   return names;
 }
@@ -102,54 +107,54 @@ function namesWithIds(members: readonly MemberDevice[]): DisplayNames {
   });
 }
 
-/**
- * A removed “Ann” becomes “Ann (1)” and frees her name for a namesake, who is often the same person on a new phone. Only admins
- * remove, so no member can take a name over this way.
- */
-function namesAfterRemovals(members: readonly MemberDevice[]): DisplayNames {
-  const names = displayNamesOf(members);
-  if (!members.some(({ excluded }) => excluded === true)) return names;
-  const remaining = personsOf(members).filter(({ excluded }) => excluded !== true);
-  const inUse = new Set(remaining.map((member) => skeletonOf(plainName(member))));
-  return uniqueNames(members, (member, isTaken) => {
-    const plain = plainName(member);
-    const givesWay = member.excluded === true && inUse.has(skeletonOf(plain));
-    if (!givesWay && !isTaken(plain)) return plain;
-    let name = names.get(member.key) ?? plain;
-    while (name === plain || isTaken(name)) name += ' (1)';
-    return name;
-  });
+function labelsOf(members: readonly MemberDevice[]): DisplayNames {
+  const names = new Map(members.every(({ label }) => label) ? [] : displayNamesOf(members));
+  for (const member of members)
+    if (member.label) names.set(personKeyOf(member), member.label).set(member.key, member.label);
+  return names;
+}
+
+/** The persons, starting with the one who has held their name longest. */
+export function bySeniority(members: readonly MemberDevice[]): readonly MemberPerson[] {
+  const nameSeqOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
+  const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
+  return personsOf(members).toSorted(
+    (a, b) => nameSeqOf(a) - nameSeqOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
+  );
+}
+
+/** For each person with an heir, the end of their chain of heirs. */
+export function lastHeirsOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, PersonKey> {
+  const heirs = new Map(
+    members.flatMap((member) =>
+      member.isInherited && member.replacedBy ? [[personKeyOf(member), member.replacedBy]] : [],
+    ),
+  );
+  const lastOf = (key: PersonKey): PersonKey => {
+    const heir = heirs.get(key);
+    return heir === undefined ? key : lastOf(heir);
+  };
+  return new Map(Array.from(heirs.keys(), (key) => [key, lastOf(key)]));
 }
 
 /**
- * Assigns each person a unique name, starting with the one who has held their name longest. A person with an heir has the heir's name.
+ * Assigns each person a unique name, by seniority. A person with an heir has the heir's name.
  * `freeName` must return a name that is not taken.
  */
 function uniqueNames(
   members: readonly MemberDevice[],
   freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
 ): DisplayNames {
-  const nameSeqOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
-  const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
-  const heirs = new Map(
-    members.flatMap((member) =>
-      member.isInherited && member.replacedBy ? [[personKeyOf(member), member.replacedBy]] : [],
-    ),
-  );
-  const bySeniority = personsOf(members).toSorted(
-    (a, b) => nameSeqOf(a) - nameSeqOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
-  );
+  const heirs = lastHeirsOf(members);
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
   const names = new Map<DeviceOrPersonKey, string>();
-  for (const member of bySeniority.filter(({ key }) => !heirs.has(key))) {
+  for (const member of bySeniority(members).filter(({ key }) => !heirs.has(key))) {
     const name = freeName(member, (wanted) => taken.has(skeletonOf(wanted)));
     taken.add(skeletonOf(name));
     names.set(member.key, name);
   }
-  for (const [key, firstHeir] of heirs) {
-    let heir = firstHeir;
-    for (let next = heirs.get(heir); next !== undefined; next = heirs.get(heir)) heir = next;
+  for (const [key, heir] of heirs) {
     names.set(
       key,
       names.get(heir) ?? members.find((one) => one.key === firstDeviceOf(key))?.name ?? '',
@@ -180,20 +185,17 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   return namesakes;
 }
 
-/** The namesake whose removal would give `who` the plain name. Null unless there is exactly one. */
+/** The member whom `who` may have come back as: their only namesake, who has had the name first. Typed ids tell no order. */
 export function seniorNamesakeOf(
   members: readonly MemberDevice[],
   who: MemberPerson,
 ): MemberPerson | null {
-  const name = plainName(who);
-  const [namesake = null, ...others] = personsOf(members).filter(
-    (other) =>
-      other.key !== who.key &&
-      other.excluded !== true &&
-      skeletonOf(plainName(other)) === skeletonOf(name),
+  const alike = bySeniority(members).filter(
+    (one) => one.excluded !== true && skeletonOf(plainName(one)) === skeletonOf(plainName(who)),
   );
+  const [namesake = null, ...others] = alike.filter(({ key }) => key !== who.key);
   if (namesake === null || others.length > 0 || isFormerMember(namesake)) return null;
-  return windowNamesOf(members).get(who.key) === name ? null : namesake;
+  return namesake === alike[0] || hasTypedIds({ members }) ? namesake : null;
 }
 
 /** The name of a peer whose user has chosen none. */

@@ -2,7 +2,7 @@
 import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { isCurrentMember } from '../../shared/model.ts';
-import { personKeyOf, personsOf } from '../../shared/persons.ts';
+import { devicesOf, personKeyOf, personsOf } from '../../shared/persons.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Maximum number of names in a title. Further members appear only as a count. */
@@ -10,7 +10,7 @@ const NAMED_MAX = 3;
 
 /**
  * The group's title. An unnamed group is titled with the other members' names, or null while no other member is known. `equalNames` says
- * whether a name that several members share appears `once` (in windows) or for `each` member (in files and stored data).
+ * whether a name that several members share appears `once` (in windows, which show labels) or for `each` member (in files and stored data).
  */
 export function groupTitleOf(
   status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
@@ -23,7 +23,9 @@ export function groupTitleOf(
     (member) => member.key !== personKeyOf(status) && isCurrentMember(member),
   );
   if (others.length === 0) return null;
-  const allNames = others.map(({ name }) => name);
+  const allNames = others.map(
+    ({ key, name }) => (equalNames === 'once' && devicesOf(key, members)[0]?.label) || name,
+  );
   const names = equalNames === 'once' ? [...new Set(allNames)] : allNames;
   const named = names.slice(0, allNames.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
   return t.groups.ofPeople(named, allNames.length - named.length);

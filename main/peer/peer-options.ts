@@ -153,6 +153,8 @@ export interface PeerOptions {
   readonly logger: Logger;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
+  /** Adds the labels by which the user mentions members (`MemberDevice.label`). A headless peer has none. */
+  readonly labelled?: (status: PeerStatus) => PeerStatus;
   /** How far the user has read, for receipts and to avoid needless pushes. A headless peer reads nothing. */
   readonly readMark?: () => OwnReadMark;
 }

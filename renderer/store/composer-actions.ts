@@ -92,7 +92,7 @@ export function createComposerActions(
     },
     editLast: () => {
       const last = lastEditableMessage(store.getState());
-      if (last !== null) setDraftTarget(editTargetFor(last));
+      if (last !== null) setDraftTarget(editTargetFor(store.getState().status, last));
     },
   };
 }

@@ -853,8 +853,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'group-invitations': () => {
     const from = contact(2);
     const invitations = [
-      { id: 'i1', from, groupNames: ['Regatta'] },
-      { id: 'i2', from, groupNames: ['Choir', 'Tenors'], earlierName: 'Annie' },
+      { id: 'i1', from, groupNames: ['Regatta'], joinsAs: 'Ann' },
+      { id: 'i2', from, groupNames: ['Choir', 'Tenors'], joinsAs: 'Ann', earlierName: 'Annie' },
     ];
     const clicks = { names: [t.contacts.received.title(from.name, 'Regatta')] };
     return { ...talk(14), app: appWithPeople({ invitations }), clicks };

@@ -79,6 +79,8 @@ export interface ReceivedInvitationView {
   readonly from: PersonView;
   /** By the sender's word. Only an invitation to come back has several; there another name than `earlierName` stands beside its group's. */
   readonly groupNames: readonly string[];
+  /** The user's name in the sender's group. They join under it, unless they come back. */
+  readonly joinsAs: string;
   /** The sender, an admin, offers the user the name and the seats of the earlier member with this name. */
   readonly earlierName?: string;
 }

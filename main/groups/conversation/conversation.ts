@@ -5,7 +5,14 @@
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type {
+  Mention,
+  MessageId,
+  PeerKey,
+  PersonKey,
+  Seq,
+  TopicId,
+} from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import {
   type DecodedMessage,
@@ -41,6 +48,7 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 /** A message as the group list shows it. */
 export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
   readonly text: string;
+  readonly mentions?: readonly Mention[];
 };
 
 export interface ConversationDeps extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps {

@@ -1,7 +1,7 @@
 /** Lists the unread messages that may notify, as they read now, and tells which of them are new since the last list. */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { Mention, MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { isImportant, type UnreadMessages } from '../../../shared/notifications.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import type { FoldedPending, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
@@ -19,6 +19,7 @@ export interface UnreadMessage {
   readonly author: PersonKey;
   readonly writtenAt: number;
   readonly text: string;
+  readonly mentions: readonly Mention[];
   readonly topic: TopicId | undefined;
   /** See `isImportant`. */
   readonly isMention: boolean;
@@ -99,7 +100,7 @@ export class UnreadList {
     const known = new Map<MessageId, boolean>();
     const messages = [...rows.values()].flatMap((row) => {
       if (row.kind !== 'text') return [];
-      const { author, id, replyTo = '', topic, writtenAt } = row;
+      const { author, id, mentions = [], replyTo = '', topic, writtenAt } = row;
       const isMention = isImportant(row, criteria, authors.get(replyTo));
       known.set(id, isMention);
       // The one place that keeps a message from notifying.
@@ -108,7 +109,17 @@ export class UnreadList {
       const isNew = this.#isNew(row, isMention);
       const wasSentWhileOffline = writtenAt <= this.#missedUntil && !(isMention && row.isEdited);
       const text = messageSummaryOf(row);
-      return { id, author, writtenAt, text, topic, isMention, isNew, wasSentWhileOffline };
+      return {
+        id,
+        author,
+        writtenAt,
+        text,
+        mentions,
+        topic,
+        isMention,
+        isNew,
+        wasSentWhileOffline,
+      };
     });
     this.#known = known;
     this.#isLoaded = seq >= this.#deps.commit;

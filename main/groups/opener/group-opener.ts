@@ -290,6 +290,7 @@ export class GroupOpener implements OpenerState {
         logger,
         writer: settingsStore.writer,
         readMark,
+        labelled: amendStatus,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         isLeaving: () => this.#context.isLeaving,
         followsReach: true,

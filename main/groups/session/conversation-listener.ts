@@ -45,10 +45,14 @@ export function createConversationListener(
     const shownTopic = conversation?.shown.topic;
     notifier.update({
       ...notificationFieldsOf(settings),
-      messages: messages.map((message) => ({
-        ...message,
-        author: newestMessageOf(message, lastStatus)?.author ?? t.people.newcomer,
-      })),
+      messages: messages.map(({ mentions, ...message }) => {
+        const shown = newestMessageOf({ ...message, mentions }, lastStatus);
+        return {
+          ...message,
+          author: shown?.author ?? t.people.newcomer,
+          text: shown?.text ?? message.text,
+        };
+      }),
       unlisted,
       arrivals: fresh.map(({ id, topic, wasSentWhileOffline }) => {
         const isInOtherTopic = shownTopic !== undefined && shownTopic !== topic;
@@ -75,7 +79,8 @@ export function createConversationListener(
 }
 
 function notificationFieldsOf(settings: GroupSettings): NotifiedGroup {
-  const { ref, title } = settings;
+  const { ref, titleSuffix = '' } = settings;
+  const title = settings.title + titleSuffix;
   const notificationLevel = notificationLevelAt(settings, wallNow());
   return { group: ref, title: title === '' ? t.common.newGroup : title, notificationLevel };
 }

@@ -9,8 +9,10 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
+import { withLabels } from '../../../shared/mentions.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { personKeyOf, personsOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
+import { personKeyOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
 import type { MessageSummary } from '../conversation/conversation.ts';
@@ -144,8 +146,8 @@ export function newestMessageOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
-  const { author, writtenAt, text } = message;
-  const name =
-    personsOf(status.members).find(({ key }) => key === author)?.name ?? t.people.newcomer;
+  const { author, writtenAt } = message;
+  const name = windowNamesOf(status.members).get(author) ?? t.people.newcomer;
+  const text = withLabels(message, status.members);
   return { author: name, isSelf: author === personKeyOf(status), text, writtenAt };
 }

@@ -10,6 +10,7 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
@@ -47,6 +48,8 @@ export interface GroupSessionDeps
   /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
   readonly site: (clubSite: string | null) => string | null;
   readonly notifier: Omit<Notifier, 'knownInvitations' | 'onInvitations'>;
+  /** Adds each member's `label` to a status. */
+  readonly labels: { readonly labelled: (ref: GroupRef, status: PeerStatus) => PeerStatus };
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];
 }
@@ -93,7 +96,7 @@ export class GroupSession {
     const openerDeps: GroupOpenerDeps = {
       ...deps,
       earlyMessages: this.earlyMessages,
-      amendStatus: (status) => this.directChat.amendStatus(status),
+      amendStatus: (status) => this.directChat.amendStatus(deps.labels.labelled(ref, status)),
       startsReadOnly: () => this.directChat.replacement !== undefined,
       beforeCut: (selfPerson) => rememberBeforeCut(context, selfPerson),
       readMark: () => this.readTracker.receipts.readMark,
@@ -251,6 +254,12 @@ export class GroupSession {
   pollStatus(): void {
     const peerHandle = this.openGroup?.peerHandle;
     if (peerHandle) this.opener.guard(() => this.#events.onPolledStatus(peerHandle.status()));
+  }
+
+  /** Reports the status again, because its labels may have changed. */
+  refreshStatus(): void {
+    const peerHandle = this.openGroup?.peerHandle;
+    if (peerHandle) this.opener.guard(() => this.#events.onStatus(peerHandle.status()));
   }
 
   #createOpenGroup(ready: PeerWithGroup): OpenGroup {

@@ -108,7 +108,7 @@ export const groupSchema = v.object({
   ),
   /** The user has opened this direct chat again, although these members of other groups are locked out. */
   openDespite: v.optional(v.array(key)),
-  /** Tells this direct chat from those with namesakes. */
+  /** What the label of a direct chat's partner has after their name: “ (2)”. */
   titleSuffix: v.optional(v.string()),
   /** Which messages cause a notification; null follows the global setting. */
   announced: v.nullable(notificationLevel),

@@ -8,6 +8,7 @@ import { createLogger } from '../../platform/logger.ts';
 import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { Labels } from '../../user/people/labels.ts';
 import { UserServices } from '../../user/user-services.ts';
 import {
   WindowController,
@@ -31,12 +32,15 @@ export function createGroupFixture(
   readonly user: UserServices;
   readonly controller: WindowController;
 } {
+  const logger = createLogger({ level: 'silent' });
+  const labels = new Labels({ logger, settingsStore, onMerged: nothing });
   const manager = new GroupManager({
+    labels,
     openPeerHandle: new SuspendablePeers(open).openPeerHandle,
     views: localViews,
     settingsStore,
     site: () => null,
-    logger: createLogger({ level: 'silent' }),
+    logger,
     forgetInvite: later,
     notifier: {
       close: nothing,
@@ -54,13 +58,14 @@ export function createGroupFixture(
   // It answers requests, but hears of nothing but the shutdown.
   const user = new UserServices({
     drafts,
+    labels,
     manager,
     settingsStore,
     kind: 'computer',
     defaultName: 'Test',
     site: () => null,
     pages: null,
-    logger: createLogger({ level: 'silent' }),
+    logger,
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { knownInvitations: new Set(), onInvitations: nothing },

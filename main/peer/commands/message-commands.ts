@@ -16,6 +16,7 @@ import {
   RECORD_BYTES_MAX,
   type Edit,
   type Hiding,
+  type MemberDevice,
   type MessageId,
   type PeerError,
   type Reaction,
@@ -73,7 +74,7 @@ import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'history' | 'outbox' | 'status'
+  'files' | 'group' | 'history' | 'options' | 'outbox' | 'status'
 > {
   readonly adminDeletions: Pick<AdminDeletions, 'delete'>;
   readonly cascadingDeletion: CascadingDeletion;
@@ -312,16 +313,21 @@ export class MessageCommands {
     return badCommand('invalid-argument', 'there is no text in it');
   }
 
-  /** Checks the length, and resolves the mentions. */
+  /** Resolves the mentions, and checks the length. */
   #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 'replyTo'>, PeerError> {
-    const length = runtime.utf8Length(text);
-    if (length > TEXT_BYTES_MAX) {
-      const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
-      return err({ code: 'TOO_LONG', message, fatal: false });
-    }
-    if (withoutMentions || !hasAtSign(text)) return ok({ text });
-    const resolved = resolveMentions(text, this.#deps.status.current().members);
-    return ok(resolved.mentions.length === 0 ? { text } : resolved);
+    const isPlain = withoutMentions || !hasAtSign(text) || text.length > TEXT_BYTES_MAX;
+    const resolved = isPlain ? null : resolveMentions(text, this.#labelledMembers());
+    const checked = resolved?.mentions.length ? resolved : { text };
+    const length = runtime.utf8Length(checked.text);
+    if (length <= TEXT_BYTES_MAX) return ok(checked);
+    const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
+    return err({ code: 'TOO_LONG', message, fatal: false });
+  }
+
+  #labelledMembers(): readonly MemberDevice[] {
+    const { options, status } = this.#deps;
+    const current = status.current();
+    return (options.labelled?.(current) ?? current).members;
   }
 }
 

@@ -1,7 +1,7 @@
 /** An admin replaces a member who has joined again under the same name. */
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import { APP_FOUNDER_ID } from '../../../shared/model.ts';
-import { windowNamesOf } from '../../../shared/names.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
 import { EMPTY_FOLD_STATE, foldEntries } from '../../../shared/view/fold.ts';
 import { finalAt, linkOf, startPeer } from '../testing/peers.ts';
 import { expect, test } from 'vitest';
@@ -30,7 +30,7 @@ test('a replacement reads as a new device, and the next removal of a namesake as
     state = folded.state;
     const row = folded.updates[0]?.row;
     if (row?.kind === 'removal')
-      lines.push(rowAsText(row, (who) => windowNamesOf(members).get(who)));
+      lines.push(rowAsText(row, (who) => displayNamesOf(members).get(who)));
   }
-  expect(lines).toEqual(['Ada confirmed Cleo’s new device', 'Ada removed Cleo (3)']);
+  expect(lines).toEqual(['Ada confirmed Cleo (2)’s new device', 'Ada removed Cleo (3)']);
 });

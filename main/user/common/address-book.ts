@@ -10,6 +10,7 @@ import { isFormerMember, type MemberDevice, type PersonKey } from '../../../shar
 import { windowNamesOf } from '../../../shared/names.ts';
 import { devicesOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { type ActiveMembership, rankedForDelivery } from './active-membership.ts';
+import { isLostDevice, markOf } from './identity.ts';
 import { lastWriteOf } from './last-writer-wins.ts';
 import { type Contact, type StoredContact } from './through-carrier.ts';
 
@@ -143,20 +144,11 @@ export class AddressBook {
   }
 }
 
-export function isLostDevice({ replacedBy, retired }: MemberDevice): boolean {
-  return retired === true || replacedBy !== undefined;
-}
-
 export function isSameContact(a: StoredContact, b: StoredContact): boolean {
   return a.person === b.person && a.carrier.origin === b.carrier.origin;
 }
 
-/** Names a member in what is stored. */
-export function markOf({ carrier, person }: StoredContact): string {
-  return `${carrier.origin} ${person}`;
-}
-
-/** The name as the window shows it in that group, with the number that tells namesakes apart. */
+/** The contact's label: their name in that group, with the number that tells namesakes apart (`people/labels.ts`). */
 export function nameOf({ carrier, person }: Contact): string {
   return windowNamesOf(carrier.status.members).get(person) ?? t.common.somebody;
 }

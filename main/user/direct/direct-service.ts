@@ -15,9 +15,11 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
 import { notReady } from '../../groups/error-text.ts';
+import { groupTitleOf } from '../../groups/group-title.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { Notifier } from '../../groups/notifier.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
@@ -46,7 +48,7 @@ import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { notifyInvited, notifyInviters } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
-import { directViewOf, titleSuffixesOf } from './direct-view.ts';
+import { directViewOf } from './direct-view.ts';
 import { forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { closeLostChats, lockedOutIn } from './lost-partners.ts';
@@ -57,6 +59,9 @@ export interface DirectServiceDeps
   extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'recoveryBoxesOf' | 'windows'> {
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
+  readonly labels: {
+    readonly partnerLabel: (chat: string, name: string, contacts: readonly Contact[]) => string;
+  };
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
 }
@@ -479,9 +484,23 @@ export class DirectService {
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
-    for (const [{ session }, suffix] of titleSuffixesOf(finder))
-      session.directChat.setTitleSuffix(suffix);
+    this.#labelPartners(finder);
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
+  }
+
+  /** A chat's title is its partner's label. */
+  #labelPartners(finder: ChatFinder): void {
+    const { labels, manager } = this.#deps;
+    const isOpening = manager.list().some(({ phase }) => phase.kind === 'opening');
+    for (const chat of finder.chats) {
+      const initial = finder.initialContactOf(chat);
+      const contacts = initial === null ? finder.allPartnersIn(chat) : [initial];
+      // The group that tells who the partner is may open yet.
+      if (contacts.length === 0 && isOpening) continue;
+      const name = sanitizeLine(groupTitleOf(chat.status) ?? '');
+      const label = labels.partnerLabel(chat.origin, name, contacts);
+      chat.session.directChat.setTitleSuffix(label.slice(name.length));
+    }
   }
 }
 

@@ -1,7 +1,8 @@
 /** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
-import { type BlockChoice, markOf } from '../common/address-book.ts';
+import type { BlockChoice } from '../common/address-book.ts';
+import { markOf } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { alias, block, chatId } from './direct-note.ts';
 import * as v from 'valibot';

@@ -1,10 +1,7 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
 import type { DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { skeletonOf } from '../../../shared/util/confusables.ts';
-import { groupTitleOf } from '../../groups/group-title.ts';
-import type { ActiveMembership } from '../common/active-membership.ts';
-import { appearanceOf, nameOf } from '../common/address-book.ts';
+import { appearanceOf } from '../common/address-book.ts';
 import { type Contact } from '../common/through-carrier.ts';
 import type { ChatFinder, ReceivedInvitation } from './chat-finder.ts';
 
@@ -28,24 +25,6 @@ export function directViewOf(finder: ChatFinder): DirectView {
         isOn ? { group: carrier.session.ref, person } : [],
       ),
   };
-}
-
-/** What tells a chat from those with namesakes: the partner's number in the shared group, and else that group's name. Mostly empty. */
-export function titleSuffixesOf(finder: ChatFinder): ReadonlyMap<ActiveMembership, string> {
-  const titled = finder.chats.map((chat) => {
-    const title = groupTitleOf(chat.status, 'once') ?? '';
-    const contact = finder.initialContactOf(chat);
-    const name = contact === null ? title : nameOf(contact);
-    const number = name.startsWith(`${title} (`) ? name.slice(title.length) : '';
-    return { chat, contact, number, looks: skeletonOf(title + number) };
-  });
-  return new Map(
-    titled.map(({ chat, contact, looks, number }) => {
-      const isTwin = titled.some((other) => other.chat !== chat && other.looks === looks);
-      const group = isTwin ? (contact ?? finder.allPartnersIn(chat)[0])?.carrier : undefined;
-      return [chat, group === undefined ? number : `${number} · ${group.session.card().name}`];
-    }),
-  );
 }
 
 function withTexts(received: ReceivedInvitation): DirectChatView {

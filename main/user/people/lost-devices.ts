@@ -21,13 +21,8 @@ import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf, recordedNameOf } from '../common/through-carrier.ts';
-import {
-  type AddressBook,
-  isLostDevice,
-  isSameContact,
-  nameOf,
-  placeOf,
-} from '../common/address-book.ts';
+import { type AddressBook, isSameContact, nameOf, placeOf } from '../common/address-book.ts';
+import { isLostDevice } from '../common/identity.ts';
 import { isStillMember, type PeopleContext } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
 import { isSentToAny } from './sent-invitations.ts';

@@ -34,21 +34,22 @@ async function invite(from, name, groupName) {
   );
 }
 
-test('a nickname stays in its group and in the chats that began there, and a new group gets the profile', async () => {
+test('a nickname stays in its group, and in the chats and groups to which the user is invited there', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   await meet('Family', ben);
   await meet('Game', ada, ben);
   valueOf(await requestsOf(ben).setNameInGroup({ group: ben.group('Game').ref, name: 'Dragon' }));
   await invite(ada, 'Dragon', 'Board');
+  await until(() => expect(peopleViewOf(ben).invitations).toMatchObject([{ joinsAs: 'Dragon' }]));
   valueOf(await answerInvitation(ben, ['Board']));
-  await until(() => expect(selfIn(ben, 'Board').name).toBe('Ben'));
+  await until(() => expect(selfIn(ben, 'Board').name).toBe('Dragon'));
 
   await chat(ada, ben, 'Game');
   await until(() => expect(selfIn(ben, 'Ada').name).toBe('Dragon'));
   valueOf(await requestsOf(ben).setProfileName({ name: 'Ben Example' }));
-  await until(() => expect(selfIn(ben, 'Board').name).toBe('Ben Example'));
-  expect(['Family', 'Game', 'Ada'].map((group) => selfIn(ben, group).name)).toEqual([
-    'Ben Example',
+  await until(() => expect(selfIn(ben, 'Family').name).toBe('Ben Example'));
+  expect(['Board', 'Game', 'Ada'].map((group) => selfIn(ben, group).name)).toEqual([
+    'Dragon',
     'Dragon',
     'Dragon',
   ]);
@@ -66,7 +67,7 @@ test('a picture that only a group has goes to the next group, and to no earlier 
   expect(selfIn(ben, 'Work').picture).toBeUndefined();
 });
 
-test('chats with namesakes are told apart, by their number or else by their group', async () => {
+test('a chat has its partner’s label, whichever group it began in', async () => {
   const [ada, one, two, three] = await open('Ada', 'Anna', 'Anna', 'Anna');
   await meet('Club', ada, one, two);
   await meet('Choir', ada, three);
@@ -74,9 +75,13 @@ test('chats with namesakes are told apart, by their number or else by their grou
   await chat(ada, two, 'Club');
   await until(() => expect(ada.groupNames).toEqual(['Anna', 'Anna (2)', 'Choir', 'Club']));
   await chat(ada, three, 'Choir');
-  await until(() =>
-    expect(ada.groupNames.slice(0, 3)).toEqual(['Anna (2)', 'Anna · Choir', 'Anna · Club']),
-  );
+  await until(() => expect(ada.groupNames.slice(0, 3)).toEqual(['Anna', 'Anna (2)', 'Anna (3)']));
+  const labels = (): unknown =>
+    ada
+      .status('Anna (3)')
+      .members.map(({ label }) => label)
+      .sort();
+  await until(() => expect(labels()).toEqual(['Ada', 'Anna (3)']));
 });
 
 test('a block outlasts the group in which it began, and one unblock lifts it everywhere', async () => {

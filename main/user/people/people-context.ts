@@ -7,6 +7,7 @@ import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { writeNoteFor } from '../common/note-bus.ts';
 import type { AddressBook } from '../common/address-book.ts';
+import type { Labels } from './labels.ts';
 import type { PeopleNote } from './people-note.ts';
 import type { PeopleStore } from './people-store.ts';
 
@@ -17,6 +18,7 @@ export interface PeopleServiceDeps
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
   /** Direct chats keep the blocks. */
   readonly direct: Pick<DirectService, 'block' | 'blocks'>;
+  readonly labels: Labels;
   /** When the app was started. */
   readonly startedAt: number;
 }

@@ -199,7 +199,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         if (answer === 'block') await context.direct.block(offer.sender);
         return ok(null);
       }
-      const joined = await accept(context, offer, this.ownName);
+      const joined = await accept(context, offer);
       if (!joined.ok) return joined;
       if (offer.invitations[0].earlier === undefined) context.windows.show(joined.value);
       return ok(null);
@@ -280,7 +280,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   async #reconcileNow(): Promise<void> {
     await this.#notes.listen(this.#context().book.groups);
     await resumeJobs(this.#context());
-    await resumeAcceptances(this.#context(), this.ownName);
+    await resumeAcceptances(this.#context());
     const context = this.#context();
     closeSettled(context);
     await Promise.all([
@@ -301,8 +301,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     const isShared = (mark: string): boolean => origins.some((origin) => mark.startsWith(origin));
     data.joined = data.joined.filter((pair) => pair.every(isShared));
     // An app without groups may pass to somebody else.
-    if (context.settingsStore.refs().length === 0)
-      Object.assign(data, { secret: undefined, dismissed: [] });
+    if (context.settingsStore.refs().length > 0) return;
+    Object.assign(data, { secret: undefined, dismissed: [] });
+    context.labels.forgetAll();
   }
 
   #updateView(): void {

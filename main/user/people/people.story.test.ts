@@ -100,7 +100,7 @@ test('people are merged by their devices, never by name, and one group publishes
   await meet('Club', ada, ben);
   await meet('Chess', ada, ben);
   await meet('Go', ada, namesake);
-  await untilContacts(ada, ['Ben 1', 'Ben 2']);
+  await untilContacts(ada, ['Ben (3) 1', 'Ben 2']);
   await untilContacts(namesake, ['Ada 1']);
   expect(selfIn(namesake, 'Go').deviceId).toBeUndefined();
 
@@ -120,7 +120,7 @@ test('people are merged by their devices, never by name, and one group publishes
   ).toBe(true);
   await namesake.say('Go', 'after');
   await until(() => expect(ada.texts('Go')).toEqual(['after']));
-  await untilContacts(ada, ['Ben 1', 'Ben 2']);
+  await untilContacts(ada, ['Ben (3) 1', 'Ben 2']);
 });
 
 test('a committee starts by mail, with nobody online together', async () => {

@@ -151,12 +151,13 @@ export function offerViewOf(context: PeopleContext, offer: Offer): ReceivedInvit
     const name = invitation.earlier?.name;
     return name === undefined || name === earlier?.name
       ? groupName
-      : t.contacts.received.back.as(groupName, name);
+      : t.contacts.as(groupName, name);
   });
   return {
     id: offerIdOf(offer),
     from: personViewOf(sender),
     groupNames,
+    joinsAs: selfMemberOf(sender.carrier.status)?.name ?? '',
     ...(earlier && { earlierName: earlier.name }),
   };
 }
@@ -207,35 +208,25 @@ export function markAnswered({ store }: PeopleContext, { invitations, sender }: 
   store.inboxOf(sender.carrier.origin).told = [];
 }
 
-/** Begins the joins, and resolves with the first group. An invitation whose join fails stays open. */
+/** Begins the joins, under the name that the sender has ticked, and resolves with the first group. An invitation whose join fails stays open. */
 export async function accept(
   context: PeopleContext,
   { invitations, sender }: Offer,
-  profileName: string | undefined,
 ): Promise<Result<GroupRef, PeerError>> {
   const jobs = invitations.map(
     ({ id }) => ({ kind: 'acceptance', group: sender.carrier.origin, invitation: id }) as const,
   );
-  const begun = await context.jobs.begin(jobs, (job: Acceptance) =>
-    join(context, job, profileName),
-  );
+  const begun = await context.jobs.begin(jobs, (job: Acceptance) => join(context, job));
   if (!begun.ok) return begun;
   const outcomes = begun.value.map(resultOf);
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 
-export function resumeAcceptances(
-  context: PeopleContext,
-  profileName: string | undefined,
-): Promise<void> {
-  return context.jobs.resume(['acceptance'], (job) => join(context, job, profileName));
+export function resumeAcceptances(context: PeopleContext): Promise<void> {
+  return context.jobs.resume(['acceptance'], (job) => join(context, job));
 }
 
-async function join(
-  context: PeopleContext,
-  job: Acceptance,
-  profileName: string | undefined,
-): Promise<Attempt<GroupRef>> {
+async function join(context: PeopleContext, job: Acceptance): Promise<Attempt<GroupRef>> {
   const carrier = context.book.groupWith(job.group);
   if (carrier === undefined && isStillMember(context, job.group)) return LATER;
   const inbox = context.store.data.inboxes[job.group];
@@ -250,7 +241,7 @@ async function join(
     session !== null
       ? ok(session.ref)
       : parsed.ok && isOpen
-        ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
+        ? await joinThrough(context, sender, parsed.value, earlier?.name)
         : notReady(t.direct.isGone);
   if (joined.ok && isOpen) {
     if (earlier !== undefined)

@@ -24,7 +24,8 @@ import {
   recordedNameOf,
   type StoredContact,
 } from '../common/through-carrier.ts';
-import { isSameContact, markOf, personViewOf } from '../common/address-book.ts';
+import { isSameContact, personViewOf } from '../common/address-book.ts';
+import { markOf } from '../common/identity.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
@@ -236,7 +237,7 @@ interface Parties {
 
 /** Sends the note to each of the addressee's devices once. */
 async function tell(
-  { pages, pushes, store }: PeopleContext,
+  { labels, pages, pushes, store }: PeopleContext,
   sent: SentInvitation,
   { addressee, member, target }: Parties,
 ): Promise<void> {
@@ -250,6 +251,7 @@ async function tell(
   if (!(await store.saveDurably()).ok) return;
   const link = member === undefined ? await linkFor(sent, target) : undefined;
   if (link === null) return;
+  if (sent.inviteKey !== undefined) labels.trackInvite(addressee, sent.inviteKey);
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
   if (!(await store.saveDurably()).ok) return;
   const note = await sendNote(

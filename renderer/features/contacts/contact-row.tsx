@@ -1,5 +1,6 @@
 /** How a person of any of the user's groups is shown in a list. */
 import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { ContactView, PersonView } from '../../../shared/ipc/people.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -32,8 +33,19 @@ export function ContactSummary(props: {
   );
 }
 
+/** The groups that the user shares with the contact, each with the contact's name there if it is another. */
 export function SharedGroups({ contact }: { readonly contact: ContactView }) {
   const nameOf = useGroupNames();
-  const names = new Set(contact.memberships.map(({ group }) => nameOf(group)));
-  return <span className="field-hint truncate">{[...names].join(', ')}</span>;
+  const places = contact.memberships.map(({ group }, index) => {
+    const name = contact.names[index] ?? contact.name;
+    const isOther = name !== contact.name;
+    return { isOther, text: isOther ? t.contacts.as(nameOf(group), name) : nameOf(group) };
+  });
+  // The line may be cut off.
+  const texts = places.toSorted((a, b) => Number(b.isOther) - Number(a.isOther));
+  return (
+    <span className="field-hint truncate">
+      {[...new Set(texts.map(({ text }) => text))].join(', ')}
+    </span>
+  );
 }

@@ -114,15 +114,15 @@ test('Invite adds people, takes an invitation back, and never offers its link', 
 });
 
 test.each([1200, 400])('at %i px an invitation is accepted with one tap', async (width) => {
-  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'] }];
+  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'], joinsAs: 'Ann' }];
   const asked = open({ app: appWithPeople({ invitations }) }, width);
-  await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir', 'Regatta'));
+  await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir', 'Regatta', 'Ann'));
   await press(t.direct.accept);
   expect(asked('answerGroupInvitation')).toEqual([{ id: 'i1', answer: 'accept' }]);
 });
 
 test('invitations to a group and to a chat count in the title', async () => {
-  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'] }];
+  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'], joinsAs: 'Ann' }];
   const chat = { ...contact(3), chat: 'c1', own: contact(1), texts: [] };
   const app = appWithPeople({ invitations });
   const groups = app.groups.map((group) => ({ ...group, unread: 0 }));

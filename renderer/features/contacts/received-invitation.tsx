@@ -12,7 +12,7 @@ import { ContactAvatar } from './contact-row.tsx';
 import { useGroupNames } from './use-contacts.ts';
 
 export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitationView }) {
-  const { earlierName, from, groupNames, id } = props.invitation;
+  const { earlierName, from, groupNames, id, joinsAs } = props.invitation;
   const { answerGroupInvitation } = useActions();
   const { isBusy, problem, run } = useCommand();
   const shared = useGroupNames()(from.group);
@@ -33,7 +33,9 @@ export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitat
         {earlier === null ? texts.title(sender, group) : back.title(sender, earlier)}
       </strong>
       <p className="field-hint">
-        {earlier === null ? texts.body(sender, shared, group) : back.body(groups, sender, shared)}
+        {earlier === null
+          ? texts.body(sender, shared, group, sanitizeLine(joinsAs))
+          : back.body(groups, sender, shared)}
       </p>
       <FieldError message={problem} />
       <div className="received-answers">

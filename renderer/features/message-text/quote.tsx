@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useMemo } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
+import { withLabels } from '../../../shared/mentions.ts';
 import { messageById } from '../../store/conversation/references.ts';
 import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
@@ -82,6 +83,7 @@ function QuotedText({ message }: { readonly message: ShownMessage | null | undef
   if (!message)
     return <bdi className={className}>{message === null ? t.message.notHere : '…'}</bdi>;
   const text = rowAsText(message.content, (who) => authorName(status, who));
-  if (isText(message)) return <PreviewLine className={className} text={text} />;
-  return <bdi className={className}>{text}</bdi>;
+  if (!isText(message)) return <bdi className={className}>{text}</bdi>;
+  const labelled = withLabels({ ...message.content, text }, status?.members ?? []);
+  return <PreviewLine className={className} text={labelled} />;
 }

@@ -274,7 +274,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           <MenuItem
             Icon={PenLine}
             label={t.message.edit}
-            onClick={() => setDraftTarget(editTargetFor(message))}
+            onClick={() => setDraftTarget(editTargetFor(status, message))}
           />
         )}
         {canForward && (

@@ -19,6 +19,7 @@ import {
 } from './rows.ts';
 import { authorName, canSendToGroup, isAdmin, isSelfPerson } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
+import { withLabels } from '../../../shared/mentions.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Maximum number of rows to scan backwards for a last message. */
@@ -130,7 +131,8 @@ export function isHideable(status: PeerStatus | null, message: ShownText): boole
 }
 
 /** The composer target for editing a message, prefilled with its text. */
-export function editTargetFor({ id, content: { text } }: ShownText): DraftTarget {
+export function editTargetFor(status: PeerStatus | null, { id, content }: ShownText): DraftTarget {
+  const text = withLabels(content, status?.members ?? []);
   return { kind: 'edit', message: id, text, typed: withoutSpoilerMarks(text) };
 }
 

@@ -2,6 +2,7 @@
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { messageSummaryOf, resultLines, rowAsText } from '../../../shared/i18n/row-text.ts';
+import { withLabels } from '../../../shared/mentions.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
 import type { ShownMessage, ShownRow } from './rows.ts';
 import { authorName } from '../selectors.ts';
@@ -36,5 +37,6 @@ function textOf({ content }: ShownMessage, status: PeerStatus | null): string {
   const nameOf = (who: PersonKey): string => authorName(status, who);
   if (content.kind !== 'text') return rowAsText(content, nameOf);
   const result = content.list === undefined ? [] : resultLines(content.list, nameOf);
-  return [plainText(messageSummaryOf(content)), ...result].join('\n');
+  const text = withLabels(content, status?.members ?? []);
+  return [plainText(messageSummaryOf({ ...content, text })), ...result].join('\n');
 }

@@ -16,6 +16,7 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
     'Deine Gruppen werden nicht mehr mit deinen anderen Geräten geteilt. Unter „Meine Geräte“ kannst du sie wieder teilen.',
   'direct.json':
     'Wen du blockiert hattest, kann dich wieder einladen. Frühere Einladungen sind ausgeblendet.',
+  'labels.json': 'Personen mit demselben Namen haben jetzt vielleicht andere Nummern.',
   'lockstep.json':
     'Prüfe deine Einstellungen: Zum Schutz deiner Privatsphäre sind manche jetzt vielleicht ausgeschaltet.',
   'mailbox.json':

@@ -25,6 +25,7 @@ export const people = {
     noHeir: 'Das neue Gerät ist nicht mehr in dieser Gruppe oder gehört zur selben Person.',
     refusedIn: (groups: readonly string[]) => `Das ging nicht in ${and(groups)}.`,
     title: 'Leute aus deinen Gruppen',
+    as: (group: string, name: string) => `${group} (als ${name})`,
     tickOrWrite: 'Zum Einladen ankreuzen, oder jemandem schreiben',
     more: (n: number) => `Mehr zeigen (${count(n)})`,
     typeOn: (n: number) => `Noch ${count(n)}. Tippe mehr vom Namen.`,
@@ -43,14 +44,13 @@ export const people = {
     },
     received: {
       title: (sender: string, group: string) => `${sender} lädt dich in „${group}“ ein`,
-      body: (sender: string, shared: string, group: string) =>
-        `Ihr seid beide in ${shared}. Für den Namen „${group}“ bürgt nur ${sender}. Nimmst du an, sehen die Mitglieder deinen Namen und dein Bild.`,
+      body: (sender: string, shared: string, group: string, name: string) =>
+        `Ihr seid beide in ${shared}. Für den Namen „${group}“ bürgt nur ${sender}. Nimmst du an, sehen dich die Mitglieder als ${name}, mit deinem Bild.`,
       unnamed: 'Gruppe ohne Namen',
       back: {
         title: (sender: string, name: string) => `${sender} sagt, dass du ${name} bist`,
         body: (groups: readonly string[], sender: string, shared: string) =>
           `Hol dir Namen und Plätze in ${and(groups)} zurück. ${sender} ist Admin von ${shared}.`,
-        as: (group: string, name: string) => `${group} (als ${name})`,
         yes: 'Ja, das bin ich',
         no: 'Nein',
       },

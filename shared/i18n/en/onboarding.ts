@@ -14,6 +14,7 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'devices.json':
     'Your groups are no longer shared with your other devices. You can share them again under “My devices”.',
   'direct.json': 'People you had blocked can invite you again, and earlier invitations are hidden.',
+  'labels.json': 'People with the same name may have other numbers now.',
   'lockstep.json': 'Check your settings: some may be switched off now, to protect your privacy.',
   'mailbox.json': 'Check the group’s settings: this device may stay out of its mailbox now.',
   'pages.json': 'Phones that use this computer’s page need its QR code again.',

@@ -23,6 +23,7 @@ export const people = {
     noHeir: 'The new device is no longer in this group, or belongs to the same person.',
     refusedIn: (groups: readonly string[]) => `That was not possible in ${and(groups)}.`,
     title: 'People from your groups',
+    as: (group: string, name: string) => `${group} (as ${name})`,
     tickOrWrite: 'Tick people to invite, or write to one',
     more: (n: number) => `Show more (${count(n)})`,
     typeOn: (n: number) => `${count(n)} more. Type more of the name.`,
@@ -41,14 +42,13 @@ export const people = {
     },
     received: {
       title: (sender: string, group: string) => `${sender} invites you to “${group}”`,
-      body: (sender: string, shared: string, group: string) =>
-        `You are both in ${shared}. The name “${group}” comes from ${sender}, and is not checked. If you accept, the members see your name and picture.`,
+      body: (sender: string, shared: string, group: string, name: string) =>
+        `You are both in ${shared}. The name “${group}” comes from ${sender}, and is not checked. If you accept, the members see you as ${name}, with your picture.`,
       unnamed: 'Group without a name',
       back: {
         title: (sender: string, name: string) => `${sender} says that you are ${name}`,
         body: (groups: readonly string[], sender: string, shared: string) =>
           `Get back name and seats in ${and(groups)}. ${sender} is an admin of ${shared}.`,
-        as: (group: string, name: string) => `${group} (as ${name})`,
         yes: 'Yes, that’s me',
         no: 'No, it’s not',
       },

@@ -1,0 +1,246 @@
+/**
+ * `labels.json`: what each person is called on this device. A label is the person's name, with a number if this device has met somebody
+ * else under that name before. A label that was given is never given to another person.
+ */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { partnerOf } from '../../../shared/direct-partner.ts';
+import { isServerMember } from '../../../shared/mailbox/server-member.ts';
+import {
+  type InviteKey,
+  isFormerMember,
+  type MemberDevice,
+  type PersonKey,
+  personKeyFrom,
+} from '../../../shared/model.ts';
+import {
+  bySeniority,
+  hasTypedIds,
+  lastHeirsOf,
+  numberedName,
+  plainName,
+} from '../../../shared/names.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { skeletonOf } from '../../../shared/util/confusables.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import { isLostDevice, markOf } from '../common/identity.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import type { StoredContact } from '../common/through-carrier.ts';
+import { LABELS_FILE } from './people-files.ts';
+import * as v from 'valibot';
+
+const personSchema = v.object({
+  /** What identifies the person: their memberships (`markOf`), device ids, chats of two, and the invites that were sent to them. */
+  marks: v.array(v.string()),
+  /** The groups in which the person has a current device. Two such members of one group are never merged. */
+  presentIn: v.array(v.string()),
+  /** Each name with its number. After a merge a name may have several, of which the lowest shows. */
+  labels: v.array(v.tuple([v.string(), v.number()])),
+});
+
+const schema = v.object({
+  people: v.array(personSchema),
+  /** The ids of retired devices, which a thief could prove. */
+  lostIds: v.array(v.string()),
+});
+
+type Person = v.InferOutput<typeof personSchema>;
+type LabelsState = v.InferOutput<typeof schema>;
+
+const SELF_MARK = 'self';
+
+export interface LabelsDeps extends Pick<ServiceDeps, 'logger' | 'settingsStore'> {
+  /** Two members have turned out to be one person, so a status that was labelled earlier may be outdated. */
+  readonly onMerged: () => void;
+}
+
+export class Labels {
+  readonly #deps: LabelsDeps;
+  readonly #document: JsonDocument<LabelsState>;
+  readonly #byMark = new Map<string, Person>();
+  /** The skeletons of all labels that were given. */
+  readonly #given = new Set<string>();
+  /** By name: where the search for a free number starts, because there may be many namesakes. */
+  readonly #lastNumbers = new Map<string, number>();
+  /** Spares a status that brings nothing new the serialisation of the file. */
+  #isDirty = false;
+
+  constructor(deps: LabelsDeps) {
+    const { damage, folder, writer } = deps.settingsStore;
+    const empty = (): LabelsState => ({ people: [], lostIds: [] });
+    const file = { folder, name: LABELS_FILE, schema, damage, logger: deps.logger, writer };
+    this.#deps = deps;
+    this.#document = new JsonDocument({ ...file, empty: empty(), failSafe: empty });
+    for (const person of this.#document.data.people) {
+      for (const mark of person.marks) this.#byMark.set(mark, person);
+      for (const label of person.labels) this.#given.add(skeletonOf(numberedName(...label)));
+    }
+  }
+
+  /** The status with each member's label. Members whom this device meets for the first time get theirs now. */
+  labelled(ref: GroupRef, status: PeerStatus): PeerStatus {
+    const origin = status.formerGroupIds?.[0] ?? status.groupId ?? '';
+    if (origin === '' || (status.direct === undefined && hasTypedIds(status))) return status;
+    const labels =
+      status.direct === undefined
+        ? this.#labelsInGroup(ref, origin, status)
+        : this.#labelsInChat(origin, status);
+    this.#save();
+    const members = status.members.map((member) => {
+      const label = labels.get(personKeyOf(member));
+      return label === undefined ? member : { ...member, label };
+    });
+    return { ...status, members };
+  }
+
+  /** Whoever joins with this invite is `addressee`, which their device proves only later. */
+  trackInvite(addressee: StoredContact, invite: InviteKey): void {
+    this.#link(this.#personWith(markOf(addressee)), `invite ${invite}`);
+    this.#save();
+  }
+
+  /** The label of the other person in a chat of two, who is called `name` there and is each of `contacts`. Their devices prove no id in a chat. */
+  partnerLabel(chat: string, name: string, contacts: readonly StoredContact[]): string {
+    const mark = `chat ${chat}`;
+    const isNew = !this.#byMark.has(mark);
+    const partner = contacts
+      .map(markOf)
+      .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
+    const label = this.#labelOf(partner, name);
+    this.#save();
+    if (isNew) this.#deps.onMerged();
+    return label;
+  }
+
+  /** For an app without groups, which may pass to somebody else. */
+  forgetAll(): void {
+    Object.assign(this.#document.data, { people: [], lostIds: [] });
+    this.#byMark.clear();
+    this.#given.clear();
+    this.#lastNumbers.clear();
+    this.#document.save();
+  }
+
+  #labelsInChat(origin: string, status: PeerStatus): ReadonlyMap<PersonKey, string> {
+    const [partner, known] = [partnerOf(status), this.#byMark.get(`chat ${origin}`)];
+    const [self] = devicesOf(personKeyOf(status), status.members);
+    if (partner === null || known === undefined || self === undefined) return new Map();
+    return new Map([
+      [personKeyOf(status), this.#labelOf(this.#personWith(SELF_MARK), plainName(self))],
+      [partner.key, this.#labelOf(known, plainName(partner))],
+    ]);
+  }
+
+  #labelsInGroup(ref: GroupRef, origin: string, status: PeerStatus): Map<PersonKey, string> {
+    const { members } = status;
+    const self = personKeyOf(status);
+    const markFor = (person: PersonKey): string => markOf({ carrier: { origin }, person });
+    const isPresent = (key: PersonKey): boolean => !devicesOf(key, members).every(isFormerMember);
+    // Of those whom this device meets at once, the user comes first, and former members last.
+    const rankOf = (key: PersonKey): number => (key === self ? 0 : isPresent(key) ? 1 : 2);
+    const persons = bySeniority(members).toSorted((a, b) => rankOf(a.key) - rankOf(b.key));
+    const strangers = new Set(persons.filter(({ key }) => !this.#byMark.has(markFor(key))));
+    const personFor = (key: PersonKey): Person => this.#personWith(markFor(key));
+    this.#trackLost(members);
+    const present = persons.filter(({ key }) => isPresent(key));
+    this.#trackPresence(ref, new Set(present.map(({ key }) => personFor(key))));
+    for (const member of persons) {
+      const { invitedWith, key } = member;
+      const devices = devicesOf(key, members);
+      // A lost device's id links only the history of somebody who was gone before this device met them.
+      const trustsLost = strangers.has(member) && !isPresent(key);
+      const ids = devices
+        .flatMap(({ deviceId }) => deviceId ?? [])
+        .filter((id) => trustsLost || !this.#document.data.lostIds.includes(id));
+      const invite = `invite ${invitedWith}`;
+      const marks = [
+        ...(key === self ? [SELF_MARK] : []),
+        ...(this.#byMark.has(invite) ? [invite] : []),
+        ...ids,
+        // A linked device counts as a member of its own until its admission has been read.
+        ...devices.map((device) => markFor(personKeyFrom(device.key))),
+        ...devices.flatMap(({ replacedBy }) => (replacedBy ? [markFor(replacedBy)] : [])),
+      ];
+      for (const mark of marks) this.#link(personFor(key), mark);
+    }
+    const heirs = lastHeirsOf(members);
+    const labels = new Map<PersonKey, string>();
+    for (const member of persons.filter(({ key }) => !heirs.has(key))) {
+      // Each group of a club has its own member for the one server.
+      const person = isServerMember(status, member.key)
+        ? this.#link(personFor(member.key), `server ${plainName(member)}`)
+        : personFor(member.key);
+      labels.set(member.key, this.#labelOf(person, plainName(member)));
+    }
+    for (const [key, heir] of heirs) {
+      const label = labels.get(heir);
+      if (label !== undefined) labels.set(key, label);
+    }
+    return labels;
+  }
+
+  #trackLost(members: readonly MemberDevice[]): void {
+    const { lostIds } = this.#document.data;
+    for (const { deviceId } of members.filter(isLostDevice)) {
+      if (deviceId === undefined || lostIds.includes(deviceId)) continue;
+      lostIds.push(deviceId);
+      this.#isDirty = true;
+    }
+  }
+
+  #trackPresence(ref: GroupRef, present: ReadonlySet<Person>): void {
+    for (const person of this.#document.data.people) {
+      if (person.presentIn.includes(ref) === present.has(person)) continue;
+      const others = person.presentIn.filter((one) => one !== ref);
+      person.presentIn = present.has(person) ? [...others, ref] : others;
+      this.#isDirty = true;
+    }
+  }
+
+  #personWith(mark: string): Person {
+    const known = this.#byMark.get(mark);
+    if (known !== undefined) return known;
+    const person: Person = { marks: [], presentIn: [], labels: [] };
+    this.#document.data.people.push(person);
+    return this.#link(person, mark);
+  }
+
+  /** Gives `person` the mark, and merges whoever has it already into them. Returns `person`. */
+  #link(person: Person, mark: string): Person {
+    const other = this.#byMark.get(mark);
+    if (other === person || other?.presentIn.some((ref) => person.presentIn.includes(ref)))
+      return person;
+    for (const each of other?.marks ?? [mark]) {
+      person.marks.push(each);
+      this.#byMark.set(each, person);
+    }
+    this.#isDirty = true;
+    if (other === undefined) return person;
+    if (person.labels.length > 0 && other.labels.length > 0) this.#deps.onMerged();
+    const { people } = this.#document.data;
+    people.splice(people.indexOf(other), 1);
+    person.presentIn.push(...other.presentIn);
+    person.labels.push(...other.labels);
+    return person;
+  }
+
+  #labelOf(person: Person, name: string): string {
+    const numbers = person.labels
+      .filter(([known]) => known === name || skeletonOf(known) === skeletonOf(name))
+      .map(([, number]) => number);
+    if (numbers.length > 0) return numberedName(name, Math.min(...numbers));
+    let number = this.#lastNumbers.get(name) ?? 1;
+    while (this.#given.has(skeletonOf(numberedName(name, number)))) number += 1;
+    this.#given.add(skeletonOf(numberedName(name, number)));
+    this.#lastNumbers.set(name, number);
+    person.labels.push([name, number]);
+    this.#isDirty = true;
+    return numberedName(name, number);
+  }
+
+  #save(): void {
+    if (!this.#isDirty) return;
+    this.#isDirty = false;
+    this.#document.save();
+  }
+}
