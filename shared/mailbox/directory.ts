@@ -1,5 +1,5 @@
 /** The group's relays and its devices' mail keys, derived from the control records. Pending records count too. */
-import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { MessageId, PeerInfo, PeerKey, Seq } from '../model.ts';
 import { type Message, retainableCopy } from '../protocol/types.ts';
 import {
   type MailKeys,
@@ -59,6 +59,8 @@ export class MailDirectory {
   readonly #pending = new Map<MessageId, Chosen>();
   /** Each device's published keys; null after a withdrawal. */
   readonly #devices = new Map<PeerKey, MailDevice | null>();
+  /** Each device as its newest keys describe it, also after a withdrawal. */
+  readonly #members = new Map<PeerKey, PeerInfo>();
   /** The key records that were applied while pending, by id. They are not applied again on commit, which could undo a later record. */
   readonly #appliedKeys = new Map<MessageId, MailDevice | null>();
 
@@ -125,6 +127,7 @@ export class MailDirectory {
       return null;
     const device = keys && { ...keys, publishedBy: author, publishedAt: sentAt, record: id, seq };
     this.#devices.set(deviceKey, device);
+    if (keys !== null) this.#members.set(deviceKey, keys.member);
     return device;
   }
 
@@ -179,6 +182,11 @@ export class MailDirectory {
   /** The keys that a device has published, whether or not it is a member. */
   deviceOf(key: PeerKey): MailDevice | null {
     return this.#devices.get(key) ?? null;
+  }
+
+  /** Every device that has ever published keys, whether or not it is a member. */
+  get members(): ReadonlyMap<PeerKey, PeerInfo> {
+    return this.#members;
   }
 
   /** The members' devices in the order of their first keys, at most {@link DEVICES_MAX}. */

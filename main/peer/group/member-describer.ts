@@ -33,6 +33,16 @@ export class MemberDescriber {
     return this.#deps.onlinePeers.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
+  /** The replica's members, and the admitted devices that only the log names: one that took part by mail may never have met this peer. */
+  withLoggedMembers(known: readonly MemberDevice[]): readonly MemberDevice[] {
+    const { directories, group } = this.#deps;
+    const keys = new Set(known.map(({ key }) => key));
+    const logged = [...directories.mail.members.values()]
+      .filter(({ key }) => !keys.has(key) && group.roster.admittedDevices.has(key))
+      .map((member) => ({ ...member, voter: false }));
+    return logged.length === 0 ? known : [...logged, ...known].sort((a, b) => a.id - b.id);
+  }
+
   /**
    * The replica also remembers a peer whose admission has turned out void. That is no member, and is left out unless it has a part in the
    * group all the same: a vote, a connection or a name in the log.

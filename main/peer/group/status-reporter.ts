@@ -63,13 +63,14 @@ export class StatusReporter {
     const direct = group.roster.direct;
     const founder = group.knownGroup?.roots.founder;
     const former = group.knownGroup?.roots.fork?.former;
+    const listed = { ...status, members: memberDescriber.withLoggedMembers(status.members) };
     return this.#withExtensions({
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       ...(former && { formerGroupIds: former.map(({ id }) => hexOf(id)) }),
-      members: status.members
+      members: listed.members
         .filter((member) => memberDescriber.isListed(member))
-        .map((member) => memberDescriber.describe(withOwnAddress(member, network), status)),
+        .map((member) => memberDescriber.describe(withOwnAddress(member, network), listed)),
       ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
       groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),

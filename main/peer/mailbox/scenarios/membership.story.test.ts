@@ -128,6 +128,20 @@ test('a newcomer without the history gets it over a later connection, with its o
   await until(() => expect(newcomer.history.pending()).toEqual([]));
 });
 
+test('a later member can name one who has taken part by mail alone, and has left', async () => {
+  const world = await World.create();
+  const [ada, ben] = await world.pairByMail();
+  const leaver = await ben.startAndRead();
+  valueOf(await leaver.messages.sendText({ text: 'I bring the tent' }));
+  valueOf(await leaver.membership.leave());
+  await quit(leaver);
+  const host = await ada.startAndRead();
+  const leavers = (peer) => peer.status().members.flatMap((one) => (one.departed ? one.name : []));
+  await until(() => expect(leavers(host)).toEqual(['Ben']));
+  const cleo = await world.person(3, 'Cleo').start({ inviteLink: await linkOf(host) });
+  await until(() => expect(leavers(cleo)).toEqual(['Ben']));
+});
+
 test('a member with a key of low order gets no mail, is named, and stops nobody else’s', async () => {
   const [ada, ben, cleo] = await (await World.create()).threeVoters();
   const keys = await cleo.keys();
