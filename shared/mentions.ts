@@ -5,7 +5,13 @@ import { proseIn } from './markup/prose.ts';
 import { truncateToBytes } from './markup/truncate.ts';
 import { REFERENCE_START, WIDE_AT_SIGNS, wordEndAfter } from './markup/word-boundaries.ts';
 import type { MemberDevice, Mention, PersonKey } from './model.ts';
-import { type DisplayNames, displayNamesOf, hasTypedIds, windowNamesOf } from './names.ts';
+import {
+  type DisplayNames,
+  displayNamesOf,
+  hasTypedIds,
+  windowNamesOf,
+  withoutNumber,
+} from './names.ts';
 import { personOf } from './persons.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 
@@ -17,13 +23,10 @@ export const MENTION_BYTES_MAX = 96;
 /** The mention of all members. */
 const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
 
-/** The suffix that disambiguates a name (names.ts). */
-const NAMESAKE_SUFFIX = /(?: \((?:id )?\d+\)){0,4}$/;
-
 /** A name as it is typed after the `@`: without bidi control characters, and shortened if it does not fit into a record. */
 function typedNameOf(displayName: string): string {
   const name = displayName.replaceAll(/[\u2068\u2069]/g, '');
-  const suffixAt = name.search(NAMESAKE_SUFFIX);
+  const suffixAt = withoutNumber(name).length;
   const suffix = name.slice(suffixAt);
   return cutToFitMention(name.slice(0, suffixAt), MENTION_BYTES_MAX - suffix.length) + suffix;
 }

@@ -27,6 +27,11 @@ export function numberedName(name: string, number: number): string {
   return number === 1 ? name : `${name} (${number})`;
 }
 
+/** A display name without the suffix that tells namesakes apart. */
+export function withoutNumber(name: string): string {
+  return name.replace(/(?: \((?:id )?\d+\)){1,4}$/, '');
+}
+
 /** Old logs, folders, links and recovery files hold a name of more than this many UTF-8 bytes cut, with an ellipsis. */
 const STORED_CUT_BYTES = 64;
 

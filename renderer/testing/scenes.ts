@@ -344,6 +344,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'coming-back-who': () => ({
     ...sceneOf('dialog-coming-back'),
     dialog: { kind: 'lost-device', who: keyOf(2) },
+    contacts: [contact(9, { name: 'Ben Okafor (2)' })],
   }),
   'person-namesake': () =>
     over(

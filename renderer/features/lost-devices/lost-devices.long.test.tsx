@@ -1,5 +1,5 @@
 /** Coming back with a new device, locking out, removing from several groups, and the lost only admin. */
-import { cleanup, screen } from '@testing-library/react';
+import { cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -54,6 +54,18 @@ test('an admin picks the newcomer, and reads what happens in each group', async 
   await press(lost.comeBack.confirm);
   const heir = { group: 'here', who: keyOf(4) };
   expect(asked('lockOut')).toEqual([{ people: benIn('here', 'board'), heir, passesRights: true }]);
+});
+
+test('somebody who has come back in another group is offered first, and their lost device is not', async () => {
+  const contacts = [contact(8, { name: BEN, adding: 'lost' }), contact(9, { name: `${BEN} (2)` })];
+  const asked = open({ contacts });
+  await press(BEN, lost.open, lost.comeBack.open);
+  await screen.findByText(lost.comeBack.from('Choir'));
+  const [first] = within(screen.getByRole('dialog')).getAllByRole('listitem');
+  await userEvent.click(within(first).getByRole('button'));
+  await checkbox(standing.as('Committee', BEN));
+  await press(lost.comeBack.confirm);
+  expect(asked('lockOut')).toMatchObject([{ heir: { group: 'choir', who: keyOf(9) } }]);
 });
 
 test('a namesake is proposed, and an unticked group is left out', async () => {

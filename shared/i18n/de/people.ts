@@ -102,7 +102,8 @@ export const people = {
         open: 'Ist zurück als …',
         who: (name: string) => `Wer ist jetzt ${name}?`,
         pick: (name: string) =>
-          `Wähle das Mitglied, das ${name} mit neuem Gerät ist. Frag zur Sicherheit persönlich nach.`,
+          `Wähle, wer ${name} mit neuem Gerät ist. Frag zur Sicherheit persönlich nach.`,
+        from: (group: string) => `Aus ${group}, wird eingeladen`,
         becomes: (newcomer: string, name: string) => `${newcomer} tritt an die Stelle von ${name}`,
         outlook: (name: string) =>
           `${name} bekommt Namen und Plätze nach dem Annehmen zurück, sobald deine App davon erfährt.`,

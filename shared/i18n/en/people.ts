@@ -98,8 +98,8 @@ export const people = {
       comeBack: {
         open: 'Is back as…',
         who: (name: string) => `Who is ${name} now?`,
-        pick: (name: string) =>
-          `Pick the member who is ${name} with a new device. Ask in person to be sure.`,
+        pick: (name: string) => `Pick who is ${name} with a new device. Ask in person to be sure.`,
+        from: (group: string) => `From ${group}, will be invited`,
         becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
         outlook: (name: string) =>
           `${name} gets name and seats back by accepting, when your app next hears of it.`,
