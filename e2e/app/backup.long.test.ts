@@ -155,16 +155,16 @@ test('a lost group is restored from the file, and commits again after a fork', a
 
   app = await launcher.open({ data });
   await app.group('Choir').click();
-  await app.page.getByText(t.fork.oldCopy).waitFor();
+  await app.page.getByText(t.fork.loneCopy.question).waitFor();
   await app.say('after the restore');
   await app.conversation.getByText('after the restore').waitFor();
   await expect.poll(() => app.messages('final')).toEqual(['before the backup']);
   await app.saveScreenshots('restored-backup');
-  await app.page.getByRole('button', { name: t.fork.alone }).click();
-  await button(app, t.fork.goOn).click();
+  expect(await app.page.getByText(t.health.alone('')).count()).toBe(0);
+  await button(app, t.fork.loneCopy.goOn).click();
   const both = ['before the backup', 'after the restore'];
   await expect.poll(() => app.messages('final')).toEqual(both);
-  await expect.poll(() => app.page.getByText(t.fork.oldCopy).count()).toBe(0);
+  await expect.poll(() => app.page.getByText(t.fork.loneCopy.question).count()).toBe(0);
 });
 
 test('the command line copies a running app, and the copy knows that it is a backup', async () => {

@@ -2,6 +2,7 @@
 import { t } from '../../shared/i18n/texts.ts';
 import { canPostMail, hasUsableRelay, relayUrlsOf } from '../../shared/mailbox/availability.ts';
 import { areClubRelays } from '../../shared/mailbox/club-server.ts';
+import { isFormerMember } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { isAdmin, offlineNamesText, peopleOf } from './selectors.ts';
 
@@ -36,8 +37,16 @@ export function aloneReasonOf(status: PeerStatus): AloneReason {
   return whereabouts === 'other-network' ? 'other-network' : 'local';
 }
 
+/** Whether this is a restored backup that knows no other device. Only the user can tell whether one has joined since it was made. */
+export function isLoneOldCopy(status: PeerStatus | null): boolean {
+  if (status?.stale !== true || status.established || status.healing === 'fetching') return false;
+  return status.members.every((member) => member.key === status.key || isFormerMember(member));
+}
+
 /** The reason with its remedy. Empty if there is nothing to do. */
 export function describeAlone(status: PeerStatus): string {
+  // Its notice asks whether there is anybody to wait for.
+  if (isLoneOldCopy(status)) return '';
   const reason = aloneReasonOf(status);
   const { offline } = peopleOf(status);
   const { alone } = t.reach;

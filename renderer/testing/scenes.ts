@@ -601,6 +601,15 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'reach-uninformed': () =>
     anywhere({ reach: { isAnywhere: true, at: 0, uninformed: [keyOf(4)] } }),
   'by-mail': () => anywhere({ ...alone, pendingCount: 0 }),
+  'lone-backup': () => {
+    const lone = {
+      ...alone,
+      members: status().members.slice(0, 1),
+      peers: [],
+      stale: true,
+    } as const;
+    return talk(0, { status: status(lone) });
+  },
   'other-network': () => talk(14, { status: status({ ...alone, whereabouts: 'other-network' }) }),
   'no-quorum': () =>
     talk(1234, {

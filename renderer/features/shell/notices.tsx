@@ -6,6 +6,7 @@ import { describeListNotification } from '../../../shared/i18n/row-text.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { isLoneOldCopy } from '../../store/alone.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
@@ -117,9 +118,18 @@ function ForkNotice() {
 
 /** Warns that the local data may be an old copy, and offers to fork the group and continue alone. */
 function StaleNotice() {
-  const { openDialog } = useActions();
+  const { forkGroup, openDialog } = useActions();
   const awaited = useChat(({ status }) => awaitedWitnesses(status));
+  const isLone = useChat(({ status }) => isLoneOldCopy(status));
   if (!useCapabilities().startsGroups) return null;
+  if (isLone) {
+    return (
+      <NoticeBanner kind="old-copy" role="status">
+        <p>{t.fork.loneCopy.question}</p>
+        <Button onClick={() => void forkGroup({ how: 'create' })}>{t.fork.loneCopy.goOn}</Button>
+      </NoticeBanner>
+    );
+  }
   return (
     <NoticeBanner kind="old-copy" role="status">
       <p>{awaited === '' ? t.fork.oldCopy : t.fork.awaits(awaited)}</p>

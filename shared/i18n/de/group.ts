@@ -130,6 +130,11 @@ export const group = {
     comeAlong: 'Mitkommen',
     oldCopy:
       'Das ist eine ältere Kopie, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie.',
+    loneCopy: {
+      question:
+        'In diesem Backup bist du das einzige Mitglied. Ist seitdem jemand dazugekommen, kommt der Rest, sobald die Person online ist.',
+      goOn: 'Niemand kam dazu',
+    },
     awaits: (names: string) =>
       `Das ist eine ältere Kopie. Du kannst schreiben. Für die endgültige Reihenfolge wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
     more: (number: number) => `${number} weitere`,

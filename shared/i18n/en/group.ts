@@ -137,6 +137,11 @@ export const group = {
     /** The data are a restored backup, or a copy that lacks a file. */
     oldCopy:
       'This is an older copy, so the newest messages may be missing. You get them when the others are online.',
+    loneCopy: {
+      question:
+        'In this backup you are the only member. If somebody has joined since, the rest comes when they are online.',
+      goOn: 'Nobody has joined',
+    },
     awaits: (names: string) =>
       `This is an older copy. You can write. The order of messages becomes final once it has heard from ${names}, who may have newer messages.`,
     more: (number: number) => `${number} more`,
