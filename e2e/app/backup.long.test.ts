@@ -47,8 +47,8 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   const { restore } = t.recovery;
   await button(app, t.devices.request.door).click();
   await button(app, restore.door).click();
-  await button(app, restore.choose).waitFor();
-  await app.page.getByRole('dialog').locator('input[type=file]').setInputFiles(file);
+  await answerFileDialogs(app, file);
+  await button(app, restore.choose).click();
   await app.page
     .getByLabel(restore.words)
     .fill(words.with(0, words[0] === 'lake' ? 'fish' : 'lake').join(' '));

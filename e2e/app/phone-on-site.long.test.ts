@@ -77,8 +77,9 @@ async function comesBackAfterErasure(ada: TestApp, siteUrl: string): Promise<voi
   await app.page.goto(new URL('app/', siteUrl).href);
   const { restore } = t.recovery;
   await button(app, restore.door).click();
-  await button(app, restore.choose).waitFor();
-  await dialog.locator('input[type=file]').setInputFiles(path);
+  const chooser = app.page.waitForEvent('filechooser');
+  await button(app, restore.choose).click();
+  await (await chooser).setFiles(path);
   await app.page.getByLabel(restore.words).fill(words.join(' '));
   await button(app, restore.next).click();
   await button(app, restore.go).click();

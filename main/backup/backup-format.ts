@@ -9,6 +9,7 @@
  * The parts' contents, 1 MiB each but for the last, join to a sequence of entries. The key check and the parts' key are HMAC-SHA-256 of a
  * label, under the key that the recovery file would derive from the words and the salt. The checksum tells damage from wrong words.
  */
+import { BACKUP_MAGIC } from '../../shared/ipc/recovery.ts';
 import { crypto } from '#platform/crypto';
 import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { bytesEqual } from '../../shared/protocol/types.ts';
@@ -20,7 +21,7 @@ import {
 } from '../peer/mailbox/file-servers/sealed-blob.ts';
 import { concatBytes } from '../util/bytes.ts';
 
-const MAGIC = encodeUtf8('lockstep backup\n');
+const MAGIC = encodeUtf8(BACKUP_MAGIC);
 const VERSION = 1;
 export const SALT_BYTES = 16;
 const KEY_CHECK_BYTES = 32;

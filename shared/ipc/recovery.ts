@@ -1,9 +1,24 @@
 /** The IPC data types for the recovery file (docs/devices.md). */
+import { latin1Of } from '../util/base64.ts';
 
 /** Size limit of a recovery file: several times the size of one with {@link RECOVERY_GROUPS_MAX} groups, even in UTF-16. */
 export const RECOVERY_FILE_BYTES_MAX = 4 * 1024 * 1024;
 export const RECOVERY_GROUPS_MAX = 500;
 export const RECOVERY_FILE_NAME = 'Lockstep recovery.txt';
+
+/** The first bytes of a backup file (main/backup/backup-format.ts). */
+export const BACKUP_MAGIC = 'lockstep backup\n';
+
+/** A file that the user has chosen to restore from. A backup may be large, so the host keeps it for `restoreBackup`. */
+export type RestoreFile =
+  | { readonly kind: 'backup'; readonly name: string }
+  | { readonly kind: 'recovery'; readonly name: string; readonly bytes: Uint8Array };
+
+/** `start` has the file's first {@link RECOVERY_FILE_BYTES_MAX} bytes. `readRecoveryFile` tells whether any other file is a recovery file. */
+export function restoreFileOf(name: string, start: Uint8Array): RestoreFile {
+  const isBackup = latin1Of(start.subarray(0, BACKUP_MAGIC.length)) === BACKUP_MAGIC;
+  return isBackup ? { kind: 'backup', name } : { kind: 'recovery', name, bytes: start };
+}
 
 export interface RecoveryView {
   /**

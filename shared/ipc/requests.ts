@@ -53,6 +53,7 @@ import {
   type NewRecoveryFile,
   RECOVERY_FILE_BYTES_MAX,
   type RecoveryPreview,
+  type RestoreFile,
   type SavedBackup,
 } from './recovery.ts';
 import {
@@ -650,8 +651,8 @@ export const BACKUP_REQUESTS = {
   ),
   stopWeeklyBackups: appRequest({}, noResult),
   getBackupStatus: appRequest({}, orNull<BackupStatus>),
-  /** Asks for the file that `restoreBackup` reads. Returns its name; null if the user cancels. */
-  chooseBackup: appRequest({}, orNull<string>),
+  /** Asks for a backup or a recovery file. Null if the user cancels. */
+  chooseRestoreFile: appRequest({}, orNull<RestoreFile>),
   /** Returns the titles of the groups that the next start adds; null if the user cancels. */
   restoreBackup: appRequest({ words: shortString }, orError<readonly string[] | null>),
   /** From 0 to 1; null while the size of the work is unknown. */

@@ -145,7 +145,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   saveBackup: LOCAL,
   startWeeklyBackups: LOCAL,
   stopWeeklyBackups: LOCAL,
-  chooseBackup: LOCAL,
+  chooseRestoreFile: LOCAL,
   restoreBackup: LOCAL,
   cancelBackup: LOCAL,
   restartForRestore: LOCAL,

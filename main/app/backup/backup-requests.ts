@@ -1,8 +1,10 @@
 /** Handles the renderer's requests about backup files: asks for the path, and runs backup-process.ts. */
 import { app, type BrowserWindow, dialog } from 'electron';
-import { existsSync } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { t } from '../../../shared/i18n/texts.ts';
+import { RECOVERY_FILE_BYTES_MAX, restoreFileOf } from '../../../shared/ipc/recovery.ts';
 import type { BACKUP_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { committedFolderOf } from '../../backup/backup-folders.ts';
@@ -49,15 +51,12 @@ export function createBackupHandlers(
       return null;
     },
     getBackupStatus: () => weekly.status,
-    chooseBackup: async () => {
-      const { title } = t.backup.restore;
-      const { filePaths } = await dialog.showOpenDialog(window, {
-        title,
-        properties: ['openFile'],
-      });
+    chooseRestoreFile: async () => {
+      const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'] });
       if (filePaths[0] === undefined) return null;
       chosen = filePaths[0];
-      return basename(chosen);
+      const start = createReadStream(chosen, { end: RECOVERY_FILE_BYTES_MAX - 1 });
+      return restoreFileOf(basename(chosen), await buffer(start).catch(() => new Uint8Array(0)));
     },
     restoreBackup: async ({ words }) => {
       if (chosen === null) return ok(null);

@@ -6,16 +6,16 @@ import { OnDemand } from '../../ui/on-demand.tsx';
 const BackupDialog = lazy(async () => ({
   default: (await import('./backup-dialog.tsx')).BackupDialog,
 }));
-const RestoreBackupDialog = lazy(async () => ({
-  default: (await import('./restore-backup-dialog.tsx')).RestoreBackupDialog,
+const RestoreDialog = lazy(async () => ({
+  default: (await import('./restore-dialog.tsx')).RestoreDialog,
 }));
 
 export function BackupDialogs() {
   const { openDialog } = useActions();
   const requested = useChat(({ dialog }) => dialog?.kind);
-  const [shown, setShown] = useState<'backup' | 'restore-backup' | null>(null);
+  const [shown, setShown] = useState<'backup' | 'restore' | 'restore-backup' | null>(null);
   useEffect(() => {
-    if (requested !== 'backup' && requested !== 'restore-backup') return;
+    if (requested !== 'backup' && requested !== 'restore' && requested !== 'restore-backup') return;
     setShown((before) => before ?? requested);
     openDialog(null);
   }, [openDialog, requested]);
@@ -23,7 +23,8 @@ export function BackupDialogs() {
   return (
     <OnDemand onClose={close}>
       {shown === 'backup' && <BackupDialog onClose={close} />}
-      {shown === 'restore-backup' && <RestoreBackupDialog onClose={close} />}
+      {shown === 'restore' && <RestoreDialog expected="recovery" onClose={close} />}
+      {shown === 'restore-backup' && <RestoreDialog expected="backup" onClose={close} />}
     </OnDemand>
   );
 }

@@ -1,9 +1,10 @@
 /** Making and restoring a recovery file, on a fake bridge. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { ReactNode } from 'react';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
+import { restoreFileOf } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { createChatStore } from '../../store/chat-store.ts';
 import { ChatProvider } from '../../store/store-context.tsx';
@@ -40,14 +41,24 @@ test.each([
   expect(asked('finishRecoveryFile')).toEqual(finished);
 });
 
-test('a restore that would contact servers offers to begin in this network', async () => {
+test('a recovery file opens in place of a backup, and offers to begin in this network if it would contact servers', async () => {
   const { restore } = t.recovery;
-  const asked = show(<RestoreDialog onClose={() => {}} />, {
+  const asked = show(<RestoreDialog expected="backup" onClose={() => {}} />, {
+    chooseRestoreFile: async () => restoreFileOf('recovery.txt', Buffer.from('file')),
     readRecoveryFile: async () => ok({ madeAt: 1, opens: ['Choir'], usesInternet: true }),
   });
-  const files = [new File(['file'], 'recovery.txt')];
-  fireEvent.change(document.querySelector('input[type=file]'), { target: { files } });
+  await press(restore.choose);
   await userEvent.type(await screen.findByLabelText(restore.words), 'lake{Enter}');
   await press(restore.beginLocally);
   expect(asked('restoreFromFile')).toMatchObject([{ beginsLocally: true }]);
+});
+
+test('a backup opens in place of a recovery file', async () => {
+  const asked = show(<RestoreDialog expected="recovery" onClose={() => {}} />, {
+    chooseRestoreFile: async () => restoreFileOf('any name', Buffer.from('lockstep backup\n\x01')),
+  });
+  await press(t.recovery.restore.choose);
+  await screen.findByRole('dialog', { name: t.backup.restore.title });
+  await userEvent.type(screen.getByLabelText(t.recovery.restore.words), 'lake{Enter}');
+  expect(asked('restoreBackup')).toEqual([{ words: 'lake' }]);
 });

@@ -1,5 +1,5 @@
 /** Restores a backup file: choose it, enter its six words, and restart. */
-import { type FormEvent, useEffect, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
@@ -13,20 +13,20 @@ import { Field } from '../../ui/field.tsx';
 import { BackupProgress } from './backup-progress.tsx';
 import './recovery.css';
 
-export function RestoreBackupDialog({ onClose }: { readonly onClose: () => void }) {
-  const { chooseBackup, openDialog, restartForRestore, restoreBackup } = useActions();
+export function RestoreBackupDialog(props: {
+  readonly hasFile: boolean;
+  /** The choice of the file. */
+  readonly children: ReactNode;
+  readonly onClose: () => void;
+}) {
+  const { onClose } = props;
+  const { restartForRestore, restoreBackup } = useActions();
   const hasGroups = useChat(({ app }) => app.groups.length > 0);
-  const [name, setName] = useState<string | null>(null);
   const [words, setWords] = useState('');
   const [restored, setRestored] = useState<readonly string[] | null>(null);
   const { clear, isBusy, problem, run } = useCommand();
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => field?.focus(), [field]);
-
-  async function choose(): Promise<void> {
-    setName((await chooseBackup()) ?? name);
-    clear();
-  }
 
   function submit(event: FormEvent): void {
     event.preventDefault();
@@ -54,31 +54,18 @@ export function RestoreBackupDialog({ onClose }: { readonly onClose: () => void 
       <p>
         {texts.explained} {hasGroups && texts.keeps}
       </p>
-      <div className="recovery-buttons">
-        <Button look={name === null ? 'primary' : 'plain'} onClick={() => void choose()}>
-          {t.recovery.restore.choose}
-        </Button>
-        <bdi role="status">{name}</bdi>
-        {name === null && (
-          <Button
-            look="quiet"
-            onClick={() => {
-              onClose();
-              openDialog({ kind: 'restore' });
-            }}
-          >
-            {t.recovery.restore.door}
-          </Button>
-        )}
-      </div>
-      {name !== null && (
+      {props.children}
+      {props.hasFile && (
         <form className="dialog-form" onSubmit={submit}>
           <Field
             label={t.recovery.restore.words}
             value={words}
             error={problem}
             inputRef={setField}
-            onChange={setWords}
+            onChange={(typed) => {
+              setWords(typed);
+              clear();
+            }}
           />
           <div className="dialog-actions">
             <Button type="submit" look="primary" disabled={words.trim() === ''}>

@@ -76,9 +76,6 @@ const SIMPLE_DIALOGS = {
   recovery: lazy(async () => ({
     default: (await import('../recovery/make-dialog.tsx')).MakeRecoveryFileDialog,
   })),
-  restore: lazy(async () => ({
-    default: (await import('../recovery/restore-dialog.tsx')).RestoreDialog,
-  })),
 };
 
 export function DialogOutlet() {
@@ -102,6 +99,7 @@ function OpenDialog() {
   switch (dialog.kind) {
     // `BackupDialogs` and `DeviceDialogs` show these.
     case 'backup':
+    case 'restore':
     case 'restore-backup':
     case 'devices':
     case 'link-device':

@@ -132,7 +132,7 @@ export const recovery = {
         `Die Rettungsdatei öffnet ${and(groups)} nicht mehr. Vielleicht bist du ausgetreten oder hast eine neuere Datei erstellt. Ein Mitglied kann dich wieder einladen.`,
     },
     problems: {
-      'no-file': 'Das ist keine Rettungsdatei von Lockstep.',
+      'no-file': 'Das ist weder ein Backup noch eine Rettungsdatei von Lockstep.',
       damaged: 'Diese Rettungsdatei ist beschädigt oder unvollständig. Versuch eine andere Kopie.',
       newer: 'Diese Datei stammt von einem neueren Lockstep. Mach zuerst ein Update.',
       'wrong-words':

@@ -125,7 +125,7 @@ export const recovery = {
         `The recovery file no longer opens ${and(groups)}. You may have left, or made a newer file. A member can invite you again.`,
     },
     problems: {
-      'no-file': 'This is not a recovery file of Lockstep.',
+      'no-file': 'This is neither a backup nor a recovery file of Lockstep.',
       damaged: 'This recovery file is damaged or incomplete. Try another copy of it.',
       newer: 'A newer Lockstep has made this file. Update this one first.',
       'wrong-words':

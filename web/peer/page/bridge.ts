@@ -15,7 +15,11 @@ import {
   REQUEST_NAMES,
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
-import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
+import {
+  RECOVERY_FILE_BYTES_MAX,
+  RECOVERY_FILE_NAME,
+  restoreFileOf,
+} from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -97,7 +101,10 @@ function withoutPath(saved: Result<boolean, PeerError>): Result<null, PeerError>
 
 function backupRequests(
   worker: WorkerPort,
-): Pick<LockstepBridge, 'chooseBackup' | 'restartForRestore' | 'restoreBackup' | 'saveBackup'> {
+): Pick<
+  LockstepBridge,
+  'chooseRestoreFile' | 'restartForRestore' | 'restoreBackup' | 'saveBackup'
+> {
   let chosen: File | null = null;
   const ask = <Value>(call: BackupCall) =>
     worker
@@ -116,10 +123,12 @@ function backupRequests(
       await ask({ kind: 'backup-kept' });
       return ok({ path: file.name, leftOut });
     },
-    async chooseBackup() {
+    async chooseRestoreFile() {
       const file = await pickFile();
-      chosen = file ?? chosen;
-      return file?.name ?? null;
+      if (file === null) return null;
+      chosen = file;
+      const start = file.slice(0, RECOVERY_FILE_BYTES_MAX).arrayBuffer();
+      return restoreFileOf(file.name, new Uint8Array(await start.catch(() => new ArrayBuffer(0))));
     },
     restoreBackup: async ({ words }) =>
       chosen === null ? ok(null) : ask({ kind: 'restore-backup', words, file: chosen }),
