@@ -20,6 +20,7 @@ import {
   type DecodedMessage,
   decodedMessageOf,
   type SignatureCheck,
+  verifiedPayloadOf,
 } from '../../shared/record/payload.ts';
 import { pendingJudge, type PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
@@ -122,10 +123,24 @@ class DirectoryFromLog {
       this.#roster.applyFinal(entry);
       this.#topics.applyFinal(entry, this.#roster);
       this.#info.applyFinal(entry, this.#roster);
+      this.#trackFirstName(entry);
       const key = entry.author;
       // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
     }
+  }
+
+  /** A learner, or a computer that takes part by mail, has its name in a record that follows its admission. */
+  #trackFirstName(message: Message): void {
+    const payload = verifiedPayloadOf(message, this.#hasValidSignature);
+    const member =
+      payload.kind === 'learner'
+        ? payload.member
+        : payload.kind === 'mailbox-key'
+          ? payload.keys?.member
+          : undefined;
+    if (member === undefined || !this.#roster.admittedDevices.has(member.key)) return;
+    if (!this.#members.get(member.key)?.name) this.#members.set(member.key, member);
   }
 
   rulingsFrom(seq: Seq): Rulings {

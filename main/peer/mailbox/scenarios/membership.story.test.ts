@@ -1,6 +1,8 @@
 /** Who gets into a group by mail, and whose mail counts. */
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
+import { ok } from '../../../../shared/util/result.ts';
+import { exportClosedFolder } from '../../../export/closed-folder.ts';
 import { Outbox } from '../../runtime/outbox.ts';
 import { linkOf, LONG_WAIT_MS, until, valueOf } from '../../testing/peers.ts';
 import { signedMailKeys } from '../../sealing/mail-identity.ts';
@@ -133,13 +135,18 @@ test('a later member can name one who has taken part by mail alone, and has left
   const [ada, ben] = await world.pairByMail();
   const leaver = await ben.startAndRead();
   valueOf(await leaver.messages.sendText({ text: 'I bring the tent' }));
-  valueOf(await leaver.membership.leave());
-  await quit(leaver);
+  await leaver.stop('depart');
   const host = await ada.startAndRead();
   const leavers = (peer) => peer.status().members.flatMap((one) => (one.departed ? one.name : []));
   await until(() => expect(leavers(host)).toEqual(['Ben']));
   const cleo = await world.person(3, 'Cleo').start({ inviteLink: await linkOf(host) });
   await until(() => expect(leavers(cleo)).toEqual(['Ben']));
+
+  await quit(host);
+  const names = await exportClosedFolder(ada.data, async (source) =>
+    ok([...source.names.values()]),
+  );
+  expect(valueOf(names)).toContain('Ben');
 });
 
 test('a member with a key of low order gets no mail, is named, and stops nobody else’s', async () => {
