@@ -52,14 +52,18 @@ test('a new name in a group is for the profile, unless the user keeps it there',
 test('the search and the start card open a chat of two', async () => {
   const asked = open();
   await userEvent.type(await screen.findByRole('searchbox', { name: t.allGroups.search }), 'oka');
-  await press('Ben Okafor Choir, Committee', t.common.newGroup, t.direct.write('Edda'));
+  await press(
+    'Ben Okafor Committee (as Treasurer), Choir',
+    t.common.newGroup,
+    t.direct.write('Edda'),
+  );
   expect(asked('openDirectChat')).toEqual([inChoir(2), inChoir(5)]);
 });
 
 test('the search and the list of people find a person by their name in any group', async () => {
   open();
   await userEvent.type(await screen.findByRole('searchbox', { name: t.allGroups.search }), 'trea');
-  await press('Ben Okafor Choir, Committee', t.common.newGroup);
+  await press('Ben Okafor Committee (as Treasurer), Choir', t.common.newGroup);
   const list = await screen.findByRole('group', { name: t.contacts.title });
   await userEvent.type(within(list).getByLabelText(t.people.search), 'trea');
   expect(within(list).getAllByRole('checkbox')).toEqual([await checkbox('Ben')]);
