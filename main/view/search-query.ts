@@ -1,6 +1,7 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
 import { type DeviceOrPersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
+import { asciiDigits } from '../../shared/util/digits.ts';
 import {
   nameMatches,
   isEmptySearch,
@@ -70,7 +71,8 @@ export type JumpTarget =
 
 /** Parses `#1042` and `2026-12-01`; null for anything else, including the same in quotation marks. */
 export function parseJumpTarget(query: string): JumpTarget | null {
-  const [, number, day] = /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(query) ?? [];
+  const [, number, day] =
+    /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(asciiDigits(query)) ?? [];
   if (number !== undefined) return { kind: 'number', seq: Number(number) };
   const time = day === undefined ? Number.NaN : startOf(day);
   return Number.isNaN(time) ? null : { kind: 'day', time };

@@ -1,4 +1,5 @@
 /** The one parser for whatever people paste, type or click to join, in the app, the page, the site and the terminal. */
+import { asciiDigits } from '../util/digits.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { hasScheme, INVISIBLE, linkCandidatesIn, type LinkKind } from './link-text.ts';
 import { type InviteLinkFields, readLinkFields } from './link.ts';
@@ -40,10 +41,13 @@ export function decodeJoinText<Link>(
   return address === undefined ? { kind: 'none' } : { kind: 'address', address };
 }
 
-/** Replaces the full-width characters of East Asian keyboards, and drops the spaces that dictation puts around dots and colons. */
+/** The full stops of East Asian and Urdu keyboards, and the decimal separator of Arabic ones. */
+const OTHER_DOTS = /[。۔٫]/g;
+
+/** Replaces what other keyboards make for digits and dots, and drops the spaces that dictation puts around dots and colons. */
 function normaliseTyping(text: string): string {
-  const plain = text.replaceAll(INVISIBLE, '').normalize('NFKC').replaceAll('。', '.');
-  return plain
+  return asciiDigits(text.replaceAll(INVISIBLE, '').normalize('NFKC'))
+    .replaceAll(OTHER_DOTS, '.')
     .trim()
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/ ?([.:]) ?/g, '$1');
@@ -61,13 +65,30 @@ export function plainAddress(text: string): string {
   return found.kind === 'address' ? found.address : text;
 }
 
+/** An IPv4 address among other words, with an id before it and a port after it. Number pads may have a comma in place of the dot. */
+const IPV4 =
+  /(?<![\w.:[-])(?:\p{L}+:)?(\d+:)?(\d{1,3}([., ])\d{1,3}\3\d{1,3}\3\d{1,3})(?:(?:[:;.,/ ]|port){1,5}(\d+))?(?![\w\]-]|[.:]\w)/giu;
+
+/** An IPv6 address in brackets, or a host name. A name's last label is no mistyped number. */
+const HOST = /^(?:\d+:)?(?:\[.+\]|(?:[\p{L}\w-]+\.)+\p{L}[\p{L}\w-]*\.?|(?!\d+:)[\p{L}\w-]+):\d+$/u;
+
 /** What the user has typed as an address, as `[ID:]HOST:PORT`; null if it is none. A space may stand before the port, and IPv6 needs no brackets without one. */
 export function typedAddress(text: string): string | null {
-  const typed = normaliseTyping(text).replace(/ (?=\d+$)/, ':');
+  const plain = normaliseTyping(text);
+  const [ipv4, ...others] = plain.matchAll(IPV4);
+  if (ipv4 !== undefined) {
+    const [, id = '', host = '', separator = '', port = DEFAULT_PORT] = ipv4;
+    // A resolver would read a leading zero as octal.
+    const numbers = host.split(separator).map(Number);
+    const isValid = others.length === 0 && numbers.every((number) => number <= 255);
+    return isValid ? `${id}${numbers.join('.')}:${port}` : null;
+  }
+  const typed = plain.replace(/ (?=\d+$)/, ':');
   const isIPv6 =
     /^[\da-f:]+$/i.test(typed) && (typed.includes('::') || typed.split(':').length === 8);
-  const host = isIPv6 ? `[${typed}]` : typed.replace(/[.,/]$/, '');
-  return (ADDRESS.exec(typed) ?? ADDRESS.exec(`${host}:${DEFAULT_PORT}`))?.[1] ?? null;
+  const host = isIPv6 ? `[${typed}]` : typed.replace(/[>)"'”“.,/]{1,3}$/, '');
+  const [, address = ''] = ADDRESS.exec(typed) ?? ADDRESS.exec(`${host}:${DEFAULT_PORT}`) ?? [];
+  return HOST.test(address) ? address : null;
 }
 
 /** Whether an address has the port that {@link typedAddress} supplies, so that the user may have left another one out. */

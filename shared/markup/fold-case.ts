@@ -2,6 +2,7 @@
  * Case and diacritic folding, for comparing names and words; the result is never displayed. Marks that distinguish
  * words are kept: パパ is not ハハ. Pure.
  */
+import { asciiDigits } from '../util/digits.ts';
 
 /** Accents of Latin, Greek and Cyrillic letters, and the points of Hebrew and Arabic, which most texts leave out. */
 const OPTIONAL_MARKS =
@@ -10,7 +11,7 @@ const OPTIONAL_MARKS =
 /** Invisible characters, such as soft hyphens and bidi controls. */
 const INVISIBLE = /[\p{Cf}\ufe0e\ufe0f]/gu;
 
-/** Letters with a stroke, and ligatures, which Unicode does not decompose. */
+/** Letters that Unicode does not decompose: with a stroke, ligatures, and those that Arabic, Persian and Urdu keyboards encode differently. */
 const LETTER_FOLDS: Readonly<Record<string, string>> = {
   ß: 'ss',
   æ: 'ae',
@@ -25,13 +26,21 @@ const LETTER_FOLDS: Readonly<Record<string, string>> = {
   ı: 'i',
   ς: 'σ',
   ґ: 'г',
+  // Keheh is kaf; Farsi yeh and alef maksura are yeh; teh marbuta, heh goal and ae are heh; alef wasla is alef.
+  '\u06a9': '\u0643',
+  '\u06cc': '\u064a',
+  '\u0649': '\u064a',
+  '\u0629': '\u0647',
+  '\u06c1': '\u0647',
+  '\u06d5': '\u0647',
+  '\u0671': '\u0627',
 };
 const UNDECOMPOSED_LETTER = new RegExp(`[${Object.keys(LETTER_FOLDS).join('')}]`, 'gu');
 
 /** Folds character by character: folding a concatenation equals concatenating the folded parts. */
 export function foldCaseAndDiacritics(text: string): string {
   if (/^[\n -~]*$/.test(text)) return text.toLowerCase();
-  return text
+  return asciiDigits(text)
     .normalize('NFKD')
     .toLowerCase()
     .replaceAll(OPTIONAL_MARKS, '')

@@ -1,5 +1,6 @@
 /** A search's filters as a predicate on rows, for the messages that the full-text index does not cover. Pure. */
 import type { PersonKey, TopicView } from '../model.ts';
+import { asciiDigits } from '../util/digits.ts';
 import type { PendingMessageRow } from './fold-pending.ts';
 import type { Row } from './row.ts';
 import {
@@ -29,7 +30,7 @@ export function searchFilterOf(
   startOf: (day: string) => number,
 ): ((row: TextRow) => boolean) | null {
   const wanted = parseSearch(query);
-  if (isEmptySearch(wanted) || JUMP_QUERY.test(query)) return null;
+  if (isEmptySearch(wanted) || JUMP_QUERY.test(asciiDigits(query))) return null;
   const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, allTopics);
   return (row) =>

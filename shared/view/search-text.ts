@@ -10,6 +10,7 @@ import { concealSpoilers } from '../markup/spoilers.ts';
 import { SPACELESS_SCRIPTS } from '../markup/word-boundaries.ts';
 import type { TopicId, TopicView } from '../model.ts';
 import type { Text } from '../record/contents.ts';
+import { asciiDigits } from '../util/digits.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 
 /** The kind of a message's attachment. */
@@ -134,7 +135,7 @@ export function parseSearch(query: string): ParsedSearch {
     else if (filterName === 'in') topics.push(text);
     else if (filterName === 'has' && text.toLowerCase() === 'link') hasLink = true;
     else if (filterName === 'has') has.push(...kindsNamed(text));
-    else if (DAY.test(text)) days.set(filterName, text);
+    else if (DAY.test(asciiDigits(text))) days.set(filterName, asciiDigits(text));
   }
   return {
     words,

@@ -4,6 +4,7 @@
  * revealing it.
  */
 import { crypto } from '#platform/crypto';
+import { asciiDigits } from '../../../shared/util/digits.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 
 /** Crockford's base32, which has no letters that are mistaken for digits or for each other. */
@@ -39,7 +40,7 @@ export function createJoinCode(): string {
 
 /** Normalises a typed code; null if it is invalid. */
 export function parseJoinCode(text: string): string | null {
-  const chars = text
+  const chars = asciiDigits(text)
     .normalize('NFKC')
     .toUpperCase()
     .replaceAll(/[\s\p{Pd}\p{Cf}]/gu, '');

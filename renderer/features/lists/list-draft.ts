@@ -6,6 +6,7 @@ import {
   SEATS_MAX,
   listOptionProblem,
 } from '../../../shared/record/list.ts';
+import { asciiDigits } from '../../../shared/util/digits.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { OptionDraft } from '../../store/chat-state.ts';
@@ -31,7 +32,7 @@ export function validateOptions(
   const filled = typed
     .map(({ label, seats }) => ({
       label: label.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(),
-      seats: seats.normalize('NFKC').trim(),
+      seats: asciiDigits(seats).trim(),
     }))
     .filter(({ label }) => !hasLabels || label !== '');
   if (filled.length === 0) return err({ message: t.lists.form.noOptions });

@@ -13,6 +13,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../../shared/ipc/people.ts';
 import { MEMBER_NAME_LENGTH_MAX, NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
+import { asciiDigits } from '../../../shared/util/digits.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasLink, typedAddress } from '../../../shared/invites/join-text.ts';
@@ -145,7 +146,8 @@ function isTooLong(name: string): boolean {
 }
 
 function wholeNumber(text: string): number | null {
-  return /^\d{1,10}$/.test(text.trim()) ? Number(text.trim()) : null;
+  const digits = asciiDigits(text).trim();
+  return /^\d{1,10}$/.test(digits) ? Number(digits) : null;
 }
 
 function refuse(field: FormField, message: string): Result<never, FormError> {
