@@ -235,6 +235,7 @@ function unlessEmpty<View extends object>(view: View | undefined): View | null {
 const SUMMARY_FIELDS = [
   'key',
   'name',
+  'label',
   'person',
   'picture',
   'colour',

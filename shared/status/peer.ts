@@ -84,6 +84,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly topics?: readonly TopicView[];
   /** Present in a direct chat: its founder, and the addressee's name. */
   readonly direct?: { readonly founder: PersonKey; readonly to: string };
+  /** The group's roots say that it is a direct chat, but the record for `direct` has not arrived. */
+  readonly awaitsChatTerms?: true;
   /** This direct chat is read-only: see `GroupCard.replacement`. */
   readonly isPartnerReplaced?: true;
   /** An admin has forbidden learners. */

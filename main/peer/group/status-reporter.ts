@@ -8,6 +8,7 @@ import {
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
+import { isDirectChatRoots } from '../keys/group-id.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import type { Directories } from './directories.ts';
 import type { GroupState } from './group-state.ts';
@@ -61,8 +62,9 @@ export class StatusReporter {
   extend(status: ReplicaStatus): PeerStatus {
     const { directories, group, memberDescriber, network } = this.#deps;
     const direct = group.roster.direct;
-    const founder = group.knownGroup?.roots.founder;
-    const former = group.knownGroup?.roots.fork?.former;
+    const roots = group.knownGroup?.roots;
+    const founder = roots?.founder;
+    const former = roots?.fork?.former;
     const listed = { ...status, members: memberDescriber.withLoggedMembers(status.members) };
     return this.#withExtensions({
       ...status,
@@ -75,6 +77,7 @@ export class StatusReporter {
       groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
       ...(direct && founder && { direct: { founder: personKeyFrom(founder), to: direct.name } }),
+      ...(!direct && roots && isDirectChatRoots(roots) && { awaitsChatTerms: true }),
       ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
       natTraversal: network.natTraversal,

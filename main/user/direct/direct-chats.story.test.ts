@@ -193,8 +193,10 @@ test.each([
       await until(() => expect(ben.groupNames).toContain(bens));
     }
     valueOf(await writeTo(app, group, to));
-    await app.say(to, `from ${app.name}`);
-    const { files } = app.group(to).openGroup!;
+    // Without proofs of their devices, the other person has a number in the second group.
+    const title = app.groupNames.find((name) => name.startsWith(to))!;
+    await app.say(title, `from ${app.name}`);
+    const { files } = app.group(title).openGroup!;
     valueOf(await files.beginFileImport({ size: 3 }));
     valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(1, 2, 3) }));
     valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));

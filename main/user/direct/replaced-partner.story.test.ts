@@ -3,6 +3,7 @@ import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { MailServerProvider } from '../../groups/mailbox/mail-server-provider.ts';
+import { untilContacts } from '../people/testing/people.ts';
 import { answer, invitersAt, meet, peerIn, untilChatting, writeTo } from './testing/chats.ts';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -22,6 +23,8 @@ test.each([
   );
   await meet('Choir', ada, cleo, lost, ben);
   await meet('Chess', cleo, lost);
+  await untilContacts(lost, ['Ada 1', 'Ben (2) 1', 'Cleo 2']);
+  await untilContacts(cleo, ['Ada 1', 'Ben (2) 1', 'Ben 2']);
   if (story === 'ben') {
     valueOf(await peerIn(cleo, 'Chess').mailbox.servers.chooseRelays({ relays: [relay.url] }));
     await until(() => expect(lost.status('Chess').mailbox?.state).toBe('on'));

@@ -80,11 +80,11 @@ export class Labels {
   /** The status with each member's label. Members whom this device meets for the first time get theirs now. */
   labelled(ref: GroupRef, status: PeerStatus): PeerStatus {
     const origin = status.formerGroupIds?.[0] ?? status.groupId ?? '';
-    if (origin === '' || (status.direct === undefined && hasTypedIds(status))) return status;
-    const labels =
-      status.direct === undefined
-        ? this.#labelsInGroup(ref, origin, status)
-        : this.#labelsInChat(origin, status);
+    const isChat = status.direct !== undefined || status.awaitsChatTerms === true;
+    if (origin === '' || (!isChat && hasTypedIds(status))) return status;
+    const labels = isChat
+      ? this.#labelsInChat(origin, status)
+      : this.#labelsInGroup(ref, origin, status);
     this.#save();
     const members = status.members.map((member) => {
       const label = labels.get(personKeyOf(member));
