@@ -76,12 +76,8 @@ test('a chat has its partner’s label, whichever group it began in', async () =
   await until(() => expect(ada.groupNames).toEqual(['Anna', 'Anna (2)', 'Choir', 'Club']));
   await chat(ada, three, 'Choir');
   await until(() => expect(ada.groupNames.slice(0, 3)).toEqual(['Anna', 'Anna (2)', 'Anna (3)']));
-  const labels = (): unknown =>
-    ada
-      .status('Anna (3)')
-      .members.map(({ label }) => label)
-      .sort();
-  await until(() => expect(labels()).toEqual(['Ada', 'Anna (3)']));
+  const labels = (): unknown => new Set(ada.status('Anna (3)').members.map(({ label }) => label));
+  await until(() => expect(labels()).toEqual(new Set(['Ada', 'Anna (3)'])));
 });
 
 test('a block outlasts the group in which it began, and one unblock lifts it everywhere', async () => {

@@ -117,8 +117,8 @@ test('a phone whose invitation has ended is offered its backup and its recovery 
   const app = appView({ capabilities: BROWSER_CAPABILITIES });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   await userEvent.click(await screen.findByRole('button', { name: t.recovery.comeBack }));
-  await userEvent.click(await screen.findByRole('button', { name: t.recovery.restore.door }));
-  expect(await screen.findByRole('dialog', { name: t.recovery.restore.title })).toBeDefined();
+  await screen.findByRole('dialog', { name: t.backup.restore.title });
+  expect(screen.getByText(t.backup.restore.orRecovery)).toBeDefined();
 });
 
 test.each([

@@ -55,6 +55,7 @@ export function RestoreBackupDialog(props: {
         {texts.explained} {hasGroups && texts.keeps}
       </p>
       {props.children}
+      {!props.hasFile && <p className="field-hint">{texts.orRecovery}</p>}
       {props.hasFile && (
         <form className="dialog-form" onSubmit={submit}>
           <Field

@@ -42,6 +42,7 @@ export const recovery = {
         'Nimm nur ein eigenes Backup. Stammt es von einem anderen Gerät, nutze Lockstep dort nicht mehr.',
       keeps:
         'Die Gruppen und Einstellungen hier bleiben, wie sie sind. Nur eine beschädigte Gruppe wird ersetzt.',
+      orRecovery: 'Du kannst auch eine Rettungsdatei wählen.',
       go: 'Wiederherstellen',
       running: 'Wird wiederhergestellt …',
       ready: 'Zum Abschluss neu starten',

@@ -40,6 +40,7 @@ export const recovery = {
         'Use only a backup of your own. If it is from another device, stop using Lockstep there.',
       keeps:
         'The groups and settings that are here stay as they are. Only a damaged group is replaced.',
+      orRecovery: 'You can also choose a recovery file.',
       go: 'Restore',
       running: 'Restoring…',
       ready: 'Restart to finish',
