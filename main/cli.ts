@@ -102,7 +102,8 @@ async function main(argv: readonly string[]): Promise<number> {
     options,
     output,
     // A supervisor may give a service a pipe and close it, which would end the peer.
-    input: serve && !options.json ? terminal : (terminal ?? parentInput() ?? pipeInput()),
+    input:
+      serve && !options.json ? terminal : (terminal ?? parentInput() ?? pipeInput(options.json)),
     asks: options.asks ?? atTerminal,
     takesRequests: takesRequests(options, atTerminal),
     logger,

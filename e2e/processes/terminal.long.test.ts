@@ -1,6 +1,6 @@
 /** The terminal interface of real peers: in a pseudo-terminal, and fed by a pipe. */
-import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -145,7 +145,37 @@ test('from a pipe it prints messages with numbers, answers commands, leaves by /
     printed().includes('Ada: \ufffd[31mred\ufffd \ufffdgnp'),
   );
   peer.sendRaw('/quit\n');
-  expect((await peer.ended()).code).toBe(0);
+  // For `/nonsense`.
+  expect((await peer.ended()).code).toBe(1);
+});
+
+const TWO_LINES = 'Six\r\nGrüße\r\n';
+
+test.each([
+  ['UTF-16', Buffer.from(`\ufeff${TWO_LINES}`, 'utf16le'), [], 1],
+  ['UTF-16 without its mark', Buffer.from('Six\nSeven\n', 'utf16le'), [], 1],
+  ['Latin-1', Buffer.from(TWO_LINES, 'latin1'), [], 1],
+  ['a line that is too long for a message', `${'x'.repeat(200_000)}\nSix\n`, ['Six'], 1],
+  ['lone CRs and two byte order marks', '\ufeffSix\r\ufeffGrüße\r', ['Six', 'Grüße'], 0],
+])('from a pipe with %s, the exit code says whether all was sent', async (_, input, sent, code) => {
+  const peer = start('--id', '1', '--port', '0');
+  peer.child.stdin.end(input);
+  expect((await peer.ended()).code).toBe(code);
+  expect(peer.garbage.flatMap((line) => /^#\d+ peer_1: (.*)/.exec(line)?.[1] ?? [])).toEqual(sent);
+});
+
+test('a file is refused whole, however late its first invalid byte, and empty variables are unset ones', () => {
+  const path = join(home, 'lines');
+  writeFileSync(path, Buffer.from(`${'Six\n'.repeat(20_000)}Grüße\n`, 'latin1'));
+  const input = openSync(path, 'r');
+  const args = [cliPath, '--id', '1', '--port', '0', '--data', join(home, 'file')];
+  const { status, stdout } = spawnSync(process.execPath, args, {
+    env: { ...process.env, LOCKSTEP_HOME: home, LOCKSTEP_INVITE: '', LOCKSTEP_DEVICE_LINK: '' },
+    stdio: [input, 'pipe', 'pipe'],
+    encoding: 'utf8',
+  });
+  closeSync(input);
+  expect([status, stdout.includes('not UTF-8'), stdout.includes('Six')]).toEqual([1, true, false]);
 });
 
 test('piped input is sent before the end', async () => {

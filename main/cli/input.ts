@@ -1,7 +1,10 @@
 /** Sources of input lines: a pipe or file, or the parent process. terminal/terminal-input.ts is the interactive one. */
-import { fstatSync, statSync } from 'node:fs';
+import { fstatSync, readSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { LineSplitter } from '../platform/line-splitter.ts';
+import { TextCheck } from './text-check.ts';
+
+const NOT_TEXT = 'the input is not UTF-8 text, or has a zero byte, so no more of it is read';
 
 export interface InputHandlers {
   /** With `isText` the line is a message even if it looks like a command. */
@@ -20,14 +23,31 @@ export interface LineInput {
   readonly resume: () => void;
 }
 
-/** Lines from standard input; null if it is not readable. */
-export function pipeInput(): LineInput | null {
+/**
+ * Lines from standard input; null if it is not readable. A program's JSON lines are judged one by one. Other input ends with the first
+ * read that is not UTF-8, and a file is checked whole before its first line.
+ */
+export function pipeInput(isJson: boolean): LineInput | null {
   if (!isReadable()) return null;
   const { stdin } = process;
   return {
     start: (handlers) => {
-      const splitter = new LineSplitter(handlers.onLine, handlers.onUnreadable);
-      stdin.on('data', (bytes: Buffer) => splitter.feed(bytes));
+      // A lone CR ends a line too, and files that were joined have a byte order mark each.
+      const onText = (text: string): void => {
+        for (const line of text.split('\r')) handlers.onLine(line.replace(/^\ufeff/, ''));
+      };
+      const splitter = new LineSplitter(isJson ? handlers.onLine : onText, handlers.onUnreadable);
+      const check = isJson ? null : new TextCheck();
+      const refuse = (): void => {
+        stdin.destroy();
+        handlers.onUnreadable(NOT_TEXT);
+        handlers.onEnd();
+      };
+      if (!isJson && fstatSync(0).isFile() && !isTextFile(0)) return refuse();
+      stdin.on('data', (bytes: Buffer) => {
+        if (check?.feed(bytes) === false) refuse();
+        else splitter.feed(bytes);
+      });
       stdin.on('end', () => {
         splitter.end();
         handlers.onEnd();
@@ -38,6 +58,15 @@ export function pipeInput(): LineInput | null {
     pause: () => void stdin.pause(),
     resume: () => void stdin.resume(),
   };
+}
+
+/** Leaves the file's position as it is. */
+function isTextFile(file: number): boolean {
+  const check = new TextCheck();
+  const buffer = Buffer.alloc(64 * 1024);
+  for (let at = 0, length; (length = readSync(file, buffer, { position: at })) > 0; at += length)
+    if (!check.feed(buffer.subarray(0, length))) return false;
+  return check.feed();
 }
 
 /** Lines from the parent app: Electron gives a utility process a message port instead of standard input. */

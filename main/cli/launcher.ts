@@ -78,6 +78,7 @@ function reportOldNode(): void {
 }
 
 if (isNewEnough()) {
+  (await import('../platform/environment.ts')).dropEmptyVariables(process.env);
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   }

@@ -39,7 +39,7 @@ export function cacheFolder() {
   const own = process.env['LOCKSTEP_CACHE'];
   if (own) return resolve(own);
   if (isWindows) {
-    return join(process.env['LOCALAPPDATA'] ?? join(homedir(), 'AppData', 'Local'), 'lockstep-dev');
+    return join(process.env['LOCALAPPDATA'] || join(homedir(), 'AppData', 'Local'), 'lockstep-dev');
   }
   if (process.platform === 'darwin') return join(homedir(), 'Library', 'Caches', 'lockstep-dev');
   return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'lockstep-dev');

@@ -134,9 +134,9 @@ export async function runInstaller(folder, platform) {
 
 /** @returns {Promise<string | null>} */
 async function probe() {
-  const mirror = process.env['ELECTRON_MIRROR'] ?? process.env['npm_config_electron_mirror'];
+  const mirror = process.env['ELECTRON_MIRROR'] || process.env['npm_config_electron_mirror'];
   const base = mirror ?? 'https://github.com/electron/electron/releases/download/';
-  const folder = process.env['ELECTRON_CUSTOM_DIR'] ?? `v${pinnedVersion()}`;
+  const folder = process.env['ELECTRON_CUSTOM_DIR'] || `v${pinnedVersion()}`;
   const program = fileURLToPath(new URL('probe-mirror.mjs', import.meta.url));
   const proxy = proxySettings();
   const env = { ...(proxy && { ...proxy, NODE_USE_ENV_PROXY: '1' }) };

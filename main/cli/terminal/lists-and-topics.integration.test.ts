@@ -13,6 +13,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
   const terminal = new TerminalInterface((line) => printed.push(line), {
     peer: () => peer,
     quit: () => undefined,
+    markFailed: () => undefined,
     fork: () => false,
   });
   const opened = await openPeer(

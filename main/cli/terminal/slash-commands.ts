@@ -40,9 +40,6 @@ import { answerRequests } from './invite-requests.ts';
 /** Most entries that one `/history` prints. */
 const HISTORY_MAX = 10_000;
 
-/** If one of these fails in a pipe, the exit code says so. */
-const FILE_TRANSFERS = ['/send', '/save'];
-
 const PIPE_HELP = `A line is sent as a message. Commands:
   /status            who leads, which epoch, whether there is a quorum, and your address
   /peers             the other peers and how well they are heard
@@ -158,12 +155,12 @@ export class SlashCommands {
     const peer = this.#headless.peer();
     if (peer === null || line.trim() === '') return;
     if (this.#isWaitingToQuit)
-      return this.#print(
+      return this.answer([
         errorLine({ code: 'NOT_READY', message: 'this peer ends once its commands have finished' }),
-      );
+      ]);
     if (isText || !line.startsWith('/')) {
       peer.messages.enqueueText({ text: line, topic: this.#lists.topic }, (outcome) => {
-        if (!outcome.ok) this.#print(errorLine(outcome.error));
+        if (!outcome.ok) this.answer([errorLine(outcome.error)]);
       });
       return;
     }
@@ -173,13 +170,18 @@ export class SlashCommands {
       this.#commands[name]?.(peer, argument, name) ??
       this.#lists.runCommand(peer, name, argument) ??
       usageError(`${name} is no command; /help lists them`);
-    const print = (lines: Lines): void => {
-      for (const text of lines) this.#print(text);
-      if (!this.#isInteractive && FILE_TRANSFERS.includes(name) && hasError(lines))
-        this.#headless.markFailed();
-    };
-    if (result instanceof Promise) this.#running.add(name, result.then(print));
-    else print(result);
+    if (result instanceof Promise)
+      this.#running.add(
+        name,
+        result.then((lines) => this.answer(lines)),
+      );
+    else this.answer(result);
+  }
+
+  /** Prints the answer to a line of input. A script may not read it, so in a pipe an error also sets the exit code. */
+  answer(lines: Lines): void {
+    for (const text of lines) this.#print(text);
+    if (!this.#isInteractive && hasError(lines)) this.#headless.markFailed();
   }
 
   /** Resolves once all commands have finished or stalled. */

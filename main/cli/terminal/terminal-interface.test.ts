@@ -133,6 +133,7 @@ beforeEach(() => {
   } as unknown as Peer;
   terminal = new TerminalInterface((line) => printed.push(line), {
     peer: () => (isOpen ? peer : null),
+    markFailed: () => {},
     quit: () => {
       quits += 1;
     },

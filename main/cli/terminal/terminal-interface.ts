@@ -106,7 +106,9 @@ export class TerminalInterface implements HeadlessInterface {
     const message = isOwnAddress
       ? `That is this computer: ${error.about}. Ask a member for their address, or for a new invite.`
       : error.message;
-    this.#print(errorLine({ ...error, message }));
+    const line = errorLine({ ...error, message });
+    if (error.reason === 'unreadable-line') this.#commands.answer([line]);
+    else this.#print(line);
   }
 
   showSaved(): void {
