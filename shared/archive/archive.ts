@@ -29,7 +29,7 @@ export interface Archive {
 
 /** Why an export or an archive is refused. Lines count from 1. */
 export type ArchiveError =
-  | { readonly kind: 'unknown-format' | 'empty' | 'too-large' | 'too-many' | 'html' }
+  | { readonly kind: 'unknown-format' | 'empty' | 'too-large' | 'too-many' | 'html' | 'encoding' }
   | { readonly kind: 'damaged' | 'encrypted' | 'no-chat' | 'several-chats' | 'not-archive' }
   | { readonly kind: 'bad-dates' | 'too-long' | 'bad-line'; readonly line: number };
 

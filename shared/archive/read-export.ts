@@ -45,7 +45,8 @@ async function read(
 ): Promise<Result<ReadExport, ArchiveError>> {
   const entry = isZip(await file.read(0, 4))
     ? await findChat(file, file.name, host, (candidate) =>
-        isChat(textOf(unpack(file, candidate, host), host)),
+        // An attachment may have any encoding.
+        isChat(textOf(unpack(file, candidate, host), host, { fatal: false })),
       )
     : null;
   const { size } = entry ?? file;

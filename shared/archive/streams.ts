@@ -12,7 +12,10 @@ export interface ReaderDeps {
   /** Raw DEFLATE. Throws if the data is damaged. */
   readonly inflate: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
   /** A `TextDecoder`. */
-  readonly decoder: (encoding: string) => {
+  readonly decoder: (
+    encoding: string,
+    options?: { fatal: boolean },
+  ) => {
     decode(bytes?: Uint8Array, options?: { stream: boolean }): string;
   };
   /** Yields to the event loop. Throws if the import is cancelled. */
@@ -52,18 +55,26 @@ export async function* chunksOf(
   }
 }
 
-/** UTF-8, or UTF-16 after its byte order mark. The mark is dropped, and invalid bytes become U+FFFD. */
+/** UTF-8, or UTF-16 after its byte order mark. The mark is dropped. With `fatal`, invalid bytes refuse the whole file. */
 export async function* textOf(
   chunks: AsyncIterable<Uint8Array>,
   host: ReaderDeps,
+  { fatal = true } = {},
 ): AsyncGenerator<string> {
   let decoder: ReturnType<ReaderDeps['decoder']> | undefined;
+  const decode = (bytes?: Uint8Array): string => {
+    try {
+      return decoder?.decode(bytes, { stream: bytes !== undefined }) ?? '';
+    } catch {
+      throw new StreamAbort({ kind: bytes === undefined ? 'damaged' : 'encoding' });
+    }
+  };
   for await (const bytes of chunks) {
-    decoder ??= host.decoder(encodingOf(bytes));
+    decoder ??= host.decoder(encodingOf(bytes), { fatal });
     await host.pause();
-    yield decoder.decode(bytes, { stream: true });
+    yield decode(bytes);
   }
-  yield decoder?.decode() ?? '';
+  yield decode();
 }
 
 function encodingOf([first, second]: Uint8Array): string {

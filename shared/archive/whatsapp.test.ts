@@ -187,6 +187,7 @@ test('UTF-16 is read, and the title comes from the file name', async () => {
 
 test.each([
   ['', { kind: 'empty' }],
+  [Buffer.from('15/03/2024, 10:00 - Ada: Grüße an alle', 'latin1'), { kind: 'encoding' }],
   ['Dear diary', { kind: 'unknown-format' }],
   ['2024-03-15 14:07 Ada: a', { kind: 'unknown-format' }],
   ['<!DOCTYPE html>', { kind: 'html' }],

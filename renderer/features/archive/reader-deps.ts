@@ -9,7 +9,7 @@ export function createReaderDeps(signal: AbortSignal): ReaderDeps {
   let sliceEnd = performance.now() + SLICE_MS;
   return {
     inflate,
-    decoder: (encoding) => new TextDecoder(encoding),
+    decoder: (encoding, options) => new TextDecoder(encoding, options),
     pause: async () => {
       if (performance.now() > sliceEnd) {
         await nextTask();

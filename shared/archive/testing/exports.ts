@@ -8,7 +8,7 @@ import { createInflateRaw, deflateRawSync } from 'node:zlib';
 
 export const nodeHost: ReaderDeps = {
   inflate: (chunks) => pipeline(chunks, createInflateRaw(), () => undefined),
-  decoder: (encoding) => new TextDecoder(encoding),
+  decoder: (encoding, options) => new TextDecoder(encoding, options),
   pause: () => Promise.resolve(),
 };
 

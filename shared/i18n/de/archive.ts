@@ -32,6 +32,8 @@ export const archive = {
       html: 'Das ist eine Webseite. Exportiere den Chat noch einmal aus Telegram, und wähle JSON als Format.',
       empty: 'In dieser Datei stehen keine Nachrichten.',
       damaged: 'Die Datei ist beschädigt oder unvollständig.',
+      encoding:
+        'Das ist kein Text in UTF-8. Wähle die Datei so, wie der Messenger sie exportiert hat, oder speichere sie als UTF-8.',
       encrypted: 'Diese ZIP-Datei hat ein Passwort. Entpacke sie, und wähle den Chat darin.',
       'no-chat': 'In dieser ZIP-Datei ist kein Chat.',
       'several-chats': 'In dieser ZIP-Datei sind mehrere Texte. Entpacke sie, und wähle den Chat.',

@@ -35,6 +35,8 @@ export const archive = {
       html: 'This is a web page. Export the chat from Telegram again, and choose JSON as the format.',
       empty: 'There are no messages in this file.',
       damaged: 'The file is damaged or incomplete.',
+      encoding:
+        'This is not a text in UTF-8. Choose the file as the messenger has exported it, or save it as UTF-8.',
       encrypted: 'This ZIP file has a password. Unpack it, and choose the chat in it.',
       'no-chat': 'There is no chat in this ZIP file.',
       'several-chats': 'There are several texts in this ZIP file. Unpack it, and choose the chat.',
