@@ -84,6 +84,7 @@ export function retirementOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,
 ): 'retired' | 'lockedOut' | null {
   const self = selfMemberOf(status);
+  if (self?.replacedBy !== undefined) return 'lockedOut';
   if (self?.retired !== true) return null;
   return (self.excludedBy ?? personKeyOf(self)) === personKeyOf(self) ? 'retired' : 'lockedOut';
 }

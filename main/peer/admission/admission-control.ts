@@ -357,10 +357,10 @@ export class AdmissionControl {
 
   /** The refusal for a removed member; null for every other key. */
   refusalIfExcluded(key: PeerKey): Refusal | null {
-    const removal = this.#roster.excluded.get(key);
+    const proof = this.#roster.exclusionProofFor(key, VOUCHERS_MAX + 1);
+    const [removal, vouchers] = [proof.at(-1), proof.slice(0, -1)];
     if (removal === undefined) return null;
     const isFinal = this.#roster.isExclusionFinal(key);
-    const vouchers = this.#roster.exclusionProofFor(key, VOUCHERS_MAX + 1).slice(0, -1);
     return {
       ...REFUSALS.removed,
       evidence: encodeExclusionEvidence({ message: removal, isFinal, vouchers }),

@@ -79,6 +79,7 @@ type State = Pick<
   | 'evidence'
   | 'excluded'
   | 'invites'
+  | 'retirements'
   | 'isDirect'
   | 'linkedDevices'
   | 'refusedJoiners'
@@ -99,6 +100,8 @@ export class RosterState {
   readonly isDirect: boolean;
   /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
   readonly excluded: Map<PeerKey, Message>;
+  /** The retirement of each device, also after a removal: the device is told that it was locked out. */
+  readonly retirements: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
   /** The requests with approval invites, by {@link approvalKeyOf}, the oldest first. */
   readonly approvals: Map<string, ApprovalState>;
@@ -113,6 +116,7 @@ export class RosterState {
     this.refusedJoiners = new Set(from.refusedJoiners);
     this.adminRights = from.adminRights.copy((device) => this.personOf(device));
     this.excluded = new Map(from.excluded);
+    this.retirements = new Map(from.retirements);
     this.invites = new Map(from.invites);
     this.approvals = new Map(from.approvals);
     this.evidence = new Map(from.evidence);
@@ -307,6 +311,7 @@ export class RosterState {
   #retire(by: Message, device: PeerKey, seq: Seq): void {
     if (!this.mayRetire(by.author, device, seq)) return;
     this.excluded.set(device, by);
+    this.retirements.set(device, by);
     this.#admins = null;
     const ownInviteKey = this.admittedDevices.get(device)?.admission?.invite.key;
     for (const invite of this.invites.values()) {

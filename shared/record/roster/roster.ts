@@ -113,6 +113,7 @@ export class Roster {
       refusedJoiners: new Set(),
       adminRights: Admins.of(founders.map(personKeyFrom), this.#forks),
       excluded: new Map(),
+      retirements: new Map(),
       invites: new Map(),
       approvals: new Map(),
       evidence: new Map(),
@@ -591,11 +592,11 @@ export class Roster {
   }
 
   /**
-   * The record that excluded `device`, preceded by the admissions and appointments on which its author's right rests, and by the device's
+   * The record that first excluded `device`, preceded by the admissions and appointments on which its author's right rests, and by the device's
    * own admission, which a newcomer may lack (R6). Only the last `limit` records are returned.
    */
   exclusionProofFor(device: PeerKey, limit: number): readonly Message[] {
-    const { admittedDevices, evidence, excluded } = this.#current;
+    const { admittedDevices, evidence, excluded, retirements } = this.#current;
     const visited = new Set<PeerKey>();
     const proof = new Set<Message>();
     const add = (record: Message | null | undefined): void => {
@@ -611,7 +612,7 @@ export class Roster {
       add(record);
       add(evidence.get(this.personOf(author)));
     };
-    const exclusion = excluded.get(device);
+    const exclusion = retirements.get(device) ?? excluded.get(device);
     if (exclusion === undefined) return [];
     addRightsOf(device);
     add(exclusion);
