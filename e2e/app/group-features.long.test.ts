@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
-import { writeTo } from '../../main/user/direct/testing/chats.ts';
+import { answer, invitersAt, writeTo } from '../../main/user/direct/testing/chats.ts';
 import { DiskQuota } from '../../main/peer/files/disk-quota.ts';
 import { finalAt, startVoter, valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -158,9 +158,13 @@ test('a member who is written to blocks the writer, thinks again, and answers', 
   await button(ada, t.direct.unblock('Ben')).click();
   await button(ada, t.direct.write('Ben')).click();
 
-  await ada.conversation.getByText('Is it a surprise').waitFor();
+  await ada.page.getByText(t.direct.empty.title('Ben')).first().waitFor();
   await ada.say('It is. Not a word!');
-  const talk = ['Is it a surprise for Cleo?', 'It is. Not a word!'];
+  await expect.poll(() => invitersAt(ben)).toEqual(['Ada']);
+  await ben.user.leaveGroup({ group: ben.group('Ada').ref });
+  valueOf(await answer(ben, 'accept'));
+  await ben.untilSettled('Ada');
+  const talk = ['It is. Not a word!'];
   await expect.poll(() => ben.texts('Ada')).toEqual(talk);
   await expect.poll(() => ada.messages('final')).toEqual(talk);
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();

@@ -75,6 +75,11 @@ export class SessionContext implements OpenerState {
     return (this.groupSettings ?? this.settingsStore.join(this.ref))?.readAsGuestUntil;
   }
 
+  /** Whether the user has blocked this member. */
+  isBlocked(person: PersonKey): boolean {
+    return this.groupSettings?.blocked?.includes(person) === true;
+  }
+
   /** For the user's choices and other rare changes: writes at once, and updates the group's card. */
   updateSettingsNow(change: GroupSettingsPatch): void {
     this.settingsStore.updateGroupNow(this.ref, change);

@@ -11,7 +11,8 @@ export async function forwardFile(
   { from, message, text, to }: Args<'forwardFile'>,
 ): Promise<ResponseTo<'forwardFile'>> {
   const source = manager.get(from)?.openGroup ?? null;
-  const target = manager.get(to)?.openGroup ?? null;
+  const session = manager.get(to);
+  const target = session?.closing.isClosed === false ? session.openGroup : null;
   if (source === null || target === null) return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   const attachment = await source.queries.fileOf(message);
   const file = source.files.completeFile(message);

@@ -26,6 +26,7 @@ import { forward, type LazyHandlers, LazyService } from './common/lazy-service.t
 import { OpenWindows } from './common/windows.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
+import { holdChats } from './direct/held-chats.ts';
 import { forwardFile } from './forward-file.ts';
 import { JobList } from './jobs/job-list.ts';
 import { Leaving } from './leaving.ts';
@@ -83,7 +84,10 @@ export class UserServices implements GroupListener, DraftListener {
     this.direct = forward(DIRECT_REQUESTS, async () => (await this.#services.load()).direct);
     this.people = forward(PEOPLE_REQUESTS, async () => (await this.#services.load()).people);
     this.recovery = forward(RECOVERY_REQUESTS, async () => (await this.#services.load()).recovery);
-    if (settingsStore.groups().some(({ clubMove }) => clubMove?.stage === 'running'))
+    if (
+      holdChats(deps) ||
+      settingsStore.groups().some(({ clubMove }) => clubMove?.stage === 'running')
+    )
       void this.#services.tryLoad();
     // A restore may have no open group, whose status would load the services.
     if (settingsStore.joins().some(({ isDevice }) => isDevice)) void this.#reconcile();
@@ -253,5 +257,13 @@ function summaryOf(status: PeerStatus): string {
   const people = members.map((member) => SUMMARY_FIELDS.map((field) => member[field]));
   const relays = [relayUrlsOf(status), isClubServerLost(status), mailbox?.fileServers];
   const reach = [status.reach?.at, status.staysOut, status.natTraversal === 'off'];
-  return JSON.stringify([direct, mailbox?.state, relays, reach, progress === null, people]);
+  return JSON.stringify([
+    direct,
+    mailbox?.state,
+    relays,
+    reach,
+    progress === null,
+    people,
+    status.closed,
+  ]);
 }

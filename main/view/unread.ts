@@ -42,6 +42,7 @@ export class UnreadRows {
       except: ids,
       announcing: JSON.stringify(query.announcements?.topics ?? []),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
+      blocked: JSON.stringify(query.blocked ?? []),
       from: this.#rowIndexOf(after + 1),
       limit,
     };
@@ -75,6 +76,8 @@ function othersIn(rows: string, condition: string): string {
             AND (@readByAuthor = '{}' OR NOT EXISTS (
               SELECT 1 FROM json_each(@readByAuthor) AS mark
               WHERE rows.id <= unhex(mark.value) AND ${isBy('unhex(mark.key)')}))
+            AND (@blocked = '[]' OR NOT EXISTS (
+              SELECT 1 FROM json_each(@blocked) AS person WHERE ${isBy('unhex(person.value)')}))
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 

@@ -191,6 +191,8 @@ export interface UnreadQuery {
   readonly except: readonly MessageId[];
   /** For each author, the newest such message. */
   readonly readByAuthor?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The members whose messages are never unread. */
+  readonly blocked?: readonly PersonKey[] | undefined;
   /** Read marks per topic. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** In these topics, only mentions and replies count for the whole conversation. */

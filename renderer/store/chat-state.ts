@@ -56,6 +56,8 @@ export type DialogState =
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
   | { readonly kind: 'move-event' | 'cancel-event'; readonly messageId: MessageId }
   | { readonly kind: 'person' | 'only-admin'; readonly who: PersonKey }
+  /** In a direct chat `who` may be null. */
+  | { readonly kind: 'block'; readonly who: PersonKey | null }
   /** The member `who` of the selected group has lost a device, and may be back as `heir`. */
   | { readonly kind: 'lost-device'; readonly who: PersonKey; readonly heir?: PersonKey }
   /** `reporter` has said that the person's device is lost. */

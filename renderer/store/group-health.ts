@@ -58,22 +58,14 @@ export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): Group
   return isNormal ? { ...health, tone: 'calm', detail: '', composerHint: '' } : health;
 }
 
-/** A direct chat without the other person; null for any other group. */
+/** A direct chat that the other person has not joined; null for any other group. */
 function describeChatWithoutPartner(
   status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> | null {
   if (status.direct === undefined) return null;
-  const partner = partnerOf(status);
-  if (partner === null) {
-    const { empty } = t.direct;
-    const name = sanitizeLine(status.direct.to);
-    const isFounder = status.direct.founder === personKeyOf(status);
-    return isFounder ? { label: '', headline: empty.title(name), detail: empty.body } : null;
-  }
-  const { detail, headline, label } = t.direct.left;
-  return partner.departed === true
-    ? { label, headline: headline(authorName(status, partner.key)), detail }
-    : null;
+  if (partnerOf(status) !== null || status.direct.founder !== personKeyOf(status)) return null;
+  const { empty } = t.direct;
+  return { label: '', headline: empty.title(sanitizeLine(status.direct.to)), detail: empty.body };
 }
 
 function describeState(state: PanelState, status: PeerStatus, partnerSeen: string): HealthCase {
@@ -114,7 +106,7 @@ function describeState(state: PanelState, status: PeerStatus, partnerSeen: strin
 
 function describeStop(why: 'removed' | 'diverged' | 'closed', status: PeerStatus): HealthCase {
   if (why === 'closed') {
-    const label = status.direct === undefined ? t.health.diverged.label : t.direct.replaced.label;
+    const label = status.closed ? t.closed.labels[status.closed] : t.health.diverged.label;
     return { kind: why, tone: 'calm', label, detail: '' };
   }
   if (why === 'diverged') {

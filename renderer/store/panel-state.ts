@@ -116,7 +116,7 @@ function stopOf(status: PeerStatus): 'removed' | 'diverged' | 'closed' | null {
   if (status.diverged) return 'diverged';
   // A peer that has closed its connections reports the role of a joining one, but knows its voters.
   const isDisconnected = status.role === 'joining' && status.voterSets.length > 0;
-  return isDisconnected || status.isPartnerReplaced === true ? 'closed' : null;
+  return isDisconnected || status.closed !== undefined ? 'closed' : null;
 }
 
 /** The current members' devices that are online, this one included, by ascending id. */

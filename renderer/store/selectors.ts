@@ -219,17 +219,20 @@ export function isAdmin(status: PeerStatus | null): boolean {
   );
 }
 
+/** Whether the user blocks this member now. A chat keeps its `blocked` after the block has ended. */
+export function isBlockedIn(card: GroupCard | null | undefined, who: PersonKey): boolean {
+  return card?.blocked?.includes(who) === true && card.closing !== 'ended';
+}
+
 /** The admin who removed the user from the group; null if the user was not removed. */
 export function removerName(status: PeerStatus | null): string | null {
   const self = selfMemberOf(status);
   return self?.excluded === true ? authorName(status, self.excludedBy ?? '') : null;
 }
 
-/** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
+/** Whether the user can still send to the group: false once the user is removed, the group is closed or the local history has diverged. */
 export function canSendToGroup(status: PeerStatus | null): boolean {
-  return (
-    status?.diverged !== true && status?.isPartnerReplaced !== true && removerName(status) === null
-  );
+  return status?.diverged !== true && status?.closed === undefined && removerName(status) === null;
 }
 
 /** Whether no other member is online. */

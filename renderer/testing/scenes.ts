@@ -692,6 +692,15 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const others = [2, 3].map((id) => ({ ...member(id), voter: true }));
     return talk(1234, { status: status({ members: [self, ...others], peers: [], leader: null }) });
   },
+  'blocked-member': () => ({
+    ...talk(1234),
+    app: appView({ groups: [groupCard({ blocked: [keyOf(3)] })] }),
+  }),
+  'dialog-block': () => ({ ...talk(12), dialog: { kind: 'block', who: keyOf(2) } }),
+  succeeded: () => ({
+    ...talk(1234, { status: status({ closed: 'succeeded' }) }),
+    app: appView({ groups: [groupCard({ closing: 'succeeded' })] }),
+  }),
   diverged: () => talk(1234, { status: status({ diverged: true }) }),
   first: () => ({ app: firstView() }),
   groups: () => {

@@ -20,7 +20,7 @@ import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
 import type { Applicant, OwnApproval } from '../status/applicants.ts';
 import type { GuestGreeting, MailDelivery } from '../status/mailbox.ts';
-import type { FileState, PeerStatus } from '../status/peer.ts';
+import type { ClosingReason, FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';
 import type { UiCommand } from '../ui-commands.ts';
 import type { Inferred } from '../util/inferred.ts';
@@ -111,14 +111,20 @@ export interface GroupCard {
   readonly colours?: ChatColours;
   /**
    * The direct chat is closed: the admin named `admin` has confirmed that its other person is now `who` in `group`. With `isLockOut`, `who`
-   * is that person, whose devices she has locked out.
+   * is that person, whose devices she has locked out. With `isOwn` as well, they are the user's.
    */
   readonly replacement?: {
     readonly admin: string;
     readonly group: GroupRef;
     readonly who: PersonKey;
     readonly isLockOut?: true | undefined;
+    readonly isOwn?: true | undefined;
   };
+  /** Why the user can write nothing here. */
+  readonly closing?: ClosingReason;
+  /** The members whose messages are folded away. In a direct chat, only those written after `blockedSince`. */
+  readonly blocked?: readonly PersonKey[];
+  readonly blockedSince?: number;
   /** The user has opened the direct chat again after a lock-out. */
   readonly isOpenDespiteLockOut?: true;
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
@@ -236,6 +242,14 @@ export const NOBODY_NEARBY: NearbyView = {
   advertised: [],
   incomingRequests: [],
 };
+
+/** Whether a message is folded away, because the user has blocked its author. */
+export function isFolded(
+  { author, writtenAt }: { readonly author: PersonKey; readonly writtenAt: number },
+  { blocked, blockedSince = -Infinity }: Pick<GroupCard, 'blocked' | 'blockedSince'>,
+): boolean {
+  return blocked?.includes(author) === true && writtenAt > blockedSince;
+}
 
 /** App-wide state, independent of the selected group. */
 export interface AppView {

@@ -83,6 +83,8 @@ export interface ReceivedInvitationView {
   readonly joinsAs: string;
   /** The sender, an admin, offers the user the name and the seats of the earlier member with this name. */
   readonly earlierName?: string;
+  /** The group replaces the one of `from`, which closes if the user accepts. */
+  readonly isSuccessor?: true;
 }
 
 /** Somebody whom this device has invited to `group`, and who has not joined it, or not accepted their earlier seats. */

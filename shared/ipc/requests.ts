@@ -214,15 +214,17 @@ export const BOOKMARK_REQUESTS = {
 
 /** Direct chats; handled by main/user/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
-  /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. */
-  openDirectChat: groupRequest({ who: key }, orError<null>),
+  /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. In a chat that has ended, null stands for its other person. */
+  openDirectChat: groupRequest({ who: v.nullable(key) }, orError<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
   answerChatInvitation: appRequest(
     { chat: shortString, answer: v.picklist(['accept', 'ignore', 'block']) },
     orError<null>,
   ),
-  unblock: groupRequest({ who: key }, orError<null>),
-  /** Opens a direct chat that a lock-out has closed, or takes that back. */
+  /** Blocks a member in all groups, and closes the user's chats with them for good. In a direct chat `who` may be null. */
+  block: groupRequest({ who: v.nullable(key) }, orError<null>),
+  unblock: groupRequest({ who: v.nullable(key) }, orError<null>),
+  /** Opens a direct chat that a lock-out has closed, or takes that back. Also opens a group that its successor has closed. */
   reopenChat: groupRequest({ isOpen: v.boolean() }, orError<null>),
 };
 
@@ -241,7 +243,7 @@ export const PEOPLE_REQUESTS = {
   getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
   /** Invites contacts to this group. */
   addPeople: groupRequest({ people }, orError<null>),
-  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. The group that it `succeeds` gets a last message, and is archived. */
+  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. The group that it `succeeds` gets a last message, and closes for all who follow. */
   startGroupWith: appRequest(
     { groupName: shortString, name: v.optional(shortString), people, succeeds: v.optional(group) },
     orError<null>,

@@ -101,6 +101,8 @@ export interface PushSubscriber {
   readonly isOnlineElsewhere: boolean;
   /** Whether the device has stored the record, or its person has written or read it. */
   readonly knows: (alert: PushAlert) => boolean;
+  /** Whether the device's person has blocked the alert's author. */
+  readonly blocks?: (alert: PushAlert) => boolean;
 }
 
 /**
@@ -151,6 +153,7 @@ function wantedBy(
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
   return alerts.filter((alert) => {
+    if (subscriber.blocks?.(alert) === true) return false;
     const needsMention =
       alert.kind === 'text' &&
       ((alert.personal ?? alert.edits) !== undefined || subscription.muted.includes(alert.topic));

@@ -9,6 +9,9 @@ import * as v from 'valibot';
 /** The most muted topics in a subscription, so that it fits an envelope. */
 export const MUTED_MAX = 100;
 
+/** The most blocked people in a subscription. */
+export const BLOCKED_MAX = 100;
+
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
 const base64Url = (length: number) => v.pipe(v.string(), v.length(length), v.regex(/^[\w-]*$/));
 const url = (max: number) => v.pipe(text(max), v.regex(/^https?:\/\/[!#-[\]-~]+$/));
@@ -32,6 +35,8 @@ const subscription = v.object({
   /** `calls`: only mentions and replies. */
   level: v.picklist(['all', 'calls']),
   muted: v.pipe(v.array(text(64)), v.maxLength(MUTED_MAX)),
+  /** The people whose messages and invitations are not pushed, by `shortKeyOf`. */
+  blocked: v.optional(v.pipe(v.array(v.number()), v.maxLength(BLOCKED_MAX))),
   /** Nothing is pushed before this time, milliseconds since 1970. */
   mutedUntil: v.optional(v.pipe(v.number(), v.safeInteger())),
   previews: v.boolean(),

@@ -56,6 +56,12 @@ export interface SuccessionStatus {
   readonly activeAt: Readonly<Record<PeerKey, number>>;
 }
 
+/**
+ * `blocked`: the user has blocked a chat's other person. `ended`: they had, for a while. `left`: that person has left the chat, or will never
+ * join it. `succeeded`: the user has gone on in a group that replaces this one.
+ */
+export type ClosingReason = 'blocked' | 'ended' | 'left' | 'succeeded';
+
 /** A peer's complete status, as the status panel needs it. Members carry their self-chosen names. */
 export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   /** The user, if this peer is a linked device. */
@@ -86,8 +92,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly direct?: { readonly founder: PersonKey; readonly to: string };
   /** The group's roots say that it is a direct chat, but the record for `direct` has not arrived. */
   readonly awaitsChatTerms?: true;
-  /** This direct chat is read-only: see `GroupCard.replacement`. */
-  readonly isPartnerReplaced?: true;
+  /** Why the user can write nothing here: see `GroupCard.closing` and `GroupCard.replacement`. */
+  readonly closed?: ClosingReason | 'replaced';
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */

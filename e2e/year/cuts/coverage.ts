@@ -61,6 +61,8 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   answerGroupInvitation: cutBy('accept-group'),
   openDirectChat: cutBy('open-chat'),
   answerChatInvitation: cutBy('accept-chat'),
+  block: cutBy('block'),
+  unblock: cutBy('unblock'),
   setProfileName: cutBy('name'),
   setNameInGroup: cutBy('name-in-group'),
   setProfilePicture: cutBy('profile-picture'),
@@ -168,7 +170,6 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   archiveGroup: OWN_DEVICES,
   bookmarkMessage: OWN_DEVICES,
   renameDevice: OWN_DEVICES,
-  unblock: OWN_DEVICES,
 
   setNotificationLevel: OWN_RINGS,
   muteTopic: OWN_RINGS,

@@ -51,6 +51,8 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
   const devices = status.members.filter((member) => !isFormerMember(member));
   return [
     showsRemoval(screen) ? 'removed' : 'open',
+    card.closing && `is closed: ${card.closing}`,
+    ...(card.blocked ?? []).map((who) => `${authorName(status, who)} is blocked`),
     ...early,
     draft,
     ...devices.map(({ key }) => `a device of ${authorName(status, key)}`),

@@ -40,6 +40,8 @@ export interface StoredReadState {
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** Like `readPending`, for messages that a cut of the log has given other numbers. */
   readonly readBeforeCut?: () => Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The members whose messages are never unread. */
+  readonly blocked?: () => readonly PersonKey[];
   /** The newest final text that the user has written on another device. */
   readonly sentElsewhere?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */
@@ -213,12 +215,14 @@ export class UnreadCounter {
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     const readBeforeCut = this.#deps.readState.readBeforeCut?.();
+    const blocked = this.#deps.readState.blocked?.() ?? [];
     return this.#source.pending.folded.rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
+        !blocked.includes(row.author) &&
         !this.#readIds.has(row.id) &&
         !wasReadWhilePending(row, readBeforeCut),
     );
@@ -269,6 +273,7 @@ export class UnreadCounter {
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.readState.sentElsewhere?.(),
       sentAfter: this.#deps.readState.readAsGuestUntil,
       readByAuthor: this.#deps.readState.readBeforeCut?.(),
+      blocked: this.#deps.readState.blocked?.(),
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),

@@ -62,7 +62,7 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   }: Args<'sendText'>): Promise<ResponseTo<'sendText'>> {
     const session = this.#deps.manager.get(ref);
     const notOpen = REQUESTS.sendText.fallback(t.errors.notOpen);
-    if (session?.phase.kind !== 'open') return notOpen;
+    if (session?.phase.kind !== 'open' || session.closing.isClosed) return notOpen;
     return session.opener.betweenRestarts(() =>
       session.openGroup === null
         ? notOpen

@@ -13,7 +13,7 @@ import {
   type Seq,
   signerOf,
 } from '../../../shared/model.ts';
-import { memberWithId } from '../../../shared/persons.ts';
+import { memberWithId, personOf } from '../../../shared/persons.ts';
 import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -97,6 +97,7 @@ export class PresenceTracker {
       return;
     }
     if (frame.kind !== 'typing') return;
+    if (this.#context.isBlocked(personOf(device, this.#context.lastStatus?.members ?? []))) return;
     const timer = this.#typing.get(device);
     clearTimeout(timer);
     if (frame.isTyping) {

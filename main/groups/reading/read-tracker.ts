@@ -43,6 +43,7 @@ export class ReadTracker {
       readTo,
       readAsGuestUntil: context.readAsGuestUntil,
       readBeforeCut: () => context.groupSettings?.readBeforeCut,
+      blocked: () => context.groupSettings?.blocked ?? [],
       joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),

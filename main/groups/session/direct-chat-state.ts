@@ -79,6 +79,16 @@ export class DirectChatState {
     if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());
   }
 
+  /** Puts the chat into the archive, once. */
+  onSuperseded(): void {
+    if (this.#context.groupSettings?.isSuperseded !== true)
+      this.#context.updateSettingsNow({
+        isSuperseded: true,
+        isArchived: true,
+        pinnedAt: undefined,
+      });
+  }
+
   setTitleSuffix(suffix: string): void {
     if (suffix === (this.#context.groupSettings?.titleSuffix ?? '')) return;
     this.#context.updateSettingsNow({ titleSuffix: suffix || undefined });
@@ -120,7 +130,7 @@ export class DirectChatState {
 
   /** Marks the partner as departed in a peer's status if a note said so, because the departure record may never reach this log. */
   amendStatus(status: PeerStatus): PeerStatus {
-    if (this.replacement !== undefined) return { ...status, isPartnerReplaced: true };
+    if (this.replacement !== undefined) return { ...status, closed: 'replaced' };
     if (this.#context.groupSettings?.hasPartnerLeft !== true) return status;
     const own = devicesOf(personKeyOf(status), status.members);
     const members = status.members.map((member) =>

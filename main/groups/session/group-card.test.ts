@@ -9,6 +9,6 @@ test.each([
   ['opening', {}, 'New group'],
 ])('a group without a name that is %s by %j is called “%s”', (kind, target, name) => {
   const context = { groupSettings: null, lastStatus: null, conversation: null, phase: { kind } };
-  const source = { error: null, directChat: {}, target: joinTargetOf(target) };
+  const source = { error: null, directChat: {}, closing: {}, target: joinTargetOf(target) };
   expect(groupCardOf(context, source).name).toBe(name);
 });

@@ -5,6 +5,7 @@ import {
   type FormError,
   type GroupCard,
   type GroupPhase,
+  isFolded,
   isStuck,
   needsInvitation,
   type NewestMessage,
@@ -18,6 +19,7 @@ import type { JoinTarget } from '../opener/join-target.ts';
 import type { MessageSummary } from '../conversation/conversation.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { ClosingCardFields } from './closing.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
@@ -27,6 +29,7 @@ import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-memb
 /** What the card shows apart from the session's context. */
 export interface CardSource {
   readonly directChat: DirectCardFields;
+  readonly closing: ClosingCardFields;
   /** The current attempt's join target; null without one. */
   readonly target: JoinTarget | null;
   /** Why a new group could not be opened. */
@@ -53,6 +56,7 @@ export function groupCardOf(
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
+  const newest = conversation?.newest ?? null;
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
@@ -62,13 +66,20 @@ export function groupCardOf(
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
     ...source.directChat,
+    ...source.closing,
     ...clubMoveOf(context),
     ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
     problem:
       error?.message ??
-      (source.directChat.replacement && t.direct.replaced.label) ??
+      (source.directChat.replacement && t.closed.labels.replaced) ??
+      (source.closing.closing && t.closed.labels[source.closing.closing]) ??
       groupProblemOf(phase, status, diverged),
-    newest: newestMessageOf(conversation?.newest ?? null, status),
+    newest: newestMessageOf(
+      newest && isFolded(newest, source.closing)
+        ? { ...newest, text: t.direct.blocking.folded }
+        : newest,
+      status,
+    ),
     ...(source.hasUnsent && { hasUnsent: true }),
     unread: count,
     mentions,

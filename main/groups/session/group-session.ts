@@ -26,6 +26,7 @@ import { TraceSharing } from './trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { Bookmarks } from './bookmarks.ts';
+import { Closing } from './closing.ts';
 import { createConversationListener } from './conversation-listener.ts';
 import { rememberBeforeCut } from './cut-memory.ts';
 import { DirectChatState } from './direct-chat-state.ts';
@@ -65,6 +66,7 @@ export class GroupSession {
   readonly traceSharing: TraceSharing;
   readonly mailboxSetup: MailboxSetup;
   readonly directChat: DirectChatState;
+  readonly closing: Closing;
   readonly reach: ReachSetup;
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
@@ -80,6 +82,7 @@ export class GroupSession {
     this.bookmarks = new Bookmarks(context);
     this.turnedAway = new TurnedAwayList(context);
     this.directChat = new DirectChatState(context, (status) => this.#events.onStatus(status));
+    this.closing = new Closing(context, (status) => this.#events.onStatus(status));
     this.earlyMessages = new EarlyMessages(context);
     this.mailboxSetup = new MailboxSetup(context, { logger, provider: mailServerProvider });
     this.presence = new PresenceTracker(context, () => this.#emitPresence());
@@ -96,8 +99,10 @@ export class GroupSession {
     const openerDeps: GroupOpenerDeps = {
       ...deps,
       earlyMessages: this.earlyMessages,
-      amendStatus: (status) => this.directChat.amendStatus(deps.labels.labelled(ref, status)),
-      startsReadOnly: () => this.directChat.replacement !== undefined,
+      amendStatus: (status) =>
+        this.closing.amendStatus(this.directChat.amendStatus(deps.labels.labelled(ref, status))),
+      startsReadOnly: () =>
+        this.directChat.replacement !== undefined || this.closing.isReadOnly || this.closing.isHeld,
       beforeCut: (selfPerson) => rememberBeforeCut(context, selfPerson),
       readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
@@ -175,7 +180,7 @@ export class GroupSession {
 
   /**
    * The user's membership has ended: the local data is corrupt, stale or diverged, or an admin has removed them. They can
-   * join as a new member with an invite. A direct chat also ends when its other person is replaced.
+   * join as a new member with an invite. It also ends when the user closes the group, or a direct chat's other person is replaced.
    */
   get hasMembershipEnded(): boolean {
     const { lastStatus, groupSettings } = this.#context;
@@ -186,6 +191,7 @@ export class GroupSession {
       isRefused ||
       isExcluded ||
       groupSettings?.diverged === true ||
+      this.closing.isReadOnly ||
       this.directChat.replacement !== undefined
     );
   }
@@ -193,6 +199,7 @@ export class GroupSession {
   card(): Omit<GroupCard, 'hasDraft'> {
     return groupCardOf(this.#context, {
       directChat: this.directChat.cardFields,
+      closing: this.closing.cardFields,
       target: this.opener.attempt?.params.target ?? null,
       error: this.opener.failure?.error ?? null,
       hasUnsent: unreplicatedMessagesOf(this.#context, this.#context.lastStatus).messages > 0,

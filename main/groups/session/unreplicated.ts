@@ -31,16 +31,11 @@ export interface ReplicationState {
 }
 
 /** Whether any other member could still receive the user's messages. */
-export function hasRecipients({
-  diverged,
-  isPartnerReplaced,
-  key: self,
-  members,
-}: PeerStatus): boolean {
+export function hasRecipients({ closed, diverged, key: self, members }: PeerStatus): boolean {
   const hasOtherMember = members.some((member) => member.key !== self && isCurrentMember(member));
   const isCutOff =
     diverged ||
-    isPartnerReplaced === true ||
+    closed !== undefined ||
     members.some((member) => member.key === self && member.excluded === true);
   return hasOtherMember && !isCutOff;
 }
@@ -53,7 +48,7 @@ export function unreplicatedMessagesOf(
   if (openGroup === null) return { messages: 0 };
   const status = reported ?? openGroup.peerHandle.status();
   const { reposting = 0, unposted = 0, unwelcomed } = status.mailbox ?? {};
-  if (hasMailRecipients(status) && status.isPartnerReplaced !== true)
+  if (hasMailRecipients(status) && status.closed === undefined)
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
   const lastKnownMembers = Object.values(groupSettings?.people ?? {});

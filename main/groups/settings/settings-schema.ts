@@ -47,6 +47,9 @@ export type LastKnownMember = GroupSettings['people'][string];
 /** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
 export type Bookmark = Inferred<typeof bookmarkSchema>;
 
+/** The user's latest word on closing a group. */
+export type ClosingChoice = Inferred<typeof closingSchema>;
+
 /** The window's bounds, in screen coordinates. */
 export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
 
@@ -65,11 +68,20 @@ export type SettingsContent = InCode<
 
 const number = v.pipe(v.number(), v.finite());
 
+const origin = v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/));
+
+export const closingSchema = v.variant('kind', [
+  /** A direct chat that a block has closed at `since`, for good. `isOn`: the block still holds. */
+  v.object({ kind: v.literal('block'), isOn: v.boolean(), at: number, since: number }),
+  /** A group that the one with the origin `successor` replaces. Without `isOn` the user has opened it again. */
+  v.object({ kind: v.literal('succession'), isOn: v.boolean(), at: number, successor: origin }),
+]);
+
 export const groupSchema = v.object({
   // `ref` and `group` become path segments, so they must be safe as such.
   ref: group,
   /** The origin (the group id before any fork), hex. */
-  group: v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/)),
+  group: origin,
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** The name of this peer's user in the group. */
   name: v.string(),
@@ -104,10 +116,25 @@ export const groupSchema = v.object({
   hasPartnerLeft: v.optional(v.boolean()),
   /** See `GroupCard.replacement`. Stored because the chat may open before the group whose log says so. */
   replacement: v.optional(
-    v.object({ admin: v.string(), group, who: key, isLockOut: v.optional(v.literal(true)) }),
+    v.object({
+      admin: v.string(),
+      group,
+      who: key,
+      isLockOut: v.optional(v.literal(true)),
+      isOwn: v.optional(v.literal(true)),
+    }),
   ),
   /** The user has opened this direct chat again, although these members of other groups are locked out. */
   openDespite: v.optional(v.array(key)),
+  /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
+  blocked: v.optional(v.array(key)),
+  closing: v.optional(closingSchema),
+  /** The partner in a blocked chat has been told that the user has left it. */
+  hasToldPartner: v.optional(v.boolean()),
+  /** Nothing has to travel through this succeeded group any more. */
+  isDrained: v.optional(v.boolean()),
+  /** A newer chat with the same person has put this one into the archive. */
+  isSuperseded: v.optional(v.boolean()),
   /** What the label of a direct chat's partner has after their name: “ (2)”. */
   titleSuffix: v.optional(v.string()),
   /** Which messages cause a notification; null follows the global setting. */

@@ -105,6 +105,10 @@ export class PushRecipients {
       isOnlineElsewhere: siblings.some(
         (sibling) => sibling === group.self || this.#isOnline(sibling),
       ),
+      // The leader writes a seat notice, whoever has freed the seat.
+      blocks: (alert) =>
+        subscription.blocked?.includes(shortKeyOf(group.personOf(alert.author))) === true &&
+        !(alert.kind === 'text' && alert.personal?.kind === 'seat-notice'),
       knows: (alert) => {
         const { author, id } = alert;
         // A peer writes a seat notice or a request for approval unasked, so it is news to its own user too.

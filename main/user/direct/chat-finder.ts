@@ -6,7 +6,7 @@ import {
   type PeerKey,
   personKeyFrom,
 } from '../../../shared/model.ts';
-import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { hexOf } from '../../util/bytes.ts';
@@ -18,7 +18,7 @@ import {
   openMembershipOf,
   type ActiveMembership,
 } from '../common/active-membership.ts';
-import { AddressBook } from '../common/address-book.ts';
+import { AddressBook, isLostDevice } from '../common/address-book.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
@@ -71,6 +71,14 @@ export class ChatFinder {
         return isMember ? [{ carrier, person, invitation }] : [];
       }),
     );
+  }
+
+  /** The open direct chats, also those that are closed. */
+  get allChats(): readonly ActiveMembership[] {
+    const closed = this.#deps.manager
+      .list()
+      .filter(({ directChat, hasMembershipEnded }) => hasMembershipEnded && directChat.isDirect);
+    return [...this.chats, ...closed.flatMap((session) => openMembershipOf(session) ?? [])];
   }
 
   /** The chats with a contact, the best one first: by stage, then the newest. */
@@ -138,12 +146,13 @@ export class ChatFinder {
     return [...chats.map(({ session }) => session), ...accepted];
   }
 
-  /** The closed chat with a contact whom another group has locked out or replaced. A new one would lead to the same lost devices. */
+  /** The closed chat with a contact who is blocked, or whom another group has locked out or replaced. A new one would be closed as well. */
   closedChatWith(contact: Contact): ActiveMembership | undefined {
-    return this.#deps.manager
-      .list()
-      .filter(({ directChat }) => directChat.replacement !== undefined)
-      .flatMap((session) => openMembershipOf(session) ?? [])
+    return this.allChats
+      .filter(
+        ({ session: { closing, directChat } }) =>
+          directChat.replacement !== undefined || closing.choice?.isOn === true,
+      )
       .find((chat) => this.#isWith(chat, contact));
   }
 
@@ -159,9 +168,13 @@ export class ChatFinder {
   /** Whether the user can still join with this invitation. */
   isUsable(received: ReceivedInvitation): boolean {
     const { chat, state } = received.invitation;
-    return (
-      state !== 'closed' && this.sessionWithOrigin(chat) === null && !this.book.isBlocked(received)
-    );
+    return state !== 'closed' && this.sessionWithOrigin(chat) === null && !this.isBlocked(received);
+  }
+
+  /** Whether the invitation's sender is blocked, or was after sending it. Its chat may then hold what they have written meanwhile. */
+  isBlocked(received: ReceivedInvitation): boolean {
+    const choice = this.book.blockOf(received);
+    return choice !== undefined && (choice.isOn || received.invitation.sentAt < choice.at);
   }
 
   /** The session of the user's group with this origin, open or not, or of the pending join to it. */
@@ -223,6 +236,21 @@ export class ChatFinder {
     return best === undefined || best.carrier === initial?.carrier ? partners : [...partners, best];
   }
 
+  /** Like {@link allPartnersIn}, also in the groups that the partner has left or was removed from. */
+  everPartnersIn(chat: ActiveMembership): readonly Contact[] {
+    const person = partnerOf(chat.status)?.key;
+    const { aliases } = chat.peer.direct;
+    const wasPartner = ({ carrier: { origin, status }, person: member }: Contact): boolean =>
+      devicesOf(member, status.members).some(
+        (device) =>
+          person !== undefined &&
+          isFormerMember(device) &&
+          !isLostDevice(device) &&
+          provesAlias(aliases, { chat: chat.origin, person, origin, device: device.key }),
+      );
+    return [...this.allPartnersIn(chat), ...contactsIn(this.groups).filter(wasPartner)];
+  }
+
   /** The chat's partner as a contact in each group that both people are known to share. */
   allPartnersIn(chat: ActiveMembership): readonly Contact[] {
     const initial = this.initialContactOf(chat);
@@ -235,7 +263,8 @@ export class ChatFinder {
 }
 
 /** A chat's stage; null once the other person has left. */
-export function chatStageOf({ status }: ActiveMembership): DirectChatStage | null {
+export function chatStageOf({ session, status }: ActiveMembership): DirectChatStage | null {
+  if (session.settings?.hasPartnerLeft === true) return null;
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';

@@ -238,10 +238,15 @@ test('a block holds for new chats, in all groups and on all devices, and sends t
     expect(await peerIn(ada, group).notes.read('direct')).toEqual([]);
 
   valueOf(await desktop.direct.unblock(contactIn(desktop, 'Chess', 'Ada')));
+  await until(() => expect(ada.card('Ben').closing).toBe('left'));
+  expect([ben, desktop].map(invitersAt)).toEqual([[], []]);
+  await ada.user.leaveGroup({ group: ada.group('Ben').ref });
+  valueOf(await writeTo(ada, 'Chess', 'Ben'));
+  await ada.say('Ben', 'sorry');
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   valueOf(await answer(ben, 'accept'));
-  await untilChatting(ada, ben, ['please']);
-  await until(() => expect(desktop.texts('Ada')).toEqual(['please']));
+  await untilChatting(ada, ben, ['sorry']);
+  await until(() => expect(desktop.texts('Ada')).toEqual(['sorry']));
   expect(invitersAt(desktop)).toEqual([]);
 });
 

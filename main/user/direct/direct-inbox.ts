@@ -14,7 +14,7 @@ import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
 import { applyMailKeys } from './chat-reach.ts';
-import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
+import { ANSWERS_MAX, CLOSINGS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
 
@@ -54,7 +54,7 @@ export class DirectInbox {
 
   setBlocked(contact: Contact, isOn: boolean): void {
     const at = timestampAfter(this.#finder().book.blockOf(contact), wallNow());
-    this.#storeBlock(contact, { isOn, at });
+    this.storeBlock(contact, { isOn, at });
     this.spreadBlocks();
   }
 
@@ -66,20 +66,21 @@ export class DirectInbox {
     for (const contacts of finder.received.map((received) => finder.sendersOf(received))) {
       const choices = contacts.flatMap((contact) => finder.book.blockOf(contact) ?? []);
       for (const contact of contacts)
-        for (const choice of choices) this.#storeBlock(contact, choice);
+        for (const choice of choices) this.storeBlock(contact, choice);
     }
     for (const [contact, choice] of this.#finder().book.blockChoices())
-      this.#storeBlock(contact, choice);
+      this.storeBlock(contact, choice);
   }
 
-  #storeBlock(contact: Contact, choice: BlockChoice): void {
+  /** Keeps the later choice. */
+  storeBlock(contact: Contact, choice: BlockChoice): void {
     const byId = (this.#directStore.data.blocks ??= {});
     for (const id of currentIdsOf(contact)) byId[id] = lastWriteOf(byId[id], choice);
     const inbox = this.#directStore.inboxOf(contact.carrier.origin);
     if (applyBlock(inbox, { person: contact.person, ...choice })) inbox.told = [];
   }
 
-  /** Syncs blocks and responses to invitations to those of the user's devices that lack them, and blocks to the recovery `files`. */
+  /** Syncs blocks, closings and responses to invitations to those of the user's devices that lack them, and the first two to the recovery `files`. */
   async notifyOwnDevices(carrier: ActiveMembership, files: readonly string[]): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
@@ -90,12 +91,15 @@ export class DirectInbox {
     const ignored = chatsInState('ignored');
     const closed = chatsInState('closed');
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
+    const closings = Object.entries(this.#directStore.data.closings ?? {})
+      .sort(([, a], [, b]) => a.at - b.at)
+      .slice(-CLOSINGS_MAX);
+    const lasting = blocks.length + closings.length;
     const ownDeviceKeys = deviceKeysOf({ carrier, person: personKeyOf(status) });
     const to = ownDeviceKeys.filter((key) => key !== status.key && !inbox.told.includes(key));
-    const boxes = blocks.length === 0 ? [] : files.filter((box) => !inbox.told.includes(box));
-    if (to.length + boxes.length === 0 || blocks.length + ignored.length + closed.length === 0)
-      return;
-    const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
+    const boxes = lasting === 0 ? [] : files.filter((box) => !inbox.told.includes(box));
+    if (to.length + boxes.length === 0 || lasting + ignored.length + closed.length === 0) return;
+    const note: DirectNote = { kind: 'answers', blocks, ignored, closed, closings };
     if ((await writeNoteFor(peer, 'direct', note, { devices: to, boxes })) !== null)
       inbox.told.push(...to, ...boxes);
   }
@@ -105,7 +109,7 @@ export class DirectInbox {
     const notes = await read('direct', directNote);
     const inbox = this.#directStore.inboxOf(origin);
     return notes
-      .map(({ content }) => content.kind === 'answers' && applyAnswers(inbox, content))
+      .map(({ content }) => content.kind === 'answers' && this.#applyAnswers(inbox, content))
       .includes(true);
   }
 
@@ -120,7 +124,7 @@ export class DirectInbox {
     const isCurrent = deviceKeysOf({ carrier, person }).includes(author);
     if (note.kind === 'answers') {
       // The recovery files have yet to hear of a block that another device has made.
-      if (isOwn && isCurrent && applyAnswers(inbox, note))
+      if (isOwn && isCurrent && this.#applyAnswers(inbox, note))
         inbox.told = inbox.told.filter((key) => status.members.some((one) => one.key === key));
     } else if (note.kind === 'invitation') {
       const chat = provenChatOf(note, origin, author);
@@ -136,19 +140,25 @@ export class DirectInbox {
     return 'done';
   }
 
+  /** Returns whether a block or a closing has changed. */
+  #applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): boolean {
+    const changed = note.closings?.filter((closing) => this.#directStore.mergeClosing(...closing));
+    return applyAnswers(inbox, note) || (changed ?? []).length > 0;
+  }
+
   /** Applies a note to the chat that it names, or defers it until that chat is open. */
   #inChat(origin: string, apply: (chat: ActiveMembership) => 'done' | 'later'): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((candidate) => candidate.origin === origin);
     if (chat !== undefined) return apply(chat);
-    return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
+    return finder.sessionWithOrigin(origin)?.closing.isReadOnly === false ? 'later' : 'done';
   }
 
   /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */
   #applyDeparture(chat: ActiveMembership, sender: Contact): 'done' | 'later' {
     const isFromPartner = this.#finder()
       .chatsWith(sender)
-      .some((found) => found.origin === chat.origin && found.stage === 'joined');
+      .some((found) => found.origin === chat.origin && found.stage !== 'joining');
     if (isFromPartner) chat.session.directChat.onPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';

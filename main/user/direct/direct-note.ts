@@ -1,11 +1,14 @@
 /** The notes about direct chats. They travel sealed, in a group that both people are in. */
 import { key } from '../../../shared/ipc/schemas.ts';
+import { closingSchema } from '../../groups/settings/settings-schema.ts';
 import * as v from 'valibot';
 
 /** Maximum number of the sender's aliases, one per group, in an invitation. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
 /** How many of the newest blocks, and of the newest answers to invitations, one sync note carries. */
 export const ANSWERS_MAX = 64;
+/** How many of the newest closed chats and groups it carries. */
+export const CLOSINGS_MAX = 24;
 
 /** Limits on the first messages that are sent with an invitation. They keep it within one note, even as escaped JSON. */
 export const FIRST_TEXTS_MAX = 5;
@@ -42,7 +45,7 @@ export const directNote = v.variant('kind', [
     /** When each text was written. A note in an old log may lack it. */
     times: v.optional(v.pipe(v.array(time), v.maxLength(FIRST_TEXTS_MAX))),
   }),
-  /** The sender has deleted the chat. */
+  /** The sender has deleted or closed the chat, or will never join it. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
   /** The sender's mail keys in the chat, in base64url: see chat-reach.ts. */
   v.object({
@@ -56,6 +59,10 @@ export const directNote = v.variant('kind', [
     blocks: v.pipe(v.array(block), v.maxLength(ANSWERS_MAX)),
     ignored: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
     closed: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
+    /** By the group's origin. */
+    closings: v.optional(
+      v.pipe(v.array(v.tuple([chatId, closingSchema])), v.maxLength(CLOSINGS_MAX)),
+    ),
   }),
 ]);
 

@@ -9,13 +9,14 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
 import { notReady } from '../../groups/error-text.ts';
@@ -24,6 +25,7 @@ import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { Notifier } from '../../groups/notifier.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
+import { timestampAfter } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { type ReadRecovered, writeNote } from '../common/note-bus.ts';
 import {
@@ -44,6 +46,14 @@ import {
 } from './chat-finder.ts';
 import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
 import { followReach, hasReachChoice } from './chat-reach.ts';
+import {
+  applyBlocks,
+  blockChat,
+  close,
+  foldBlocked,
+  releaseChats,
+  syncClosings,
+} from './closings.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { notifyInvited, notifyInviters } from './direct-pushes.ts';
@@ -51,7 +61,7 @@ import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
 import { forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
-import { closeLostChats, lockedOutIn } from './lost-partners.ts';
+import { closeLostChats, lockedOutIn, ownLockOutsIn } from './lost-partners.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
 
@@ -111,11 +121,13 @@ export class DirectService {
 
   openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
-      const carrier = finder.groups.find(({ session }) => session.ref === group);
-      if (carrier === undefined) return notReady(t.errors.notOpen);
-      const contact = { carrier, person: who };
+      const chat = finder.allChats.find(({ session }) => session.ref === group);
+      const contact = chat ? finder.partnersIn(chat)[0] : contactAt(finder, group, who);
+      if (contact === undefined)
+        return notReady(chat ? t.direct.noSharedGroup(chat.session.card().name) : t.errors.notOpen);
       const [existingChat = finder.closedChatWith(contact)] = finder.chatsWith(contact);
       if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
+      if (finder.book.isBlocked(contact)) return notReady(t.direct.isBlocked(nameOf(contact)));
       const invited = finder.usableInvitationsOf(contact).at(-1);
       return this.#show(
         await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
@@ -131,25 +143,47 @@ export class DirectService {
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
       this.#inbox.answer(received.carrier, received.invitation, 'ignored');
-      if (answer === 'block') this.#inbox.setBlocked(received, true);
-      return ok(null);
+      return answer === 'block' ? this.#setBlocked(received, true) : ok(null);
     });
   }
 
-  unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
-    return this.#command((finder) => {
-      const carrier = finder.groups.find(({ session }) => session.ref === group);
-      if (carrier === undefined) return notReady(t.errors.notOpen);
-      this.#inbox.setBlocked({ carrier, person: who }, false);
-      return ok(null);
-    });
+  block(place: Args<'block'>): Promise<Outcome> {
+    return this.#command((finder) => this.#setBlockedAt(finder, place, true));
   }
 
-  block(contact: Contact): Promise<Outcome> {
-    return this.#command(() => {
-      this.#inbox.setBlocked(contact, true);
-      return ok(null);
-    });
+  unblock(place: Args<'unblock'>): Promise<Outcome> {
+    return this.#command((finder) => this.#setBlockedAt(finder, place, false));
+  }
+
+  #setBlockedAt(finder: ChatFinder, { group, who }: Args<'block'>, isOn: boolean): Outcome {
+    const chat = finder.allChats.find(({ session }) => session.ref === group);
+    if (chat === undefined) {
+      const contact = contactAt(finder, group, who);
+      return contact === undefined ? notReady(t.errors.notOpen) : this.#setBlocked(contact, isOn);
+    }
+    const earlier = finder.everPartnersIn(chat).map((contact) => finder.book.blockOf(contact));
+    const times = [chat.session.closing.choice, ...earlier].map((one) =>
+      timestampAfter(one, wallNow()),
+    );
+    blockChat(chat.session, { isOn, at: Math.max(...times) });
+    this.#applyBlocks();
+    return ok(null);
+  }
+
+  #setBlocked(contact: Contact, isOn: boolean): Outcome {
+    if (this.#finder().book.isBlocked(contact) !== isOn) this.#inbox.setBlocked(contact, isOn);
+    this.#applyBlocks();
+    return ok(null);
+  }
+
+  /** The chats' settings are written before the list of blocks, so no start finds a block without its closing. */
+  #applyBlocks(): void {
+    const isUnused = ({ settings }: GroupSession): boolean =>
+      !settings?.closing && !settings?.blocked?.length;
+    if (this.#directStore.blocks.size === 0 && this.#deps.manager.list().every(isUnused)) return;
+    applyBlocks(this.#finder(), this.#inbox);
+    this.#inbox.spreadBlocks();
+    foldBlocked(this.#finder());
   }
 
   /** Takes over the blocks during a restore. */
@@ -165,12 +199,20 @@ export class DirectService {
   reopenChat({ group, isOpen }: Args<'reopenChat'>): Promise<Outcome> {
     return this.#command(async () => {
       const session = this.#deps.manager.get(group);
+      const choice = session?.closing.choice;
+      if (session !== null && choice?.kind === 'succession') {
+        await close(session, { ...choice, isOn: !isOpen, at: timestampAfter(choice, wallNow()) });
+        return ok(null);
+      }
       if (!isOpen) {
         session?.directChat.heedLockOut();
         closeLostChats(this.#finder(), this.#deps.manager.list());
         return ok(null);
       }
-      const lockedOut = lockedOutIn(this.#finder()).map(({ person }) => person);
+      const lockedOut = [
+        ...lockedOutIn(this.#finder()),
+        ...ownLockOutsIn(this.#deps.manager.list()),
+      ].map(({ person }) => person);
       if (session?.directChat.overruleLockOut(lockedOut) !== true)
         return notReady(t.errors.notPossible);
       const opened = await session.opener.reopenGroup();
@@ -195,13 +237,17 @@ export class DirectService {
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = activeMembershipOf(session);
-    if (chat === null || chatStageOf(chat) !== 'joined') return;
-    for (const partner of this.#finder().partnersIn(chat))
-      await sendNote(
-        partner.carrier,
-        { kind: 'withdrawal', chat: chat.origin },
-        deviceKeysOf(partner),
-      );
+    if (chat !== null && chatStageOf(chat) === 'joined') await this.#tellLeft(chat, this.#finder());
+  }
+
+  /** Resolves with whether any note was written. */
+  async #tellLeft(chat: ActiveMembership, finder: ChatFinder): Promise<boolean> {
+    let isTold = false;
+    for (const partner of finder.partnersIn(chat)) {
+      const note = { kind: 'withdrawal', chat: chat.origin } as const;
+      if ((await sendNote(partner.carrier, note, deviceKeysOf(partner))) !== null) isTold = true;
+    }
+    return isTold;
   }
 
   #finder(): ChatFinder {
@@ -275,7 +321,7 @@ export class DirectService {
   async #reconcileNow(): Promise<void> {
     closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
-    this.#inbox.spreadBlocks();
+    await this.#reconcileClosings();
     await this.#deps.jobs.resume(['chat-founding', 'chat-acceptance'], this.#work);
     // These may have added a chat.
     closeLostChats(this.#finder(), this.#deps.manager.list());
@@ -292,12 +338,62 @@ export class DirectService {
     await this.#followReach(finder);
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);
+    this.#archiveSuperseded(finder);
     notifyInviters(finder, this.#deps.settingsStore);
     for (const carrier of finder.groups)
       await this.#inbox.notifyOwnDevices(carrier, this.#deps.recoveryBoxesOf(carrier.session.ref));
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
+  }
+
+  async #reconcileClosings(): Promise<void> {
+    const { manager, settingsStore } = this.#deps;
+    this.#inbox.spreadBlocks();
+    await syncClosings(this.#deps, this.#directStore, this.#finder());
+    this.#applyBlocks();
+    await syncClosings(this.#deps, this.#directStore, this.#finder());
+    const finder = this.#finder();
+    // A group that is still opening may be the one with the block.
+    if (
+      this.#directStore.blocks.size > 0 &&
+      manager.list().every(({ phase }) => phase.kind !== 'opening')
+    )
+      await releaseChats(this.#deps, finder);
+    // The note is that of a deleted chat. It stops the partner's app, also towards a device of the user that has yet to hear of the block.
+    for (const chat of finder.allChats) {
+      const { closing, hasToldPartner = false, ref } = chat.session.settings ?? {};
+      if (ref && closing !== undefined && !hasToldPartner && (await this.#tellLeft(chat, finder)))
+        settingsStore.updateGroupNow(ref, { hasToldPartner: true });
+    }
+    for (const received of finder.received.filter((one) => finder.isBlocked(one)))
+      await this.#turnDown(received, finder);
+  }
+
+  /** Cancels the join to a blocked sender's chat. After the block it ends that chat, which the sender's app would merge into the next one. */
+  async #turnDown(received: ReceivedInvitation, finder: ChatFinder): Promise<void> {
+    const { carrier, invitation } = received;
+    const session = finder.sessionWithOrigin(invitation.chat);
+    const isBlocked = finder.book.isBlocked(received);
+    if (isBlocked && session?.phase.kind === 'joining') {
+      invitation.state = 'ignored';
+      await this.#deps.manager.removeAndStop(session);
+    }
+    if (isBlocked || session !== null || invitation.state === 'closed') return;
+    const note = { kind: 'withdrawal', chat: invitation.chat } as const;
+    if ((await sendNote(carrier, note, deviceKeysOf(received))) === null) return;
+    invitation.isWithdrawn = true;
+    this.#inbox.answer(carrier, invitation, 'closed');
+  }
+
+  /** A person has one row in the list: a chat that has ended goes into the archive once there is a new one. */
+  #archiveSuperseded(finder: ChatFinder): void {
+    for (const chat of finder.allChats) {
+      const { closing, directChat, settings } = chat.session;
+      if (settings?.isSuperseded === true || !closing.isClosed) continue;
+      if (finder.allPartnersIn(chat).some((contact) => finder.chatsWith(contact).length > 0))
+        directChat.onSuperseded();
+    }
   }
 
   async #followReach(finder: ChatFinder): Promise<void> {
@@ -429,7 +525,7 @@ export class DirectService {
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const carrier = finder.groups.find(({ origin }) => origin === group);
       const session = finder.sessionWithOrigin(chat);
-      if (session?.directChat.replacement !== undefined)
+      if (session?.directChat.replacement !== undefined || session?.closing.isReadOnly === true)
         await this.#forgetSentInvitation(chat, finder);
       if (session !== null || carrier === undefined) continue;
       if (
@@ -471,7 +567,8 @@ export class DirectService {
     for (const [chat, { group }] of Object.entries(sentInvitations))
       if (!origins.has(group)) delete sentInvitations[chat];
     // An app without groups may pass to another user.
-    if (this.#deps.settingsStore.refs().length === 0) delete this.#directStore.data.blocks;
+    if (this.#deps.settingsStore.refs().length === 0)
+      Object.assign(this.#directStore.data, { blocks: undefined, closings: undefined });
   }
 
   #updateView(): void {
@@ -502,6 +599,15 @@ export class DirectService {
       chat.session.directChat.setTitleSuffix(label.slice(name.length));
     }
   }
+}
+
+function contactAt(
+  finder: ChatFinder,
+  group: GroupRef,
+  person: PersonKey | null,
+): Contact | undefined {
+  const carrier = finder.groups.find(({ session }) => session.ref === group);
+  return carrier === undefined || person === null ? undefined : { carrier, person };
 }
 
 /** Signs one alias per group with other people, which links the user's key there to the key `subject`. See keys/alias.ts. */

@@ -1,10 +1,14 @@
 /** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
+import { type ClosingChoice, closingSchema } from '../../groups/settings/settings-schema.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { BlockChoice } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
+import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { alias, block, chatId } from './direct-note.ts';
+import { DIRECT_FILE } from './held-chats.ts';
 import * as v from 'valibot';
 
 const invitation = v.object({
@@ -62,6 +66,8 @@ const schema = v.object({
   foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
   /** By device id. They outlast the groups in which the user has met that person. */
   blocks: v.optional(v.record(key, v.omit(block, ['person']))),
+  /** The chats and groups that the user has closed on any device, by origin. */
+  closings: v.optional(v.record(chatId, closingSchema)),
   /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
@@ -83,7 +89,7 @@ export class DirectStore extends JsonDocument<DirectState> {
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger, writer });
+    super({ folder, name: DIRECT_FILE, schema, empty, failSafe, damage, logger, writer });
     jobs.adopt((this.data.foundings ?? []).map((one) => ({ kind: 'chat-founding', ...one })));
     delete this.data.foundings;
     for (const [origin, { invitations }] of Object.entries(this.data.inboxes))
@@ -106,6 +112,16 @@ export class DirectStore extends JsonDocument<DirectState> {
       ),
     );
     return new Map([...inGroups, ...Object.entries(this.data.blocks ?? {})]);
+  }
+
+  /** Keeps the later choice. A new one is due for the user's other devices. Returns whether it is new. */
+  mergeClosing(origin: string, choice: ClosingChoice): boolean {
+    const closings = (this.data.closings ??= {});
+    const known = closings[origin];
+    if (isDeepEqual(lastWriteOf(known, choice), known)) return false;
+    closings[origin] = choice;
+    for (const one of Object.values(this.data.inboxes)) one.told = [];
+    return true;
   }
 
   inboxOf(origin: string): Inbox {

@@ -1,12 +1,16 @@
 /** Closes the chats with each person whom an admin has locked out or replaced. Nothing moves to the new person, whom only the admin vouches for. */
 import type { PersonKey } from '../../../shared/model.ts';
-import { devicesOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf, retirementOf } from '../../../shared/persons.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
+import { openMembershipOf } from '../common/active-membership.ts';
 import { type AddressBook, lockerOf, nameOf } from '../common/address-book.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { type ChatFinder, contactsIn } from './chat-finder.ts';
 
+type LockedOut = Contact & { readonly locker: PersonKey };
+
 export function closeLostChats(finder: ChatFinder, sessions: readonly GroupSession[]): void {
+  closeOwnLostChats(finder, sessions);
   for (const lost of lockedOutIn(finder)) {
     const { carrier, locker, person } = lost;
     const group = carrier.session.ref;
@@ -29,7 +33,28 @@ export function closeLostChats(finder: ChatFinder, sessions: readonly GroupSessi
   }
 }
 
-export function lockedOutIn(finder: ChatFinder): readonly (Contact & { locker: PersonKey })[] {
+/** Closes the chats of a device that is locked out itself, with the members of that group. Their apps close them too. */
+function closeOwnLostChats(finder: ChatFinder, sessions: readonly GroupSession[]): void {
+  for (const { carrier, locker, person: who } of ownLockOutsIn(sessions)) {
+    const admin = nameOf({ carrier, person: locker });
+    for (const { key } of carrier.status.members)
+      for (const { directChat } of finder.sessionsWithDevice(carrier, key))
+        directChat.onPartnerLockedOut({ admin, group: carrier.session.ref, who, isOwn: true });
+  }
+}
+
+export function ownLockOutsIn(sessions: readonly GroupSession[]): readonly LockedOut[] {
+  return sessions
+    .filter(({ lastStatus }) => retirementOf(lastStatus) === 'lockedOut')
+    .flatMap((session) => openMembershipOf(session) ?? [])
+    .flatMap((carrier) => {
+      const self = { carrier, person: personKeyOf(carrier.status) };
+      const locker = lockerOf(self);
+      return locker === undefined ? [] : { ...self, locker };
+    });
+}
+
+export function lockedOutIn(finder: ChatFinder): readonly LockedOut[] {
   return contactsIn(finder.groups).flatMap((contact) => {
     const locker = lockerOf(contact);
     return locker === undefined ? [] : { ...contact, locker };

@@ -1,6 +1,8 @@
 /** Nicknames, namesakes, blocks and lock-outs hold for a person, whichever group they began in. */
 import { expect, test } from 'vitest';
+import { must } from '../../../shared/util/assert.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
+import { linkedApp } from '../devices/testing/apps.ts';
 import {
   answer,
   invitersAt,
@@ -101,7 +103,7 @@ test('a block outlasts the group in which it began, and one unblock lifts it eve
   expect(ben.direct.view()?.blocked ?? []).toEqual([]);
 });
 
-test('a lock-out closes the chats of two, until their owner opens them again', async () => {
+test('a lock-out closes the chats of two, until their people open them again', async () => {
   const [ada, ben, lost] = await open('Ada', 'Ben', 'Cleo');
   for (const name of ['Lab', 'Choir']) await meet(name, ada, ben, lost);
   await chat(ben, lost, 'Lab');
@@ -117,6 +119,8 @@ test('a lock-out closes the chats of two, until their owner opens them again', a
 
   await until(() => expect(ben.status('Choir').members.some((one) => one.retired)).toBe(true));
   valueOf(await ben.direct.reopenChat({ group, isOpen: true }));
+  for (const session of lost.manager.list().filter(({ directChat }) => directChat.isDirect))
+    valueOf(await lost.direct.reopenChat({ group: session.ref, isOpen: true }));
   await ben.quit().then(() => ben.start());
   await until(() => expect(ben.group('Cleo').hasConnectedPeer).toBe(true));
   await ben.say('Cleo', 'found');
@@ -146,6 +150,39 @@ test('a group that replaces one with a lost admin leaves a last message there, a
   valueOf(await requestsOf(ben).startGroupWith({ groupName: 'New club', people, succeeds }));
   await until(() => expect(cleo.texts('Club').join()).toContain('“New club”'));
   expect(ben.card('Club').isArchived).toBe(true);
+});
+
+test('those who follow a successor send the lost admin nothing more, on any device, until they open the group again', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben, cleo);
+  const apps = [ben, cleo, await linkedApp('desktop', cleo)];
+  const refs = apps.map((app) => app.group('Club').ref);
+  const [group] = refs;
+  const people = await addable(ben, ['Cleo']);
+  valueOf(await requestsOf(ben).startGroupWith({ groupName: 'New club', people, succeeds: group }));
+  expect(await ben.session.drafts.sendText({ group, text: 'no', replyTo: null })).toMatchObject({
+    ok: false,
+  });
+  const offer = await until(() => must(cleo.user.view().people?.invitations[0], 'an offer'));
+  expect(offer.isSuccessor).toBe(true);
+  valueOf(await requestsOf(cleo).answerGroupInvitation({ id: offer.id, answer: 'accept' }));
+  const connected = () => ada.status('Club').peers.filter((peer) => peer.connected);
+  await until(() => {
+    expect(apps.map(({ groupNames }) => groupNames)).toEqual(apps.map(() => ['New club']));
+    expect(connected()).toEqual([]);
+  });
+
+  for (const app of apps) await app.kill();
+  for (const app of apps) await app.start();
+  await ada.say('Club', 'anybody?');
+  await new Promise((resolve) => setTimeout(resolve, 60_000));
+  expect(connected()).toEqual([]);
+  const cards = apps.map(({ manager }, at) => manager.get(refs[at]).card());
+  expect(cards).toMatchObject(apps.map(() => ({ closing: 'succeeded', isArchived: true })));
+
+  valueOf(await cleo.direct.reopenChat({ group: refs[1], isOpen: true }));
+  await until(() => expect(apps[2].texts('Club')).toContain('anybody?'));
+  expect(ben.groupNames).toEqual(['New club']);
 });
 
 /** Cleo's device is locked out of the lab, and is still in the choir. */

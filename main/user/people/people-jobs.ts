@@ -12,6 +12,7 @@ import { type Attempt, attemptOf, DONE, LATER, resultOf } from '../jobs/job-list
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import { inviteOnce, LIFETIME_MS } from './sent-invitations.ts';
+import { followSuccessor } from './succeeded-groups.ts';
 
 const KINDS = ['distrust', 'lock-out', 'removal', 'report', 'founding'] as const;
 
@@ -67,9 +68,13 @@ async function take(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
     case 'founding': {
       const founded = await foundThrough(context, carrier, job);
       if (!founded.ok) return attemptOf(founded);
+      const former = context.book.groupWith(job.succeeds ?? '');
+      if (former === undefined && isStillMember(context, job.succeeds ?? '')) return LATER;
       for (const { group: origin, person } of job.people)
         inviteOnce(context, founded.value, { carrier: { origin }, person });
-      await sayFarewell(context.book.groupWith(job.succeeds ?? ''), job.groupName);
+      if (former === undefined) return DONE;
+      await sayFarewell(former, job.groupName);
+      followSuccessor(former, founded.value.origin);
       return DONE;
     }
   }
@@ -82,13 +87,11 @@ function attemptAt(outcome: Result<unknown, PeerError>): Attempt {
 }
 
 /** Marks a group that a new one has replaced. */
-async function sayFarewell(former: ActiveMembership | undefined, successor: string): Promise<void> {
-  if (former === undefined) return;
+async function sayFarewell(former: ActiveMembership, successor: string): Promise<void> {
   const text = t.contacts.lost.onlyAdmin.farewell(successor);
   const { newest } = former.session.card();
   if (newest?.isSelf !== true || newest.text !== text)
     await former.peer.messages.sendText({ text });
-  former.session.groupListPreferences.archiveGroup({ isOn: true });
 }
 
 async function retireDevices(

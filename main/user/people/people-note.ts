@@ -27,6 +27,8 @@ export const invitationSchema = v.object({
   until: time,
   /** In an invitation to come back: who the addressee was in that group. */
   earlier: v.optional(v.object({ person: key, name })),
+  /** The group replaces the one that carries this note. */
+  isSuccessor: v.optional(v.literal(true)),
 });
 
 /** Each field is a last-writer-wins register. */

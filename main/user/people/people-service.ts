@@ -18,7 +18,7 @@ import {
 import { NoteBus, type ParsedNote, type ReadRecovered } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
-import { AddressBook, type LinkedContacts, personViewOf } from '../common/address-book.ts';
+import { AddressBook, type LinkedContacts, personViewOf, placeOf } from '../common/address-book.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
@@ -53,6 +53,7 @@ import {
   writeClaims,
 } from './received-invitations.ts';
 import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
+import { drainSucceeded } from './succeeded-groups.ts';
 import { beginJobs, resumeJobs } from './people-jobs.ts';
 
 type Outcome = Result<null, PeerError>;
@@ -196,7 +197,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         for (const one of answer === 'ignore' ? offersOf(context) : [])
           if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
         markAnswered(context, offer);
-        if (answer === 'block') await context.direct.block(offer.sender);
+        if (answer === 'block') await context.direct.block(placeOf(offer.sender));
         return ok(null);
       }
       const joined = await accept(context, offer);
@@ -289,6 +290,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       enforceLockOuts(context).then(() => advanceInvitations(context)),
       ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
     ]);
+    drainSucceeded(context);
     this.#forgetLeftGroups(context);
     this.#updateView();
   }

@@ -27,6 +27,7 @@ import { isStillMember, type PeopleContext, sendNote } from './people-context.ts
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
 import { LIFETIME_MS } from './sent-invitations.ts';
+import { followSuccessor } from './succeeded-groups.ts';
 
 /** How many of one person's invitations through one group are shown, the newest ones. The next shows once one is answered. */
 const SHOWN_PER_SENDER_MAX = 3;
@@ -45,8 +46,9 @@ export function applyInvitation(
   inbox: PeopleInbox,
   { status }: ActiveMembership,
   author: PeerKey,
-  { earlier, group, id, link, until }: NoteOfKind<'invitation'>,
+  note: NoteOfKind<'invitation'>,
 ): void {
+  const { earlier, group, id, link, until } = note;
   if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return;
   if (inbox.invitations.some((known) => known.id === id)) return;
   const sender = personOf(author, status.members);
@@ -54,7 +56,10 @@ export function applyInvitation(
     .filter((known) => personOf(known.author, status.members) === sender)
     .slice(0, 1 - STORED_PER_SENDER_MAX);
   const kept = inbox.invitations.filter((known) => !dropped.includes(known));
-  inbox.invitations = [...kept, { id, group, link, until, earlier, author, isOpen: true }];
+  inbox.invitations = [
+    ...kept,
+    { id, group, link, until, earlier, isSuccessor: note.isSuccessor, author, isOpen: true },
+  ];
 }
 
 /** Call {@link closeSettled} first. */
@@ -159,7 +164,13 @@ export function offerViewOf(context: PeopleContext, offer: Offer): ReceivedInvit
     groupNames,
     joinsAs: selfMemberOf(sender.carrier.status)?.name ?? '',
     ...(earlier && { earlierName: earlier.name }),
+    ...(isSuccessor(invitations[0]) && { isSuccessor: true }),
   };
+}
+
+/** The card of an invitation to come back would not say that a group closes. */
+function isSuccessor(invitation: StoredInvitation): boolean {
+  return invitation.isSuccessor === true && invitation.earlier === undefined;
 }
 
 /** The user's membership in the invitation's group, or their pending join to it. */
@@ -243,6 +254,7 @@ async function join(context: PeopleContext, job: Acceptance): Promise<Attempt<Gr
       : parsed.ok && isOpen
         ? await joinThrough(context, sender, parsed.value, earlier?.name)
         : notReady(t.direct.isGone);
+  if (joined.ok && isSuccessor(invitation)) followSuccessor(carrier, invitation.group);
   if (joined.ok && isOpen) {
     if (earlier !== undefined)
       context.store.data.claims.push({ ...earlier, group: joined.value, until });

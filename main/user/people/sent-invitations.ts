@@ -254,6 +254,8 @@ async function tell(
   if (sent.inviteKey !== undefined) labels.trackInvite(addressee, sent.inviteKey);
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
   if (!(await store.saveDurably()).ok) return;
+  const { choice } = carrier.session.closing;
+  const isSuccessor = choice?.kind === 'succession' && choice.isOn && choice.successor === group;
   const note = await sendNote(
     carrier,
     {
@@ -263,6 +265,7 @@ async function tell(
       link,
       until,
       earlier: earlier && { person: earlier.person, name: earlier.name },
+      ...(isSuccessor && { isSuccessor }),
     },
     to,
   );

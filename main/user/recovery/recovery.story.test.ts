@@ -273,6 +273,27 @@ test.each(['before', 'after'])(
   },
 );
 
+test('a chat that was blocked after the file was made does not come back open', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  valueOf(await writeTo(ben, 'Choir', 'Ada'));
+  await until(() => expect(invitersAt(ada)).toEqual(['Ben']));
+  valueOf(await answer(ada, 'accept'));
+  await ada.untilSettled('Ben');
+  const saved = await makeFile(ada);
+  valueOf(await ada.direct.block({ group: ada.group('Ben').ref, who: null }));
+  await until(() => expect(ben.card('Ada').closing).toBe('left'));
+  await sleep(2_000);
+  await ada.kill();
+
+  const fresh = await restored('second', saved);
+  await until(() => {
+    expect(fresh.card('Choir').blocked).toHaveLength(1);
+    const chats = fresh.manager.list().filter((group) => group !== fresh.group('Choir'));
+    expect(chats.filter((chat) => chat.card().closing !== 'blocked')).toHaveLength(0);
+  });
+});
+
 test('a mute comes back from a note that has no number yet', async () => {
   const [ada, ben, ...away] = await openApps('Ada', 'Ben', 'Cleo', 'Dan');
   await meet('Choir', ben, ada, ...away);

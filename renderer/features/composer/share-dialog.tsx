@@ -24,7 +24,9 @@ interface Props {
 
 export function ShareDialog({ files, onClose, text }: Props) {
   const { attachFiles, openDialog, selectGroup, setTextToAppend } = useActions();
-  const groups = useChat(({ app }) => app.groups).filter(({ phase }) => phase === 'open');
+  const groups = useChat(({ app }) => app.groups).filter(
+    ({ closing, phase }) => phase === 'open' && closing === undefined,
+  );
   const [chosen, setChosen] = useState<GroupRef | null>(null);
   const [imports, setImports] = useState(false);
   const exported = files.find(({ name }) => EXPORT_NAME.test(name));

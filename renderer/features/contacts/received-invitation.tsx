@@ -12,7 +12,7 @@ import { ContactAvatar } from './contact-row.tsx';
 import { useGroupNames } from './use-contacts.ts';
 
 export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitationView }) {
-  const { earlierName, from, groupNames, id, joinsAs } = props.invitation;
+  const { earlierName, from, groupNames, id, isSuccessor, joinsAs } = props.invitation;
   const { answerGroupInvitation } = useActions();
   const { isBusy, problem, run } = useCommand();
   const shared = useGroupNames()(from.group);
@@ -37,6 +37,7 @@ export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitat
           ? texts.body(sender, shared, group, sanitizeLine(joinsAs))
           : back.body(groups, sender, shared)}
       </p>
+      {isSuccessor && <p className="field-hint">{texts.successor(sender, shared)}</p>}
       <FieldError message={problem} />
       <div className="received-answers">
         <Button look="primary" {...answering('accept')}>

@@ -1,6 +1,7 @@
 /** One row of the conversation, with the dividers above it. */
 import {
   Armchair,
+  Ban,
   Flag,
   Globe,
   LogIn,
@@ -16,6 +17,7 @@ import {
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isFolded } from '../../../shared/ipc/contract.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary, RowIndex } from '../../../shared/view/row.ts';
@@ -29,15 +31,17 @@ import {
   describeRow,
   describeProtocolSummary,
   newestOwnMessage,
+  type ShownMessage,
   type ShownSystemRow,
   type RowWithNeighbours,
   type ShownRow,
   effectiveStateOf,
 } from '../../store/conversation/rows.ts';
 import { isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
-import { authorName, shownColourOf } from '../../store/selectors.ts';
+import { authorName, selectedGroup, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { SeatNoticeLink } from '../lists/seat-notice-link.tsx';
@@ -60,7 +64,7 @@ export interface ConversationRowProps extends RowWithNeighbours {
   readonly hasUnreadDivider: boolean;
   /** Show elections and voter set changes. */
   readonly showsProtocol: boolean;
-  /** The row's long text is expanded. */
+  /** The row's long text is expanded, or the blocked member's message is shown. */
   readonly unfolded: boolean;
   readonly onToggle: (id: string) => void;
   /** The newest message, which is the first tab stop from the composer. */
@@ -77,6 +81,9 @@ export function ConversationRow(props: ConversationRowProps) {
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
+  const isByBlocked = useChat(
+    ({ app }) => row.kind === 'message' && isFolded(row, selectedGroup(app) ?? {}),
+  );
   if (row.kind === 'placeholder') return <PlaceholderLine />;
   const { beginsDay, isOfOtherDay } = dayDividerFor(props.calendarTime, newestAbove, today);
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
@@ -84,7 +91,9 @@ export function ConversationRow(props: ConversationRowProps) {
   const hasDayDivider = above?.kind !== 'placeholder' && beginsDay;
   const hasProtocolLine = showsProtocol && row.protocolEventsBefore !== null;
   const isBelowProtocol = hasProtocolLine || (showsProtocol && props.isBelowTrailingProtocol);
+  const isFoldedAway = isByBlocked && !props.unfolded;
   const isSetApart =
+    isByBlocked ||
     props.isBelowHistoryGap ||
     hasDayDivider ||
     hasUnreadDivider ||
@@ -107,7 +116,10 @@ export function ConversationRow(props: ConversationRowProps) {
           collapsedJoins={showsProtocol ? null : props.collapsedJoins}
         />
       )}
-      {row.kind === 'message' && display !== null && (
+      {row.kind === 'message' && isFoldedAway && (
+        <FoldedLine row={row} onShow={() => props.onToggle(row.id)} />
+      )}
+      {row.kind === 'message' && display !== null && !isFoldedAway && (
         <MessageLine
           {...row}
           {...display}
@@ -187,6 +199,28 @@ export function RowErrorFallback({ seq }: { readonly seq: number | null }) {
       <span className="row-system-text">
         <TriangleAlert size={14} aria-hidden />
         {t.cards.brokenRow}
+      </span>
+    </div>
+  );
+}
+
+/** Stands in for a blocked member's message. */
+function FoldedLine({ onShow, row }: { readonly row: ShownMessage; readonly onShow: () => void }) {
+  return (
+    <div
+      className="row row-system"
+      role="note"
+      data-kind="blocked"
+      data-message={row.id}
+      data-seq={row.seq ?? undefined}
+      data-first
+    >
+      <Ban className="row-system-icon" size={14} aria-hidden />
+      <span className="row-system-text">
+        {t.direct.blocking.folded}{' '}
+        <Button look="link" onClick={onShow}>
+          {t.direct.show}
+        </Button>
       </span>
     </div>
   );

@@ -1,5 +1,6 @@
 /** Renders the message list's row window (row-window.ts) in normal flow, between the spacers that list-layout.ts sizes. */
 import { memo, useCallback, useLayoutEffect, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
@@ -14,6 +15,7 @@ import {
   totalRowCount,
   rowWithNeighbours,
 } from '../../store/conversation/rows.ts';
+import { selectedGroup } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
@@ -43,13 +45,15 @@ export function VirtualRows(props: {
   const showsProtocol = useShowsProtocolRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
+  const blocked = useChat(useShallow(({ app }) => selectedGroup(app)?.blocked ?? []));
   const { fade, highlighted } = useJumpHighlight();
   const rows = mountedRanges(list, totalRowCount(conversation)).flatMap((range) => {
     const tiles = tilesIn(conversation, {
       ...range,
-      // A divider above a row ends the preceding album.
+      // A divider above a row ends the preceding album, and a blocked member's pictures unfold one by one.
       isApart: (row, rowIndex) =>
         rowIndex === dividerIndex ||
+        (row.kind === 'message' && blocked.includes(row.author)) ||
         (showsProtocol && row.kind === 'message' && row.protocolEventsBefore !== null),
     });
     return latestTimestampsAbove(conversation, { ...range, until: daysAfter(today, 1) }).map(

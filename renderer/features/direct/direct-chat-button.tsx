@@ -1,4 +1,4 @@
-/** The button on a member's card that opens a direct chat with that member. */
+/** The button on a member's card that opens a direct chat with that member, or unblocks them. */
 import { MessageCircle } from 'lucide-react';
 import { useId } from 'react';
 import { directObstacle } from '../../../shared/direct-partner.ts';
@@ -6,6 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
+import { isBlockedIn, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import './direct.css';
@@ -21,18 +22,15 @@ export function DirectChatButton(props: {
   const { unblock, openDirectChat } = useActions();
   const { isBusy, problem, run } = useCommand();
   const noteId = useId();
-  const isBlocked = useChat(({ app }) =>
-    (app.direct?.blocked ?? []).some(
-      ({ group, person }) => group === app.selected && person === who,
-    ),
-  );
+  const isBlocked = useChat(({ app }) => isBlockedIn(selectedGroup(app), who));
   const servesPage = useChat(({ app }) =>
     (app.servedGroups ?? []).some((ref) => ref === app.selected),
   );
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage });
-  if (status.direct !== undefined || obstacle === 'gone' || obstacle === 'server') return null;
+  const isUnreachable = status.direct !== undefined || obstacle === 'gone' || obstacle === 'server';
+  if (isUnreachable && !isBlocked) return null;
   // This device cannot start a direct chat. A chat that the other person has started is in the group list.
-  if (obstacle !== null && !isBlocked)
+  if (obstacle !== null && obstacle !== 'gone' && obstacle !== 'server' && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
   const write = () => run(() => openDirectChat({ who }), onClose);
   return (

@@ -181,11 +181,45 @@ test('a chat with a replaced person says so, and offers the new one in place of 
     replacement: { admin: 'Ada', ...contact },
   });
   const { asked } = show(
-    { members: [ann, ben], direct: { founder: ann.key, to: 'Ben' }, isPartnerReplaced: true },
+    { members: [ann, ben], direct: { founder: ann.key, to: 'Ben' }, closed: 'replaced' },
     appView({ groups: [card] }),
   );
   await screen.findByText(/^Ada confirmed Ben’s new device/);
   expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
   await userEvent.click(await button(t.direct.replaced.write));
   expect(asked('openDirectChat')).toEqual([contact]);
+});
+
+test('a member is blocked from their card, after a question', async () => {
+  const { asked } = show({ members: [ann, ben, chiara] });
+  await userEvent.click(await button(ben.name));
+  await userEvent.click(await button(t.direct.blocking.ask));
+  const confirm = await button(t.direct.block);
+  expect(asked('block')).toEqual([]);
+  await userEvent.click(confirm);
+  expect(asked('block')).toMatchObject([{ who: ben.key }]);
+});
+
+test('a blocked member’s messages are folded away, and a tap shows one', async () => {
+  const rows = [1, 2].map((seq) => textRow(seq, { author: ben.key, text: `rude ${seq}` }));
+  const app = appView({ groups: [groupCard({ blocked: [ben.key] })] });
+  const conversation = conversationOf(rows);
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: status(), conversation }) }));
+  const [, second] = await screen.findAllByRole('button', { name: t.direct.show });
+  expect(screen.queryByRole('article')).toBeNull();
+  await userEvent.click(second);
+  expect(screen.getByRole('article').textContent).toContain('rude 2');
+});
+
+test.each([
+  ['blocked', t.direct.unblock('Ben'), 'unblock'],
+  ['left', t.closed.begin, 'openDirectChat'],
+])('a chat that is %s has a button in place of the field', async (closing, label, request) => {
+  const { asked } = show(
+    { members: [ann, ben], direct: { founder: ann.key, to: 'Ben' }, closed: closing },
+    appView({ groups: [groupCard({ name: 'Ben', isDirect: true, closing })] }),
+  );
+  await userEvent.click(await button(label));
+  expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
+  expect(asked(request)).toMatchObject([{ who: null }]);
 });

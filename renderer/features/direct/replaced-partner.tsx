@@ -26,22 +26,20 @@ export function ReplacedPartner() {
   if (card.replacement === undefined)
     return (
       <p className="reopened-chat" role="status">
-        {texts.risk(sanitizeLine(card.name))}{' '}
+        {texts.risk}{' '}
         <Button look="link" onClick={() => setOpen(false)}>
           {texts.closeAgain}
         </Button>
       </p>
     );
   const isAsked = askedIn === card.ref;
-  const { admin, group, isLockOut, who } = card.replacement;
+  const { admin, group, isLockOut, isOwn, who } = card.replacement;
   const name = sanitizeLine(card.name);
+  const question = isOwn ? texts.ownQuestion(name) : texts.question(name);
+  const reason = isOwn ? 'own' : isLockOut ? 'lockedOut' : 'body';
   return (
     <div className="replaced-partner">
-      <p role="status">
-        {isAsked
-          ? texts.question(name)
-          : texts[isLockOut ? 'lockedOut' : 'body'](sanitizeLine(admin), name)}
-      </p>
+      <p role="status">{isAsked ? question : texts[reason](sanitizeLine(admin), name)}</p>
       {isLockOut ? (
         card.phase === 'open' && (
           <Button

@@ -4,6 +4,7 @@ import {
   Bell,
   BellOff,
   Check,
+  Ban,
   Download,
   Ellipsis,
   EllipsisVertical,
@@ -133,6 +134,13 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
       )}
       {(isOpen || group.phase === 'ended') && (
         <MenuItem Icon={Download} label={t.group.export} onClick={() => open('export')} />
+      )}
+      {isOpen && isSelected && group.isDirect === true && group.closing !== 'blocked' && (
+        <MenuItem
+          Icon={Ban}
+          label={t.direct.blocking.ask}
+          onClick={() => openDialog({ kind: 'block', who: null })}
+        />
       )}
       <MenuItem
         Icon={LogOut}

@@ -1,7 +1,8 @@
 /** A member's card: picture, name, and what the user can do. How they joined and their last message are folded away. */
-import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
+import { Ban, ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isServerMember } from '../../../shared/mailbox/server-member.ts';
 import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
@@ -9,10 +10,12 @@ import {
   authorName,
   describeRoute,
   isAdmin,
+  isBlockedIn,
   isSelfPerson,
   latestHeirOf,
   listedMembersOf,
   personEntryOf,
+  selectedGroup,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -32,6 +35,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   // The messages of a person who has come back stand under one name, and so lead to one card.
   const who = latestHeirOf(status, props.who);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
+  const isBlocked = useChat(({ app }) => isBlockedIn(selectedGroup(app), who));
   const [isRemoving, setRemoving] = useState(false);
   const { problem, run } = useCommand();
   const member = personEntryOf(status, who);
@@ -68,6 +72,13 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
           />
         )}
         <LostDeviceActions status={status} member={member} />
+        {isOther && !isBlocked && !isServerMember(status, who) && (
+          <ListButton
+            Icon={Ban}
+            label={t.direct.blocking.ask}
+            onClick={() => openDialog({ kind: 'block', who })}
+          />
+        )}
         {isOther && isAdmin(status) && (
           <>
             <ListButton

@@ -13,6 +13,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
 import { ReceivedInvitationBanner } from '../contacts/invitation-slots.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
+import { ClosedNotice } from '../direct/closed-notice.tsx';
 import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
@@ -95,7 +96,8 @@ export function ChatWindow(props: {
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
           <ReplacedPartner />
-          {!isRemoved && status?.isPartnerReplaced !== true && (
+          <ClosedNotice key={`closed ${phase.origin}`} />
+          {!isRemoved && status?.closed === undefined && (
             <>
               <AlwaysOnPrompt health={health} />
               <ReachQuestion key={phase.origin} />

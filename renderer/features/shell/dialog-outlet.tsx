@@ -41,6 +41,9 @@ const ChangeEventDialog = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
 }));
 
+const BlockDialog = lazy(async () => ({
+  default: (await import('../direct/block-dialog.tsx')).BlockDialog,
+}));
 const LostDeviceDialog = lazy(async () => ({
   default: (await import('../lost-devices/lost-device-dialog.tsx')).LostDeviceDialog,
 }));
@@ -116,6 +119,8 @@ function OpenDialog() {
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
+    case 'block':
+      return <BlockDialog who={dialog.who} onClose={close} />;
     case 'lost-device':
       return <LostDeviceDialog {...dialog} onClose={close} />;
     case 'lock-out':

@@ -169,7 +169,7 @@ test('a chat of two shows the other person; once it is closed, nobody is joining
 
   ada.peer.becomeReadOnly();
   const settings = { ...app.settings, showsProtocol: true };
-  await show({ ...ada.peer.status(), direct, isPartnerReplaced: true }, { ...app, settings });
+  await show({ ...ada.peer.status(), direct, closed: 'replaced' }, { ...app, settings });
   expect([fact(t.protocolPanel.role), fact(t.protocolPanel.quorum)]).toEqual(['Stopped', 'No']);
 });
 

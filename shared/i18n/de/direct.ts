@@ -1,11 +1,41 @@
 /** Texts about writing to one person. */
 export const direct = {
+  closed: {
+    labels: {
+      blocked: 'Blockiert',
+      ended: 'Geschlossen',
+      left: 'Hat diesen Chat verlassen',
+      replaced: 'Gesperrt',
+      succeeded: 'Durch eine neue Gruppe ersetzt',
+    },
+    notices: {
+      blocked: (name: string) =>
+        `Du hast ${name} blockiert. Hier kommt nichts mehr an, und nichts wird gesendet.`,
+      ended: (name: string) => `Dieser Chat wurde geschlossen, als du ${name} blockiert hast.`,
+      left: (name: string) => `${name} hat diesen Chat verlassen.`,
+      succeeded: (group: string) =>
+        `Du machst in einer neuen Gruppe weiter, weil ein verlorenes Gerät in „${group}“ noch mitlesen kann. Diese ist geschlossen.`,
+    },
+    begin: 'Neuen Chat beginnen',
+    question: 'Wer das verlorene Gerät hat, liest dann alles mit, was du hier schreibst.',
+  },
   direct: {
     partner: 'Person',
     write: (name: string) => `An ${name} schreiben`,
     unblock: (name: string) => `${name} nicht mehr blockieren`,
     isBlocked: (name: string) =>
-      `Du hast ${name} blockiert. ${name} kann keinen Chat mit dir beginnen und erfährt das nicht.`,
+      `Du hast ${name} blockiert. ${name} kann dir nicht schreiben und dich nicht einladen.`,
+    blocking: {
+      ask: 'Blockieren …',
+      title: (name: string) => `${name} blockieren?`,
+      chat: (name: string) =>
+        `${name} kann dir nicht mehr schreiben und dich nicht mehr einladen. Habt ihr einen Chat, wird er für immer geschlossen: Du behältst die Nachrichten, und ${name} sieht nur, dass du ihn verlassen hast.`,
+      groups: (name: string) =>
+        `In gemeinsamen Gruppen liest ${name} weiter, was du schreibst. Die Nachrichten von ${name} sind eingeklappt und benachrichtigen dich nie.`,
+      folded: 'Nachricht einer blockierten Person',
+    },
+    noSharedGroup: (name: string) =>
+      `Für einen neuen Chat brauchst du eine gemeinsame Gruppe mit ${name}.`,
     obstacles: {
       gone: (name: string) => `Du und ${name} seid nicht mehr beide in dieser Gruppe.`,
       'needs-mailbox': (name: string) =>
@@ -35,20 +65,18 @@ export const direct = {
       body: 'Nur ihr beide könnt diesen Chat lesen.',
     },
     pushed: { invited: 'Möchte dir schreiben', accepted: 'Hat deinen Chat angenommen' },
-    left: {
-      label: 'Hat diesen Chat verlassen',
-      headline: (name: string) => `${name} hat diesen Chat verlassen.`,
-      detail: 'Was du hier schreibst, bekommt niemand.',
-    },
     replaced: {
-      label: 'Gesperrt',
+      own: (admin: string) =>
+        `${admin} hat dieses Gerät gesperrt, deshalb ist dieser Chat geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
+      ownQuestion: (name: string) =>
+        `Das hilft nur, wenn auch ${name} den Chat wieder öffnet. Bis dahin bekommt ${name} nichts, was du hier schreibst.`,
       lockedOut: (admin: string, name: string) =>
         `${admin} hat die Geräte von ${name} gesperrt. Wer eines hat, könnte diesen Chat lesen, deshalb ist er geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
       reopen: 'Wieder öffnen …',
       question: (name: string) =>
         `Hat ${name} dir persönlich gesagt, dass kein Gerät verloren ist? Sonst liest hier vielleicht jemand Fremdes mit.`,
       confirm: 'Ja, öffnen',
-      risk: (name: string) => `Die Geräte von ${name} wurden gesperrt und lesen hier weiter mit.`,
+      risk: 'Ein gesperrtes Gerät liest hier weiter mit.',
       closeAgain: 'Wieder schließen',
       body: (admin: string, name: string) =>
         `${admin} hat das neue Gerät von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,

@@ -46,6 +46,8 @@ export const people = {
       title: (sender: string, group: string) => `${sender} lädt dich in „${group}“ ein`,
       body: (sender: string, shared: string, group: string, name: string) =>
         `Ihr seid beide in ${shared}. Für den Namen „${group}“ bürgt nur ${sender}. Nimmst du an, sehen dich die Mitglieder als ${name}, mit deinem Bild.`,
+      successor: (sender: string, shared: string) =>
+        `Laut ${sender} liest in ${shared} ein verlorenes Gerät mit. Nimmst du an, wird diese Gruppe für dich geschlossen; die Nachrichten bleiben.`,
       unnamed: 'Gruppe ohne Namen',
       back: {
         title: (sender: string, name: string) => `${sender} sagt, dass du ${name} bist`,

@@ -1,12 +1,40 @@
 /** Texts about writing to one person. */
 export const direct = {
+  /** A chat or a group in which the user can write nothing more. */
+  closed: {
+    labels: {
+      blocked: 'Blocked',
+      ended: 'Closed',
+      left: 'Has left this chat',
+      replaced: 'Locked out',
+      succeeded: 'Replaced by a new group',
+    },
+    notices: {
+      blocked: (name: string) => `You have blocked ${name}. Nothing more arrives here, or is sent.`,
+      ended: (name: string) => `This chat closed when you blocked ${name}.`,
+      left: (name: string) => `${name} has left this chat.`,
+      succeeded: (group: string) =>
+        `You have gone on in a new group, because a lost device may still read “${group}”. This one is closed.`,
+    },
+    begin: 'Begin a new chat',
+    question: 'Whoever has the lost device will then read all that you write here.',
+  },
   direct: {
     /** The sidebar's tab with the other person. */
     partner: 'Person',
     write: (name: string) => `Write to ${name}`,
     unblock: (name: string) => `Unblock ${name}`,
-    isBlocked: (name: string) =>
-      `You have blocked ${name}, who can’t begin a chat with you and is not told.`,
+    isBlocked: (name: string) => `You have blocked ${name}, who can’t write to you or invite you.`,
+    blocking: {
+      ask: 'Block…',
+      title: (name: string) => `Block ${name}?`,
+      chat: (name: string) =>
+        `${name} can’t write to you or invite you any more. If you two have a chat, it closes for good: you keep its messages, and ${name} sees only that you have left it.`,
+      groups: (name: string) =>
+        `In groups that you share, ${name} still reads what you write. Their messages are folded away, and never notify you.`,
+      folded: 'Message from a blocked person',
+    },
+    noSharedGroup: (name: string) => `A new chat needs a group that you and ${name} are both in.`,
     obstacles: {
       gone: (name: string) => `You and ${name} are no longer both in this group.`,
       'needs-mailbox': (name: string) =>
@@ -38,20 +66,18 @@ export const direct = {
     },
     /** In a push or the group list, below the other person's name. At most 64 characters. */
     pushed: { invited: 'Would like to write to you', accepted: 'Has accepted your chat' },
-    left: {
-      label: 'Has left this chat',
-      headline: (name: string) => `${name} has left this chat.`,
-      detail: 'Nobody gets what you write here.',
-    },
     replaced: {
-      label: 'Locked out',
+      own: (admin: string) =>
+        `${admin} has locked this device out, so this chat is closed. Unsent messages stay here.`,
+      ownQuestion: (name: string) =>
+        `This helps only if ${name} opens the chat again too. Until then ${name} gets nothing that you write here.`,
       lockedOut: (admin: string, name: string) =>
         `${name}’s devices were locked out by ${admin}. Whoever has one could read this chat, so it is closed. Unsent messages stay here.`,
       reopen: 'Open it again…',
       question: (name: string) =>
         `Has ${name} told you in person that no device is lost? Otherwise a stranger may read all that you write here.`,
       confirm: 'Yes, open it',
-      risk: (name: string) => `${name}’s devices were locked out, and still read this chat.`,
+      risk: 'A device that was locked out still reads this chat.',
       closeAgain: 'Close it again',
       body: (admin: string, name: string) =>
         `${admin} confirmed ${name}’s new device. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,

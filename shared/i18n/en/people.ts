@@ -44,6 +44,8 @@ export const people = {
       title: (sender: string, group: string) => `${sender} invites you to “${group}”`,
       body: (sender: string, shared: string, group: string, name: string) =>
         `You are both in ${shared}. The name “${group}” comes from ${sender}, and is not checked. If you accept, the members see you as ${name}, with your picture.`,
+      successor: (sender: string, shared: string) =>
+        `${sender} says that a lost device reads ${shared}. Accepting closes it for you; its messages stay.`,
       unnamed: 'Group without a name',
       back: {
         title: (sender: string, name: string) => `${sender} says that you are ${name}`,

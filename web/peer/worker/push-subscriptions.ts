@@ -7,7 +7,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
-import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
+import { BLOCKED_MAX, MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import {
   groupFragment,
   type NotificationMessage,
@@ -62,11 +63,21 @@ export class PushSubscriptions implements GroupListener {
   }
 
   onStateChanged(): void {
+    // A closed group's peer can withdraw nothing, so the subscription that its members have must end at the push service.
+    const closed = this.#store
+      .groups()
+      .filter(({ closing, isDrained }) => closing?.kind === 'block' || isDrained === true);
+    this.#reportRemovals(closed.map(({ ref }) => `closed ${ref}`));
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, notificationPreviews } = this.#store.settings();
     for (const { ref } of [...this.#store.groups(), ...this.#store.joins()]) {
-      const { notificationLevel, muted = [], mutedUntil } = this.#store.group(ref) ?? {};
+      const {
+        blocked = [],
+        notificationLevel,
+        muted = [],
+        mutedUntil,
+      } = this.#store.group(ref) ?? {};
       const level = notificationLevel ?? notifications;
       const subscription: Subscription | null =
         target === null || level === 'off'
@@ -76,6 +87,7 @@ export class PushSubscriptions implements GroupListener {
               level,
               previews: notificationPreviews,
               muted: muted.slice(-MUTED_MAX),
+              ...(blocked.length > 0 && { blocked: blocked.slice(-BLOCKED_MAX).map(shortKeyOf) }),
               ...(mutedUntil !== undefined && { mutedUntil }),
               navigate: page + groupFragment(ref),
               tag: ref,
@@ -87,6 +99,7 @@ export class PushSubscriptions implements GroupListener {
               personal: t.rows.personal,
             };
       const entry = this.#peers.get(this.#store.folderOf(ref));
+      if (closed.some((group) => group.ref === ref)) continue;
       const json = JSON.stringify(subscription);
       if (entry === undefined || entry.publishedJson === json) continue;
       entry.publishedJson = json;

@@ -34,6 +34,23 @@ function withBenInvited(scene: Scene): Promise<unknown> {
   return foundCommittee(scene, 'Ben');
 }
 
+async function withChat(scene: Scene): Promise<void> {
+  await scene.visit('Ben', async (visit) =>
+    visit.ask('openDirectChat', await visit.member('Cleo')),
+  );
+  await scene.visit('Cleo', async (visit) =>
+    visit.ask('openDirectChat', await visit.member('Ben')),
+  );
+  for (const name of ['Ben', 'Cleo', 'Ben']) await scene.visit(name, () => Promise.resolve());
+}
+
+async function withCleoBlocked(scene: Scene): Promise<void> {
+  await scene.visit('Ben', async (visit) => visit.ask('block', await visit.member('Cleo')));
+  await scene.visit('Cleo', async (visit) =>
+    visit.ask('openDirectChat', await visit.member('Ben')),
+  );
+}
+
 function isRequestPosted(screen: ChatState): boolean {
   const { phase } = screen;
   if (isOwing(screen)) return false;
@@ -222,6 +239,19 @@ export const PEOPLE_TAPS = {
       chat: must((await visit.ask('getApp', {})).direct?.invitations[0], 'Cleo is invited').chat,
       answer: 'accept',
     }),
+  },
+  block: {
+    by: 'Ben',
+    worlds: ['phones', 'browser'],
+    prepare: withChat,
+    request: 'block',
+    args: (visit) => visit.member('Cleo'),
+  },
+  unblock: {
+    by: 'Ben',
+    prepare: withCleoBlocked,
+    request: 'unblock',
+    args: (visit) => visit.member('Cleo'),
   },
   name: {
     by: 'Ben',

@@ -1,0 +1,81 @@
+/** Derives from the list of blocks whom each group folds away and which chats are closed, and applies the closings of the user's other devices. */
+import { partnerOf } from '../../../shared/direct-partner.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import type { GroupSession } from '../../groups/session/group-session.ts';
+import type { ClosingChoice } from '../../groups/settings/settings-schema.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { BlockChoice } from '../common/address-book.ts';
+import { lastWriteOf } from '../common/last-writer-wins.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import { type ChatFinder, contactsIn } from './chat-finder.ts';
+import type { DirectInbox } from './direct-inbox.ts';
+import type { DirectStore } from './direct-store.ts';
+
+/** Applies the later of a chat's own choice and this one. An ended block closes no chat: it may be older than the chat. */
+export function blockChat({ closing }: GroupSession, { at, isOn }: BlockChoice): void {
+  const known = closing.choice;
+  if (known === undefined && !isOn) return;
+  const since = known?.kind === 'block' ? known.since : at;
+  closing.choose(lastWriteOf(known, { kind: 'block', isOn, at, since }));
+}
+
+export function applyBlocks(finder: ChatFinder, inbox: DirectInbox): void {
+  const { book } = finder;
+  for (const chat of finder.allChats) {
+    const { closing } = chat.session;
+    const partners = finder.everPartnersIn(chat);
+    for (const contact of partners) {
+      const choice = book.blockOf(contact);
+      if (choice !== undefined) blockChat(chat.session, choice);
+    }
+    const { choice } = closing;
+    if (choice === undefined) continue;
+    // The user may have chosen in the chat, or on a device that knows the partner by no other group.
+    for (const contact of partners) inbox.storeBlock(contact, { isOn: choice.isOn, at: choice.at });
+    closing.setBlocked([partnerOf(chat.status)?.key ?? []].flat());
+  }
+}
+
+/** Former members count too, since their messages stay. */
+export function foldBlocked({ book, groups }: ChatFinder): void {
+  for (const group of groups) {
+    const blocked = contactsIn([group]).filter(
+      (contact) => contact.person !== personKeyOf(group.status) && book.isBlocked(contact),
+    );
+    group.session.closing.setBlocked(blocked.map(({ person }) => person));
+  }
+}
+
+/** Merges each group's closing with the list that the user's devices share. Cancels the join to a chat that is closed. */
+export async function syncClosings(
+  { manager }: ServiceDeps,
+  store: DirectStore,
+  finder: ChatFinder,
+): Promise<void> {
+  for (const { settings } of manager.list())
+    if (settings?.closing !== undefined) store.mergeClosing(settings.origin, settings.closing);
+  for (const [origin, choice] of Object.entries(store.data.closings ?? {})) {
+    const session = finder.sessionWithOrigin(origin);
+    if (session?.settings === null && choice.kind === 'block') await manager.removeAndStop(session);
+    else if (session?.settings) await close(session, choice);
+  }
+}
+
+/** Starts the peer again if the choice opens the group. */
+export async function close(session: GroupSession, choice: ClosingChoice): Promise<void> {
+  if (isDeepEqual(choice, session.closing.choice)) return;
+  const wasReadOnly = session.closing.isReadOnly;
+  session.closing.choose(choice);
+  if (wasReadOnly && !session.closing.isReadOnly) await session.opener.reopenGroup();
+}
+
+/** Starts the chats that were held back. Call once all blocks are applied. */
+export async function releaseChats({ manager }: ServiceDeps, finder: ChatFinder): Promise<void> {
+  for (const { session } of finder.allChats)
+    if (session.settings?.blocked === undefined) session.closing.setBlocked([]);
+  for (const { closing, opener } of manager.list()) {
+    if (!closing.isHeld) continue;
+    closing.isHeld = false;
+    if (!closing.isReadOnly) await opener.reopenGroup();
+  }
+}
