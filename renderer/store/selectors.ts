@@ -419,8 +419,8 @@ export function groupTitle({ app }: ChatState): string {
 /** The open groups, except the selected one. */
 export function otherGroups({ app }: ChatState): readonly GroupCard[] {
   return app.groups.filter(
-    ({ ref, phase, replacement }) =>
-      ref !== app.selected && phase === 'open' && replacement === undefined,
+    ({ closing, ref, phase, replacement }) =>
+      ref !== app.selected && phase === 'open' && (closing ?? replacement) === undefined,
   );
 }
 
