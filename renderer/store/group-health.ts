@@ -6,7 +6,7 @@ import { personKeyOf, retirementOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { describeAlone } from './alone.ts';
 import { type PanelState, panelStateOf } from './panel-state.ts';
-import { authorName, peopleOf, removerName, listedMembersOf } from './selectors.ts';
+import { peopleOf, removerName, listedMembersOf } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */

@@ -18,7 +18,8 @@ import {
   openMembershipOf,
   type ActiveMembership,
 } from '../common/active-membership.ts';
-import { AddressBook, isLostDevice } from '../common/address-book.ts';
+import { AddressBook } from '../common/address-book.ts';
+import { isLostDevice } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
