@@ -60,6 +60,9 @@ export const PAGE_READS_PER_SECOND = 2_400;
 /** An HTTP connection on which nothing moves for this long is closed. */
 export const PAGE_IDLE_MS = 15_000;
 
+/** A response gets the time that it takes at this rate, 8 kbit/s. The kernel's send buffer hides a slow line's progress for minutes. */
+export const PAGE_BYTES_PER_MS_MIN = 1;
+
 /**
  * This many bytes from an unauthenticated connection count as one more attempt: as ninety minimal TLS records, they cost as much CPU. A
  * connection is charged at most {@link UNAUTHENTICATED_TOKENS_MAX} attempts.

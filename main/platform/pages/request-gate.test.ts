@@ -14,3 +14,16 @@ test('a read beyond the rate waits its turn, and the socket is not read meanwhil
   vi.advanceTimersByTime(1);
   expect([gate.readableLength, socket.isPaused()]).toEqual([3, false]);
 });
+
+test('a connection is not idle while a response waits for a slow line', () => {
+  const socket = new Socket();
+  const write = vi.spyOn(socket, 'write').mockReturnValue(false);
+  const gate = new RequestGate(socket, () => 0);
+  onTestFinished(() => void gate.destroy());
+  const idleMs = socket.timeout;
+  gate.write(Buffer.alloc(500_000));
+  // Three such files take two minutes at 100 kbit/s.
+  expect(socket.timeout).toBeGreaterThan(120_000);
+  write.mock.lastCall[1]();
+  expect(socket.timeout).toBe(idleMs);
+});

@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { PAGE_IDLE_MS } from '../../peer/network/limits.ts';
+import { PAGE_BYTES_PER_MS_MIN, PAGE_IDLE_MS } from '../../peer/network/limits.ts';
 
 /** Matches if any data follows the empty line that ends a request's headers. */
 const BEYOND_HEAD = /\n\r?\n[^]/;
@@ -47,7 +47,12 @@ export class RequestGate extends Duplex {
   }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    this.socket.write(chunk, () => done());
+    this.socket.setTimeout(PAGE_IDLE_MS + chunk.length / PAGE_BYTES_PER_MS_MIN);
+    this.socket.write(chunk, () => {
+      // Closing the socket from now on loses nothing: the kernel sends what it holds.
+      if (this.socket.timeout !== 0) this.socket.setTimeout(PAGE_IDLE_MS);
+      done();
+    });
   }
 
   override _final(done: () => void): void {
