@@ -62,7 +62,7 @@ function useWaitNote({ mail }: FileState): string {
   const { later, needsConnection, unreachable } = t.delivery.download;
   if (mail?.kind === 'not-uploaded' || mail?.kind === 'gone') return later;
   if (mail?.kind === 'unreachable') return unreachable;
-  if (mail?.kind === 'too-large' && isCutOff) return t.delivery.tooLarge;
+  if (mail?.kind === 'too-large') return t.delivery.tooLarge;
   // The file can come only from a peer, and NAT may keep a browser from connecting even to members who are online.
   return isCutOff ? needsConnection : later;
 }

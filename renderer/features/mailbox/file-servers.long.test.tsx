@@ -150,6 +150,11 @@ test.each([
   await screen.findByText(words);
 });
 
+test('the app, too, says that a missing file is too large for the mailbox', async () => {
+  show({ rows: [textRow(1, { file: FILE })], state: { ...MISSING, mail: { kind: 'too-large' } } });
+  await screen.findByText(tooLarge);
+});
+
 test.each([FILE, PHOTO])('on a metered connection only a tap fetches a $media', async (file) => {
   const fake = show({
     rows: [textRow(1, { file })],

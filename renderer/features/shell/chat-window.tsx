@@ -28,7 +28,7 @@ import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
 import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
 import { TopicBar, TopicNotice } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
-import { useIsOffline, useIsServingPeerGone } from './connection-notice.tsx';
+import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
 import { Notices } from './notices.tsx';
@@ -62,10 +62,14 @@ export function ChatWindow(props: {
   const { hidesElections, language, showsProtocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostHint = use(HostHint);
+  const isOffline = useIsOffline();
   const currentHealth = useMemo(
-    () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
+    () =>
+      status === null
+        ? null
+        : describeGroupHealth(isOffline ? withoutRelays(status) : status, partnerSeen),
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
-    [language, partnerSeen, status],
+    [isOffline, language, partnerSeen, status],
   );
   const health = useDelayedValue(currentHealth, (next, shown) =>
     healthDisplayDelay(next?.state ?? null, shown?.state ?? null),

@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { snapshot, status } from '../../testing/samples.ts';
+import { sceneOf } from '../../testing/scenes.ts';
 
 afterEach(() => {
   cleanup();
@@ -26,4 +27,11 @@ test('a lost network is reported while the sockets still look open, and until it
     return screen.queryByText(t.health.noConnection) !== null;
   };
   expect([await isShownAfter('offline'), await isShownAfter('online')]).toEqual([true, false]);
+});
+
+test('nothing says that mail arrives once the network is lost', async () => {
+  renderApp(createFakeBridge(sceneOf('by-mail')));
+  await screen.findAllByText(t.status.byMail.messages);
+  act(() => void window.dispatchEvent(new Event('offline')));
+  await expect.poll(() => screen.queryAllByText(t.status.byMail.messages)).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { WifiOff } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { isAlone, isDisconnectedBrowser } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
@@ -33,6 +34,14 @@ export function useIsOffline(): boolean {
       relays.length > 0 && (hasLostNetwork || relays.every(({ state }) => state === 'unreachable'))
     );
   });
+}
+
+/** The status as it will be once the relays' sockets have timed out. Until then it would promise mail to a device that is offline. */
+export function withoutRelays(status: PeerStatus): PeerStatus {
+  const { mailbox } = status;
+  if (mailbox === undefined) return status;
+  const relays = mailbox.relays.map(({ url }) => ({ url, state: 'unreachable' }) as const);
+  return { ...status, mailbox: { ...mailbox, relays } };
 }
 
 export function ConnectionNotice() {
