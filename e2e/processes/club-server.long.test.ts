@@ -1,7 +1,7 @@
 /** `--serve` as its operator uses it. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseInvite } from '../../main/peer/keys/invite.ts';
@@ -162,6 +162,46 @@ test('the first guest becomes admin once, and the operator manages the members',
   expect(JSON.parse(run('members', '--json').text)).toHaveLength(1);
   expect(second.events.map(({ event }) => event)).not.toContain('admin-invite');
   expect([...first.garbage, ...second.garbage]).toEqual([]);
+});
+
+test('it goes on hosting after its removal and a restart, and can be invited back', async () => {
+  const { group, origin, run, serve, serversOf, stateFile } = await setUp();
+  const first = serve();
+  const { link } = await first.event('admin-invite');
+  const ada = await group.startPeer(7, ['--name', 'Ada', ...serversOf(link)], {
+    joinBy: ['--invite', link],
+  });
+  await ada.statusWhere('Ada is admin', ({ members }) => members.every(({ admin }) => admin));
+  // A headless peer removes no voter that its quorum needs.
+  const ben = await group.startPeer(8, serversOf(link), {
+    joinBy: ['--invite', await ada.invite()],
+  });
+  await ada.statusWhere('all vote', ({ lists }) => lists.every(({ length }) => length === 3));
+  await ada.say({ cmd: 'remove', member: (await first.event('ready')).key });
+  await first.event('server-removed');
+  await first.kill();
+  const second = serve();
+  await second.event('server-removed');
+  expect((await fetch(origin)).status).toBe(200);
+  for (const command of [['invite'], ['admin', 'Ada']])
+    expect(run(...command)).toEqual({ code: 1, text: expect.stringContaining('has removed') });
+  expect(run('status')).toEqual({ code: 0, text: expect.stringContaining('has removed') });
+  expect(run('check').text.match(/keeps what it is given/g)).toHaveLength(2);
+  expect(run('backup', join(group.home, 'backup')).code).toBe(0);
+  await makesFinal(ada, 'without the server');
+  const invite = await ada.invite();
+  for (const peer of [ben, ada, second]) await peer.quit();
+
+  // The steps of docs/server.md.
+  const data = join(stateFile, '..', '..');
+  renameSync(data, `${data}.old`);
+  mkdirSync(data);
+  renameSync(join(`${data}.old`, 'server'), join(data, 'server'));
+  const third = serve('--id', '2000001', '--invite', invite);
+  await expect.poll(() => fetch(origin).then(({ status }) => status, String)).toBe(200);
+  for (const id of [7, 8]) await group.startPeer(id, serversOf(link));
+  await third.until('it has the history', () => third.texts().includes('without the server'));
+  expect(run('invite').code).toBe(0);
 });
 
 test('it joins a group with other relays, and replaces them once it is made admin', async () => {

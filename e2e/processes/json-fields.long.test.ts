@@ -17,6 +17,7 @@ const RARE_EVENTS = [
   'warning',
   'admin-invite',
   'needs-admin',
+  'server-removed',
   ...['asks', 'admit', 'ask-ended', 'asking', 'ask-lost'],
 ];
 

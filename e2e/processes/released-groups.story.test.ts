@@ -189,7 +189,9 @@ describe.each(releasesSince('d2b2d5906'))('of %s', (release) => {
     expect(relay.counters.connections).toBe(0);
     expect(dhtUseOf('192.0.2.2')).toMatchObject({ announcements: 0, lookups: 0 });
 
-    await open('ada', '192.0.2.1');
+    // Present use counts as the yes to public servers.
+    const ada = await open('ada', '192.0.2.1');
+    expect([ada, ben].map(({ store }) => store.allowsPublicServers)).toEqual([true, false]);
     await until(() => {
       expect(relay.counters.connections).toBeGreaterThan(0);
       expect(dhtUseOf('192.0.2.1').announcements).toBeGreaterThan(0);

@@ -27,7 +27,7 @@ export function openLaptops(...names: readonly string[]): Promise<TestApp[]> {
       const self = { host: `192.0.2.${at + 1}`, isKilled: () => false };
       moveTo(self.host, OFFICE);
       const fileServers = { allowed: [], candidates: FILE_SERVERS };
-      const app = await TestApp.open(name, {
+      const app = await TestApp.openUnasked(name, {
         mailbox: new MailServerProvider({
           allowed: [],
           candidates: RELAYS,
@@ -78,13 +78,21 @@ export function untilMailing(group: string, apps: readonly TestApp[]): Promise<v
   });
 }
 
-/** The admin's one click. Resolves once she and these members have the mailbox, and have had time to be announced. */
+/** The member's tap, once the app asks. Nothing is asked of a user who has agreed before. */
+export async function agree(group: string, member: TestApp): Promise<void> {
+  if (member.store.allowsPublicServers) return;
+  await until(() => expect(member.card(group).awaitsConsent).toBe(true));
+  member.group(group).reach.allowPublicServers();
+}
+
+/** The admin's click, and each member's. Resolves once she and these members have the mailbox, and have had time to be announced. */
 export async function sayYes(
   group: string,
   admin: TestApp,
   ...present: readonly TestApp[]
 ): Promise<void> {
   valueOf(await admin.group(group).reach.setReach({ isAnywhere: true }));
+  for (const member of present) await agree(group, member);
   await untilMailing(group, [admin, ...present]);
   await sleep(3_000);
 }

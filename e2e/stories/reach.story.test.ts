@@ -15,6 +15,7 @@ import { selfMemberOf } from '../../shared/persons.ts';
 import { OFFICE } from '../host/networks.ts';
 import { FILE_SERVERS, relayAt, RELAYS, startServices } from '../year/services.ts';
 import {
+  agree,
   carry,
   connectedTo,
   dhtUseAt,
@@ -161,6 +162,7 @@ describe('after a yes', () => {
     const [ada, ben] = await openLab('Ada', 'Ben');
     for (const url of RELAYS) relayAt(url).disappear();
     valueOf(await ada.group('Lab').reach.setReach({ isAnywhere: true }));
+    await agree('Lab', ben);
     await expect
       .poll(() => ben.status('Lab'))
       .toMatchObject({ natTraversal: 'on', reach: { isAnywhere: true, lacksMailbox: true } });
@@ -254,6 +256,7 @@ describe('a no holds', () => {
     const lab = await openLab('Ada', 'Ben', 'Cleo');
     const [ada, ben, cleo] = lab;
     valueOf(await ada.group('Lab').mailboxSetup.chooseRelays({ customUrls: null }));
+    for (const member of [ben, cleo]) await agree('Lab', member);
     await untilMailing('Lab', lab);
     await startChat('Lab', ada, ben);
     await peerIn(cleo, 'Lab').mailbox.setOptedOut({ isOut: true });

@@ -37,7 +37,7 @@ test.each([
   const { ada, ben, fresh, useOfServers } = await openLab();
   let saved;
   for (const step of order.split(', ')) {
-    if (step === 'yes') await sayYes('Lab', ada);
+    if (step === 'yes') await sayYes('Lab', ada, ...(ben.status('Lab').staysOut ? [] : [ben]));
     else if (step === 'no') await stayOut(ben);
     else saved = await makeFile(ben);
   }

@@ -86,11 +86,17 @@ function setAside(path: string, folders: Folders): void {
   folders.rename(path, `${path}.replaced-${number}`);
 }
 
-/** The backup's settings, with this computer's window and unfinished joins. */
+/** The backup's settings, with this computer's window, unfinished joins and yes to public servers. */
 function replacedBy(backup: SettingsContent, current: SettingsContent): SettingsContent {
   const taken = refsOf(backup);
   const joins = current.joins.filter(({ ref }) => !taken.has(ref.toLowerCase()));
-  return { ...backup, joins: [...backup.joins, ...joins], windowBounds: current.windowBounds };
+  const { allowsPublicServers, windowBounds } = current;
+  return {
+    ...backup,
+    joins: [...backup.joins, ...joins],
+    windowBounds,
+    ...(allowsPublicServers && { allowsPublicServers }),
+  };
 }
 
 /** Adds groups of a backup, in place of their damaged copies. The drafts and bookmarks of such a copy are newer than the backup's. */

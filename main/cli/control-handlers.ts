@@ -1,5 +1,6 @@
 /** The headless peer's answers on its control socket. */
 import { clubServersIn } from '../../shared/mailbox/club-server.ts';
+import { selfMemberOf } from '../../shared/persons.ts';
 import { statusToJson } from '../../shared/status/json.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
@@ -9,6 +10,8 @@ import type { ClubHost } from '../server/club-host.ts';
 import { clubUrlOf } from './invite-url.ts';
 import { logBatchOf } from './log-batch.ts';
 import { answerApplicants } from './terminal/applicants.ts';
+import { errorLine } from './terminal/command.ts';
+import { SERVER_REMOVED } from './terminal/status-lines.ts';
 import { changeMember, INVITE_DEFAULTS } from './terminal/membership-commands.ts';
 
 export function controlHandlersOf(
@@ -16,9 +19,11 @@ export function controlHandlersOf(
   pages: PageHost | null,
   club: ClubHost | null,
 ): ControlHandlers {
+  const isRemoved = (): boolean => club !== null && selfMemberOf(peer.status())?.excluded === true;
   return {
     status: () => ({ ...statusToJson(peer.status()), ...(club && { disk: club.usage() }) }),
     invite: async ({ asks, hours, uses } = INVITE_DEFAULTS) => {
+      if (isRemoved()) return { refusal: SERVER_REMOVED };
       const until = Math.round(Date.now() + hours * HOUR_MS);
       const made = await peer.membership.makeInvite({ uses, until, asks });
       const link = made.ok ? made.value.link : null;
@@ -26,11 +31,13 @@ export function controlHandlersOf(
       return link === null || page === null ? (clubUrlOf(link) ?? link) : `${page}#${link}`;
     },
     member: ({ command, name }) =>
-      (command === 'admit' || command === 'decline' ? answerApplicants : changeMember)(
-        peer,
-        name,
-        `/${command}`,
-      ),
+      isRemoved()
+        ? [errorLine({ code: 'REMOVED', message: SERVER_REMOVED })]
+        : (command === 'admit' || command === 'decline' ? answerApplicants : changeMember)(
+            peer,
+            name,
+            `/${command}`,
+          ),
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),

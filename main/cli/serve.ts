@@ -12,7 +12,7 @@ import { formatAddress, isEveryInterface } from '../util/addresses.ts';
 import type { Logger } from '../util/logger.ts';
 import type { CommandLine } from './options.ts';
 import type { ServeOption } from './pages.ts';
-import { printable } from './terminal/status-lines.ts';
+import { printable, SERVER_REMOVED } from './terminal/status-lines.ts';
 import { holdsGroup, setGroupAside } from '../server/unused-group.ts';
 import { SERVER_NAME } from '../../shared/mailbox/server-member.ts';
 import { jsonLine } from './json/json-line.ts';
@@ -40,12 +40,12 @@ export function createClub(
   logger: Logger,
   { print, onMove, writer }: ClubDeps,
 ): Result<Club, string> {
-  const { data, json } = options;
+  const { data, inviteLink, json } = options;
   const onNotice = (notice: ClubNotice): void => {
     const { kind: event, ...fields } = notice;
     for (const line of json ? [jsonLine({ event, ...fields })] : linesOf(notice)) print(line);
   };
-  const host = ClubHost.create({ ...serve, data, logger, onMove, onNotice, writer });
+  const host = ClubHost.create({ ...serve, data, inviteLink, logger, onMove, onNotice, writer });
   if (!host.ok) return err(`--serve: ${host.error}`);
   const mailbox = mailboxOf(serve, host.value.relayUrl, logger);
   const openStore = storeOpenerOf(host.value);
@@ -95,6 +95,9 @@ function defaultsOf(
     // A DHT address in the link would otherwise switch the DHT on.
     usesNatTraversal: usesNatTraversal ?? (joins ? false : null),
     webRtc: null,
+    // The page and the stores serve the club whether or not this peer is a member.
+    staysOpenIfExcluded: true,
+    neverRejoins: true,
   };
 }
 
@@ -127,6 +130,7 @@ function mailboxOf(
 }
 
 function linesOf(notice: ClubNotice): readonly string[] {
+  if (notice.kind === 'server-removed') return [`-- ${SERVER_REMOVED}`];
   if (notice.kind === 'needs-admin')
     return [
       `-- the group does not use this server's relay yet: an admin must make ${printable(notice.name)} an admin`,

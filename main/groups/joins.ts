@@ -124,5 +124,5 @@ export function storeJoin({ manager, settingsStore }: JoinsDeps, join: NewJoin):
 }
 
 function storedJoinOf({ ref, requested, stayedOutAt, target }: NewJoin): StoredJoin {
-  return { ref, ...requested, ...storedTargetOf(target), stayedOutAt };
+  return { ref, ...requested, ...storedTargetOf(target), stayedOutAt, asksForServers: true };
 }

@@ -60,8 +60,10 @@ export interface PeerOptions {
   readonly usesNatTraversal?: boolean | null;
   /** This peer joins the DHT when an admin makes the group work from anywhere, and a silent direct chat leaves it: see reach/. */
   readonly followsReach?: boolean;
-  /** While true, this peer contacts neither the DHT nor the mailbox, whatever the group, a link or another option says. */
-  readonly staysOut?: () => boolean;
+  /** Read with {@link consentOf}. It overrides the group, a link and every other option. */
+  readonly consent?: () => ServerConsent;
+  /** Called at the start, before any connection, if what the folder has stored calls for public servers while `consent` is unanswered. */
+  readonly onStoredUse?: (() => void) | undefined;
   /** Gets the invite requests that reach this peer's port. Without it they are refused. */
   readonly onInviteRequest?: InviteRequestHandler | undefined;
   /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
@@ -126,6 +128,8 @@ export interface PeerOptions {
    * one does not start.
    */
   readonly staysOpenIfExcluded?: boolean;
+  /** With `staysOpenIfExcluded`: a departed peer still does not start, since a service manager would undo every departure. */
+  readonly neverRejoins?: boolean;
   /** Asked at each start. If true, the host is about to finish a departure, so the peer does not take it back. */
   readonly isLeaving?: () => boolean;
   /** Asked at each start, also after a sleep. If true, the peer contacts nobody, as after `Peer.becomeReadOnly`. */
@@ -157,6 +161,19 @@ export interface PeerOptions {
   readonly labelled?: (status: PeerStatus) => PeerStatus;
   /** How far the user has read, for receipts and to avoid needless pushes. A headless peer reads nothing. */
   readonly readMark?: () => OwnReadMark;
+}
+
+/**
+ * Which servers the user lets a peer contact: see reach/README.md.
+ * - `out`: none.
+ * - `unanswered`: club servers only.
+ * - `given`: all that the group uses.
+ */
+export type ServerConsent = 'out' | 'unanswered' | 'given';
+
+/** A headless peer has no question to ask: its options are its operator's answer. */
+export function consentOf({ consent }: Pick<PeerOptions, 'consent'>): ServerConsent {
+  return consent?.() ?? 'given';
 }
 
 export type ForkRequest =

@@ -29,7 +29,7 @@ export interface ControlResponses {
   /** The lines that the terminal would print. */
   readonly member: readonly string[];
   /** Null while the group is not known. */
-  readonly invite: string | null;
+  readonly invite: string | { readonly refusal: string } | null;
   /** Null while the group is not known. */
   readonly log: ControlLogBatch | null;
   /** Empty unless the peer uses the mailbox. */

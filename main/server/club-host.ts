@@ -33,12 +33,15 @@ const RENEWAL_CHECK_MS = 60_000;
 /** What the operator has to act on. */
 export type ClubNotice =
   | { readonly kind: 'admin-invite'; readonly link: string; readonly until: number }
-  | { readonly kind: 'needs-admin'; readonly name: string };
+  | { readonly kind: 'needs-admin'; readonly name: string }
+  | { readonly kind: 'server-removed' };
 
 interface ClubHostOptions {
   /** The peer's data folder. */
   readonly data: string;
   readonly origin: string;
+  /** That of `--invite`. */
+  readonly inviteLink: string | null;
   readonly quotaBytes: number;
   readonly logger: Logger;
   readonly writer: StateWriter;
@@ -85,8 +88,10 @@ export class ClubHost {
       turnRoute(() => this.#state),
       this.#healthRoute(),
     ];
-    // The admin needs the page to finish a move.
-    if (this.move !== undefined) this.#groupOrigin = groupOriginIn(this.move.inviteLink);
+    // The admin needs the page to finish a move, or to let this server back into a group that it hosts.
+    const link = this.move?.inviteLink ?? options.inviteLink;
+    if (link !== null && (this.move !== undefined || hasRelay(link, this.relayUrl)))
+      this.#groupOrigin = groupOriginIn(link);
   }
 
   /** Set once a group has moved to this server. */
@@ -201,6 +206,7 @@ export class ClubHost {
   async #setUp(peer: Peer): Promise<void> {
     const status = peer.status();
     const self = selfMemberOf(status);
+    if (self?.excluded === true) return this.#notify('removed', { kind: 'server-removed' });
     if (self === null || status.commit === 0 || status.progress !== null) return;
     const isChosen = status.mailbox?.relays.some(({ url }) => url === this.relayUrl) === true;
     if (!isChosen && self.admin !== true)
@@ -240,6 +246,11 @@ function isUsable(peer: Peer, inviteKey: string): boolean {
 function isSameInvite(link: string, other = ''): boolean {
   const [a, b] = [parseInvite(link), parseInvite(other)];
   return a.ok && b.ok && a.value.bearerInvite.invite.key === b.value.bearerInvite.invite.key;
+}
+
+function hasRelay(inviteLink: string, relayUrl: string): boolean {
+  const parsed = parseInvite(inviteLink);
+  return parsed.ok && parsed.value.relays?.includes(relayUrl) === true;
 }
 
 function groupOriginIn(inviteLink: string): string | null {

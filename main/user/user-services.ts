@@ -256,7 +256,12 @@ function summaryOf(status: PeerStatus): string {
   const { direct, mailbox, members, progress } = status;
   const people = members.map((member) => SUMMARY_FIELDS.map((field) => member[field]));
   const relays = [relayUrlsOf(status), isClubServerLost(status), mailbox?.fileServers];
-  const reach = [status.reach?.at, status.staysOut, status.natTraversal === 'off'];
+  const reach = [
+    status.reach?.at,
+    status.staysOut,
+    status.awaitsConsent,
+    status.natTraversal === 'off',
+  ];
   return JSON.stringify([
     direct,
     mailbox?.state,

@@ -16,6 +16,7 @@ export type AloneReason =
   | 'no-network'
   | 'other-network'
   | 'local'
+  | 'unanswered'
   | 'stays-out'
   | 'no-relay'
   | 'returning'
@@ -25,6 +26,7 @@ export type AloneReason =
 export function aloneReasonOf(status: PeerStatus): AloneReason {
   const { mailbox, natTraversal, reach, whereabouts } = status;
   if (whereabouts === 'no-network') return 'no-network';
+  if (status.awaitsConsent) return 'unanswered';
   if (mailbox !== undefined && mailbox.state !== 'opted-out') {
     // A club server that is down has a notice of its own.
     if (!hasUsableRelay(mailbox)) return areClubRelays(relayUrlsOf(status)) ? 'away' : 'no-relay';

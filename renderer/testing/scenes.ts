@@ -1,5 +1,7 @@
 /** The scenes of the gallery, also used for screenshots. */
+import { LIMITATION } from '../../shared/features.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import {
   type GroupCard,
   type GroupSnapshot,
@@ -261,6 +263,25 @@ function undecided(): Scene {
   return { ...talk(14, { status: statusWithAdmin(1) }), app };
 }
 
+/** An admin has made the group work from anywhere, and the user has yet to agree. */
+function awaitingConsent(): Scene {
+  const mailbox = { ...MAILBOX, state: 'opted-out', relays: [] } as const;
+  const { members } = statusWithAdmin(2);
+  return {
+    ...anywhere({ members, awaitsConsent: true, natTraversal: 'off', mailbox }),
+    app: appView({ groups: [groupCard({ mailbox: 'decided', awaitsConsent: true })] }),
+  };
+}
+
+/** The card of the club's server, for an admin who then presses the button of this name. */
+function serverCard(button: string): Scene {
+  const server = { name: 'Server', admin: true, features: 1 << LIMITATION.oneGroup } as const;
+  const url = relayUrlOf({ origin: 'https://club.example', pass: '0'.repeat(32) });
+  const mailbox = { ...MAILBOX, relays: [{ url, state: 'ok' }] } as const;
+  const club = talk(14, { status: { ...statusWithAdmin(1, server), mailbox } });
+  return { ...over({ kind: 'person', who: keyOf(4) }, club), clicks: { names: [button] } };
+}
+
 /** The user, an admin, has just made the group work from anywhere. */
 function anywhere(part: Partial<PeerStatus> = {}): Scene {
   const row = historyRow(6, Date.now() - 60_000);
@@ -285,6 +306,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   invite: () => over({ kind: 'invite' }, undecided()),
   'invite-qr': () => ({ ...sceneOf('dialog-invite'), clicks: { names: [t.invite.qrCode] } }),
   reach: () => over({ kind: 'reach' }, undecided()),
+  'reach-unanswered': () => over({ kind: 'reach' }, awaitingConsent()),
   'reach-anywhere': () => over({ kind: 'reach' }, sceneOf('reach-uninformed')),
   'reach-advanced': () => ({
     ...over({ kind: 'reach' }, anywhere()),
@@ -321,6 +343,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   compare: () => over({ kind: 'safety-number' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
   'person-details': () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.common.details] } }),
+  'server-removal': () => serverCard(t.person.remove),
+  'server-dismissal': () => serverCard(t.person.dismiss),
   'person-self': () => over({ kind: 'person', who: keyOf(1) }, sceneOf('belonging')),
   profile: () => {
     const otherNames = [{ group: 'choir', name: 'Annie', isKept: true }];
@@ -598,6 +622,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   conflict: () =>
     showing(fileRows().slice(0, 1), { conflict: true, conflictWith: [keyOf(2), keyOf(3)] }),
   'reach-question': undecided,
+  'reach-consent': awaitingConsent,
   'reach-uninformed': () =>
     anywhere({ reach: { isAnywhere: true, at: 0, uninformed: [keyOf(4)] } }),
   'by-mail': () => anywhere({ ...alone, pendingCount: 0 }),

@@ -28,6 +28,7 @@ const PRIORITY = [
   'chat-invitation',
   'turn',
   'long-history',
+  'consent',
   'reach',
   'uninformed',
   // Lasting states.

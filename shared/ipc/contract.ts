@@ -165,6 +165,8 @@ export interface GroupCard {
   readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
+  /** See `PeerStatus.awaitsConsent`. It is also set while joining. */
+  readonly awaitsConsent?: true;
   /** The devices of `ReachStatus.uninformed` whose notice the user has closed. */
   readonly knownUninformed?: readonly PeerKey[];
   /** See `PeerStatus.applicants`. */

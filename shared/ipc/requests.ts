@@ -144,6 +144,8 @@ export const OPENER_REQUESTS = {
 export const REACH_REQUESTS = {
   /** Makes the group work from anywhere, or in one network only. Admins only. A yes takes seconds, because it probes relays. */
   setReach: groupRequest({ isAnywhere: v.boolean() }, orError<null>),
+  /** The user's yes to public servers. It holds for all groups. */
+  allowPublicServers: groupRequest({}, noResult),
   /** Keeps the user's devices out of the group's mailbox and the DHT, or lets this one take part again. The choice persists. */
   setStaysOut: groupRequest({ isOut: v.boolean() }, orError<null>),
   /** Opts this app out of the group's mailbox alone, or back in. The choice persists. */

@@ -61,6 +61,11 @@ export function areClubRelays(relays: readonly string[]): boolean {
   return relays.length > 0 && relays.every((url) => RELAY_URL.test(url));
 }
 
+/** Whether one of the relays is not a club server. */
+export function hasPublicRelay(relays: readonly string[]): boolean {
+  return relays.some((url) => !RELAY_URL.test(url));
+}
+
 /** The site to which a group with these relays invites: its first club server, unless that is on plain HTTP. */
 export function clubSiteOf(relays: readonly string[]): string | null {
   return parseSite(clubServersIn(relays)[0]?.origin ?? '');

@@ -123,6 +123,9 @@ export class MailDirectory {
   ): MailDevice | null {
     const deviceKey = keys?.member.key ?? author;
     if (deviceKey !== author && this.#devices.has(deviceKey)) return null;
+    const held = this.#devices.get(deviceKey);
+    // An introduction can bring a device's new keys before the withdrawal that precedes them.
+    if (held?.seq === null && held.publishedBy === author && held.publishedAt > sentAt) return null;
     if (keys !== null && !this.#checks.verify(deviceKey, mailKeysSignedBytes(keys), keys.signature))
       return null;
     const device = keys && { ...keys, publishedBy: author, publishedAt: sentAt, record: id, seq };

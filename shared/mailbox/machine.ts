@@ -623,6 +623,14 @@ export class MailMachine {
     if (progress !== undefined) progress.introducedAt = wall;
   }
 
+  /** This device publishes its mail keys. The others have stopped fetching its letters if it has withdrawn earlier ones. */
+  onKeysPublished(self: PeerKey): void {
+    for (const progress of Object.values(this.#state.members)) {
+      progress.knownSenders = progress.knownSenders.filter((known) => known !== shortKeyOf(self));
+      progress.introducedAt = 0;
+    }
+  }
+
   /** The delivery state of the user's own records, for display. */
   deliveryStatus(group: MailGroup, wall: number): DeliveryStatus {
     const { devices, self } = group;

@@ -323,14 +323,16 @@ export class PostingNeeds {
   }
 
   /**
-   * The devices to which this peer must introduce itself, the one heard last first. That is so if the user has written something that
-   * would reach nobody: all others are absent, and none is known to have this peer's mail keys.
+   * The devices to which this peer must introduce itself, the one heard last first. That is so if all others are absent, none is known to
+   * have this peer's mail keys, and either the user has written something, or the peer has published those keys itself.
    */
   static strangers(state: MailState, group: MailGroup, wall: number): readonly PeerKey[] {
     const hasWritten = state.own.some(
       ({ deliveredTo, isContent }) => isContent && deliveredTo.length === 0,
     );
-    if (!hasWritten || group.absent.length < group.devices.length - 1) return [];
+    const self = group.devices.find(({ member }) => member.key === group.self);
+    const mustBeHeard = hasWritten || self?.publishedBy === group.self;
+    if (!mustBeHeard || group.absent.length < group.devices.length - 1) return [];
     const absent = new PostingNeeds(state, group, wall).#absent;
     if (absent.some(({ knowsSelf }) => knowsSelf)) return [];
     const active = absent

@@ -30,12 +30,20 @@ export function relayListsOf(
   const progress = state.members[key];
   if (device.publishedBy !== key && progress?.hasJoined !== true)
     return listsSinceInvite(group, group.invitedAt(key));
-  return listsAfter(
-    group,
-    ({ author, ids, seq }) =>
-      author === key ||
-      (seq !== null && seq <= (progress?.coveredTo ?? device.seq ?? 0)) ||
-      progress?.ackRanges.some(({ first, last }) => first === null && ids.includes(last)) === true,
+  return listsAfter(group, (change) => holdsChange(state, device, change));
+}
+
+/** Whether the device is known to have the record of a change of relays. */
+export function holdsChange(
+  state: MailState,
+  device: MailDeviceInfo,
+  { author, ids, seq }: RelayChange,
+): boolean {
+  const progress = state.members[device.member.key];
+  return (
+    author === device.member.key ||
+    (seq !== null && seq <= (progress?.coveredTo ?? device.seq ?? 0)) ||
+    progress?.ackRanges.some(({ first, last }) => first === null && ids.includes(last)) === true
   );
 }
 

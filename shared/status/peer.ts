@@ -28,7 +28,7 @@ export interface ReachStatus {
   readonly at: number;
   /** The group is to work from anywhere, and no admin's app has found relays yet. */
   readonly lacksMailbox?: true;
-  /** The absent devices that neither mail nor the DHT reaches, because they have yet to hear of it. */
+  /** The absent devices that neither mail nor the DHT reaches, because they have yet to hear of it, or their user to agree. */
   readonly uninformed?: readonly PeerKey[];
 }
 
@@ -109,6 +109,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly reach?: ReachStatus;
   /** The user keeps this device out of the mailbox and the DHT. */
   readonly staysOut?: true;
+  /** The group uses public servers, and this device contacts none until the user agrees. */
+  readonly awaitsConsent?: true;
   /** Present while this computer has other members, but no connection. */
   readonly whereabouts?: Whereabouts;
   /** Absent while the group does not use the mailbox. */

@@ -80,6 +80,7 @@ async function sayYes({ internet }: Lab, { ada, ben, cleo }: Apps): Promise<void
   const hasMail = ({ mailbox }: PeerStatus): boolean =>
     mailbox?.state === 'on' && mailbox.unreachable.length === 0;
   const followers = values.older === undefined ? [ada, ben, cleo] : [ada, ben];
+  for (const member of followers.slice(1)) await button(member, t.reach.consent.yes).click();
   await time({
     'the yes, until all have the mailbox': untilStatus('mail', [ada, ben, cleo], hasMail),
     'the yes, until the apps are in the DHT': untilStatus(

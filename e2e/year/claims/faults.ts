@@ -115,6 +115,11 @@ class OpenGroup {
     const app = must(admin.app, 'the app is open');
     accepted(await app.ask('setReach', { group: groupOf(admin), isAnywhere: true }));
     await advance(DETECTION_MS);
+    for (const device of this.#devices.filter(({ screen }) => screen?.status?.awaitsConsent))
+      await must(device.app, 'the app is open').ask('allowPublicServers', {
+        group: groupOf(device),
+      });
+    await advance(DETECTION_MS);
   }
 
   #goToOffice(): void {

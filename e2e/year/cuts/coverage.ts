@@ -85,6 +85,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   reopenAsNewDevice: cutBy('reopen-as-new-device'),
 
   setReach: cutBy('anywhere'),
+  allowPublicServers: cutBy('agree-to-servers'),
   setStaysOut: cutBy('stay-out'),
   setMailboxOptOut: cutBy('opt-out'),
   chooseRelays: cutBy('relays'),

@@ -70,6 +70,7 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
     ...(status.mailbox?.unreachable ?? []).map((key) => `no mail for ${authorName(status, key)}`),
     status.reach && `works ${status.reach.isAnywhere ? 'anywhere' : 'in one network'}`,
     status.staysOut && 'stays out',
+    status.awaitsConsent && 'is asked about servers',
     status.description && `described as "${status.description.text}"`,
     card.picture !== undefined && 'a picture',
     status.infoRestricted && 'only admins describe it',

@@ -1,6 +1,6 @@
 /** The subcommands that list and change the members of a running peer's group. */
 import { firstDeviceOf, isCurrentMember } from '../../../shared/model.ts';
-import { personsOf } from '../../../shared/persons.ts';
+import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { statusFromJson } from '../../../shared/status/json.ts';
 import { type ControlArguments, queryControlSocket } from '../../platform/control-socket.ts';
 import { wantsJson } from '../options.ts';
@@ -15,7 +15,8 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   if (!folder.ok) return { code: 2, output: folder.error };
   const status = await queryControlSocket(folder.value, 'status');
   if (!status.ok) return { code: 1, output: status.error };
-  const { members } = statusFromJson(status.value);
+  const peerStatus = statusFromJson(status.value);
+  const { members } = peerStatus;
   const names = namesAtTerminal(members);
   const persons = personsOf(members)
     .filter(isCurrentMember)
@@ -25,7 +26,9 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   const lines = persons.map(
     ({ admin, id, name }) => `${id}\t${admin ? 'admin' : 'member'}\t${printable(name)}`,
   );
-  return { code: 0, output: wantsJson(argv) ? jsonLine(persons) : lines.join('\n') };
+  const isRemoved = selfMemberOf(peerStatus)?.excluded === true;
+  const note = isRemoved ? 'These were the members when this peer was removed.' : null;
+  return { code: 0, output: wantsJson(argv) ? jsonLine(persons) : lines.join('\n'), note };
 }
 
 /** `lockstep admin`, `unadmin`, `remove`, `admit` and `decline`: the terminal's commands of these names. */

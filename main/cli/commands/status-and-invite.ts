@@ -1,4 +1,5 @@
 /** The subcommands that print one answer of a running peer. */
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { statusFromJson } from '../../../shared/status/json.ts';
 import {
   type ControlArguments,
@@ -7,7 +8,7 @@ import {
 } from '../../platform/control-socket.ts';
 import { mailboxLines } from '../terminal/mailbox-lines.ts';
 import { localLinkWarning } from '../terminal/membership-commands.ts';
-import { addressLines, peerLines, statusLines } from '../terminal/status-lines.ts';
+import { addressLines, peerLines, SERVER_REMOVED, statusLines } from '../terminal/status-lines.ts';
 import { publicAddressLines, queryPublicAddress } from './public-address.ts';
 import type { SubcommandResult } from './subcommand.ts';
 import { jsonLine } from '../json/json-line.ts';
@@ -18,11 +19,11 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
   if (!status.ok) return { code: 1, output: status.error };
   const value = statusFromJson(status.value);
   const publicAddress = status.value.disk === undefined ? null : await queryPublicAddress(folder);
+  const isRemovedServer = status.value.disk !== undefined && selfMemberOf(value)?.excluded === true;
   const output = asJson
     ? jsonLine({ ...status.value, ...(publicAddress && { publicAddress }) })
     : [
-        ...statusLines(value),
-        ...mailboxLines(value),
+        ...(isRemovedServer ? [SERVER_REMOVED] : [...statusLines(value), ...mailboxLines(value)]),
         ...diskLines(status.value),
         ...peerLines(value),
         ...(publicAddress === null ? addressLines(value) : publicAddressLines(publicAddress)),
@@ -48,6 +49,7 @@ export async function runInviteCommand(
   if (!invite.ok) return { code: 1, output: invite.error };
   const link = invite.value;
   if (link === null) return { code: 1, output: 'This peer has not found its group yet.' };
+  if (typeof link !== 'string') return { code: 1, output: link.refusal };
   // A link to the web client works in a browser, whichever address the peer itself listens on.
   return { code: 0, output: link, note: link.startsWith('http') ? null : localLinkWarning(link) };
 }

@@ -6,6 +6,9 @@ import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts'
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { dhtKeyOf, formatAddress, parseAddressList } from '../../util/addresses.ts';
 
+export const SERVER_REMOVED =
+  'an admin has removed this server from its group. It goes on serving the page and the mail, but can neither read nor invite';
+
 /** The lines of `/status`: the leader, the quorum and the voters. */
 export function statusLines(status: PeerStatus): readonly string[] {
   const { id, role, leader, epoch, voters, commit, pendingCount } = status;

@@ -1,4 +1,5 @@
 /** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
+import { hasPublicRelay } from '../../../shared/mailbox/club-server.ts';
 import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { findRelay } from '../../../shared/mailbox/relay-url.ts';
@@ -48,6 +49,10 @@ export class MailServerProvider implements MailboxOptions {
 
   get hasCandidates(): boolean {
     return this.#candidates().length > 0;
+  }
+
+  get hasPublicCandidates(): boolean {
+    return hasPublicRelay(this.#candidates());
   }
 
   isCandidate(url: string): boolean {

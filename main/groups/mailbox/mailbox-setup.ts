@@ -60,6 +60,7 @@ export class MailboxSetup {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
+    if (customUrls === null && provider.hasPublicCandidates) this.#agreeToPublicServers();
     // Switching the mailbox on with the default relays also enables the default file servers. A later change of relays does not.
     const search =
       customUrls === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
@@ -79,7 +80,10 @@ export class MailboxSetup {
     const relays =
       customUrls === null
         ? ok(await provider.findRelays([]))
-        : await probeCustomServers(customUrls, RELAY_RULES, (url) => provider.probe(url));
+        : await probeCustomServers(customUrls, RELAY_RULES, (url) => {
+            if (!areClubRelays([url])) this.#agreeToPublicServers();
+            return provider.probe(url);
+          });
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     if (!isStillWanted()) return ok(null);
@@ -101,7 +105,9 @@ export class MailboxSetup {
 
   get #hasOpenWish(): boolean {
     const status = this.#context.openGroup?.peerHandle.status();
-    return status?.reach?.lacksMailbox === true && this.#providerForAdmin().ok;
+    // The wish may be another admin's.
+    const isOpen = status?.reach?.lacksMailbox === true;
+    return isOpen && this.#context.settingsStore.allowsPublicServers && this.#providerForAdmin().ok;
   }
 
   #scheduleWish(): void {
@@ -132,12 +138,15 @@ export class MailboxSetup {
     if (customUrls === null && areClubRelays(relays)) return this.#useClubFileServers(relays);
     if (customUrls === null && provider.fileServers.candidates.length === 0)
       return notReady(t.fileServerErrors.noCandidates);
+    const isClub = (url: string): boolean =>
+      clubServersIn(relays).some(({ origin }) => origin === url);
     const servers =
       customUrls === null
         ? ok(await provider.findFileServers())
-        : await probeCustomServers(customUrls, FILE_SERVER_RULES, (url) =>
-            provider.probeFileServer(url, relays),
-          );
+        : await probeCustomServers(customUrls, FILE_SERVER_RULES, (url) => {
+            if (!isClub(url)) this.#agreeToPublicServers();
+            return provider.probeFileServer(url, relays);
+          });
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);
@@ -268,6 +277,11 @@ export class MailboxSetup {
     logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
+  /** The user's own choice of public servers is a yes to them. */
+  #agreeToPublicServers(): void {
+    this.#context.settingsStore.allowPublicServers();
+  }
+
   get #mailboxStatus(): PeerStatus['mailbox'] {
     return this.#context.peerHandle?.status().mailbox;
   }
@@ -280,7 +294,7 @@ export class MailboxSetup {
     if (!mayChooseServers(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
     if (status.staysOut === true || status.mailbox?.state === 'opted-out')
-      return notReady(t.mailbox.standing.out);
+      return notReady(t.mailbox.standing[status.awaitsConsent ? 'unanswered' : 'out']);
     return ok(provider);
   }
 

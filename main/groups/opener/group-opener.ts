@@ -21,11 +21,11 @@ import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import { damageToHeal, restartAfter } from '../../peer/data-folder/restart.ts';
 import type { AnnouncedFork, PeerEvent } from '../../peer/peer-event.ts';
-import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
+import type { ForkRequest, OwnReadMark, ServerConsent } from '../../peer/peer-options.ts';
 import { createGuard, reportBug } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
-import { isByMail, joinTargetOf, peerOptionsOf } from './join-target.ts';
+import { isByMail, joinTargetOf, leadsToPublicServers, peerOptionsOf } from './join-target.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './open-params.ts';
 import type { EarlyMessages } from '../group-drafts/early-messages.ts';
@@ -276,6 +276,13 @@ export class GroupOpener implements OpenerState {
     const { ref, settingsStore } = this.#context;
     const data = settingsStore.folderOf(ref);
     const { returnLink } = this.#context.groupSettings ?? {};
+    const onStoredUse = (): void => {
+      if (this.#isFromOldFile && this.#consent(attempt.params) === 'unanswered')
+        settingsStore.allowPublicServers();
+    };
+    if (leadsToPublicServers(returnLink ? joinTargetOf({ inviteLink: returnLink }) : target))
+      onStoredUse();
+    const consentAtStart = this.#consent(attempt.params);
     const opened = await openPeerHandle(
       {
         data,
@@ -294,7 +301,8 @@ export class GroupOpener implements OpenerState {
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         isLeaving: () => this.#context.isLeaving,
         followsReach: true,
-        staysOut: () => this.#staysOut(attempt.params),
+        consent: () => this.#consent(attempt.params),
+        ...(this.#isFromOldFile && { onStoredUse }),
         startsReadOnly: this.#deps.startsReadOnly,
         staysOpenIfExcluded: true,
         takesOver: 'if-named-or-excluding',
@@ -315,6 +323,9 @@ export class GroupOpener implements OpenerState {
     const peerHandle = opened.value;
     const ready = attempt.markStarted(peerHandle);
     this.#listener.onStarted(peerHandle);
+    // The user's yes has found no peer to tell.
+    if (this.#consent(attempt.params) !== consentAtStart)
+      this.guard(() => peerHandle.newestInstance.reach.followConsent());
     if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
     else if (ready !== null) await this.#load(attempt, peerHandle, ready);
@@ -325,9 +336,17 @@ export class GroupOpener implements OpenerState {
     return ok(null);
   }
 
-  #staysOut({ stayedOutAt }: OpenParams): boolean {
-    const { groupSettings } = this.#context;
-    return groupSettings === null ? stayedOutAt !== undefined : groupSettings.staysOut === true;
+  #consent({ stayedOutAt }: OpenParams): ServerConsent {
+    const { groupSettings, settingsStore } = this.#context;
+    if (groupSettings === null ? stayedOutAt !== undefined : groupSettings.staysOut) return 'out';
+    return settingsStore.allowsPublicServers ? 'given' : 'unanswered';
+  }
+
+  /** See `GroupSettings.asksForServers`. */
+  get #isFromOldFile(): boolean {
+    const { groupSettings, ref, settingsStore } = this.#context;
+    const stored = groupSettings ?? settingsStore.join(ref);
+    return stored !== null && stored.asksForServers !== true;
   }
 
   /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */

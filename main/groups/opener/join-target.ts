@@ -1,6 +1,8 @@
 /** How a peer reaches its group: by seed addresses, an invite link or a device link. */
+import { hasPublicRelay } from '../../../shared/mailbox/club-server.ts';
 import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import type { PeerOptions } from '../../peer/peer-options.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 
@@ -46,6 +48,12 @@ export function storedTargetOf({ code, kind, seeds, inviteLink }: JoinTarget): S
 export function peerOptionsOf({ code, kind, seeds, inviteLink }: JoinTarget): PeerTarget {
   if (kind === 'device') return { seeds, code, inviteLink: null, deviceLink: inviteLink };
   return { seeds, code, inviteLink };
+}
+
+/** Whether it has a DHT address, or a relay that is not a club server. */
+export function leadsToPublicServers({ parsedLink, seeds }: JoinTarget): boolean {
+  const addresses = [...seeds, ...(parsedLink?.seeds ?? [])];
+  return addresses.some(hasDhtAddress) || hasPublicRelay(parsedLink?.relays ?? []);
 }
 
 /** Whether the join request also goes to the mailbox: the link names relays. */

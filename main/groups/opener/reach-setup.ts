@@ -25,17 +25,43 @@ export class ReachSetup {
   /** Resolves once the relays are chosen too. If none passes, the wish stands, and `MailboxSetup` tries again. */
   async setReach({ isAnywhere }: GroupArgs<'setReach'>): Promise<ResponseTo<'setReach'>> {
     const { lastStatus, peerHandle } = this.#context;
-    if (isAnywhere && lastStatus?.staysOut === true && selfMemberOf(lastStatus)?.admin === true)
-      await this.setStaysOut({ isOut: false });
+    if (isAnywhere && selfMemberOf(lastStatus)?.admin === true) {
+      this.allowPublicServers();
+      if (lastStatus?.staysOut === true) await this.endStayingOut();
+    }
     const chosen = await runCommand(peerHandle, ({ reach }) => reach.choose({ isAnywhere }));
     if (!chosen.ok) return chosen;
     if (isAnywhere) await this.#mailboxSetup.findWishedRelays();
     return ok(null);
   }
 
+  /** Whether the user has agreed to public servers, and doesn't stay out of this group. */
+  get hasConsent(): boolean {
+    const { groupSettings, settingsStore } = this.#context;
+    return settingsStore.allowsPublicServers && groupSettings?.staysOut !== true;
+  }
+
+  allowPublicServers(): null {
+    this.#context.settingsStore.allowPublicServers();
+    return null;
+  }
+
+  /** Call when the user has agreed to public servers. A suspended peer reads that when it starts again. */
+  async followConsent(): Promise<void> {
+    await this.#context.peerHandle?.newestInstance.reach.followConsent();
+  }
+
   async setStaysOut({ isOut }: GroupArgs<'setStaysOut'>): Promise<ResponseTo<'setStaysOut'>> {
     const before = this.#context.groupSettings?.stayedOutAt ?? 0;
     if (isOut) return this.#setOut(true, Math.max(wallNow(), before + 1));
+    const ended = await this.endStayingOut();
+    this.#agreeIfAsked();
+    return ended;
+  }
+
+  /** Unlike the user's own switch, this is no yes to public servers. */
+  async endStayingOut(): Promise<Result<null, PeerError>> {
+    const before = this.#context.groupSettings?.stayedOutAt ?? 0;
     // The switches go first: while both are off, the next start would take them for a no.
     const reset = await this.#run(({ mailbox, reach }) =>
       Promise.all([reach.setNatTraversal(false), mailbox.setOptedOut({ isOut: false })]),
@@ -45,16 +71,16 @@ export class ReachSetup {
 
   /**
    * Takes over the no that the user has said at `at` on another device, or in a group that a direct chat's people share. A no that was
-   * taken back here stays so. A yes never spreads.
+   * taken back here stays so. Taking it back never spreads.
    */
   async adoptStayingOut(at: number): Promise<void> {
     if (at > (this.#context.groupSettings?.stayedOutAt ?? 0)) await this.#setOut(true, at);
   }
 
-  /** Only the settings hold the no. The peer reads it through `PeerOptions.staysOut`. */
+  /** Only the settings hold the no. The peer reads it through `PeerOptions.consent`. */
   #setOut(isOut: boolean, stayedOutAt: number): Promise<Result<null, PeerError>> {
     this.#context.updateSettingsNow({ staysOut: isOut || undefined, stayedOutAt });
-    return this.#run(({ reach }) => reach.followStaysOut());
+    return this.#run(({ reach }) => reach.followConsent());
   }
 
   setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Result<null, PeerError>> {
@@ -81,7 +107,13 @@ export class ReachSetup {
       if (isOn && staysOut) await this.#setOut(false, stayedOutAt);
       else if (!isOn && !staysOut && peer.status().staysOut)
         await this.setStaysOut({ isOut: true });
+      if (isOn) this.#agreeIfAsked();
     });
+  }
+
+  /** A switch that the user turns on is a yes to the public servers that it leads to. */
+  #agreeIfAsked(): void {
+    if (this.#context.peerHandle?.status().awaitsConsent === true) this.allowPublicServers();
   }
 
   listenOnAllInterfaces(): Promise<ResponseTo<'listenOnAllInterfaces'>> {

@@ -37,6 +37,6 @@ export function rememberGroup(
       staysOut: true,
       stayedOutAt: (groupSettings.stayedOutAt ?? 0) + 1,
     };
-  settingsStore.saveGroup({ ...known, ...profile, ...migrated, ref, origin });
+  settingsStore.saveGroup({ ...known, ...profile, ...migrated, asksForServers: true, ref, origin });
   return profile;
 }

@@ -57,6 +57,8 @@ export function groupCardOf(
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const newest = conversation?.newest ?? null;
+  // A peer that has no group yet reports no status by itself.
+  const current = phase.kind === 'joining' ? context.peerHandle?.status() : status;
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
@@ -93,6 +95,7 @@ export function groupCardOf(
     ...(settings?.isArchived === true && { isArchived: true }),
     ...(settings?.isMarkedUnread === true && { isMarkedUnread: true }),
     ...(phase.kind === 'open' && status?.mailbox?.isFetching === true && { isFetching: true }),
+    ...(current?.awaitsConsent && { awaitsConsent: true }),
     ...(settings?.knownUninformed && { knownUninformed: settings.knownUninformed }),
     ...(phase.kind === 'open' && status?.applicants && { applicants: status.applicants }),
     ...(turnedAway.length > 0 && { turnedAway }),

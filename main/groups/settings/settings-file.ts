@@ -180,6 +180,9 @@ function salvage(json: unknown, backup: SettingsJson): SettingsJson {
     early: Object.fromEntries(itemsIn(found['early'], earlySchema)),
     place: v.parse(v.fallback(place, backup.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
+    ...((found['allowsPublicServers'] ?? backup.allowsPublicServers) === true && {
+      allowsPublicServers: true,
+    }),
     ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(([, bookmark]) => bookmark) }),
   };
 }

@@ -147,7 +147,9 @@ export const groupSchema = v.object({
   isMarkedUnread: v.optional(v.boolean()),
   /** Only in an old file, in place of a job: the user is leaving. */
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
-  /** See `PeerOptions.staysOut`. */
+  /** Missing until a group of an old file has opened: public servers that it uses by then count as the user's yes. */
+  asksForServers: v.optional(v.literal(true)),
+  /** See `ServerConsent`. */
   staysOut: v.optional(v.boolean()),
   /** When the user last said so, on any device. It outlasts `staysOut`, so that the same no is not adopted twice. See also `UNKNOWN_CHOICE_AT`. */
   stayedOutAt: v.optional(number),
@@ -256,6 +258,7 @@ export const joinSchema = v.object({
   readAsGuestUntil: groupSchema.entries.readAsGuestUntil,
   /** See `OpenParams.stayedOutAt`. */
   stayedOutAt: groupSchema.entries.stayedOutAt,
+  asksForServers: groupSchema.entries.asksForServers,
 });
 
 export const earlySchema = v.array(
@@ -297,6 +300,8 @@ export const settingsContentSchema = v.object({
   ),
   /** The app has explained what closing the window means. */
   closingExplained: v.boolean(),
+  /** The user has agreed to public servers, for all groups. Missing while unanswered. */
+  allowsPublicServers: v.optional(v.literal(true)),
   /** In the order of saving. */
   bookmarks: v.optional(v.array(bookmarkSchema)),
   /** The ids of the latest taps that have changed a draft or queued an early message, oldest first. */

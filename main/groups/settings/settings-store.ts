@@ -44,6 +44,7 @@ export class SettingsStore {
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
   #isNew: boolean;
+  #onAllowed = (): void => {};
 
   constructor(root: string, content: SettingsContent, writer: StateWriter, isNew = false) {
     this.#root = root;
@@ -78,6 +79,23 @@ export class SettingsStore {
 
   settings(): Settings {
     return this.#content.settings;
+  }
+
+  /** Whether the user has agreed to public servers: see main/peer/reach/README.md. */
+  get allowsPublicServers(): boolean {
+    return this.#content.allowsPublicServers === true;
+  }
+
+  /** Writes synchronously. */
+  allowPublicServers(): void {
+    if (this.allowsPublicServers) return;
+    this.#changeWithBackup({ allowsPublicServers: true });
+    this.#onAllowed();
+  }
+
+  /** Sets the one listener to {@link allowPublicServers}. */
+  onPublicServersAllowed(listener: () => void): void {
+    this.#onAllowed = listener;
   }
 
   windowBounds(): WindowBounds | null {

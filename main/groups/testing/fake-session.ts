@@ -11,6 +11,8 @@ export function fakeSession({
   const settingsStore = {
     settings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
     group: () => stored,
+    allowsPublicServers: false,
+    allowPublicServers: () => void (settingsStore.allowsPublicServers = true),
     updateGroupLater: (_, change) => void Object.assign(stored, change),
     updateGroupNow: (_, change) => void Object.assign(stored, change),
   };

@@ -156,7 +156,7 @@ interface PublicParts extends Pick<
   readonly reach: Only<
     'reach',
     | 'choose'
-    | 'followStaysOut'
+    | 'followConsent'
     | 'inheritNatTraversal'
     | 'setNatTraversal'
     | 'turnSwitchesOff'

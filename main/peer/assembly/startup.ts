@@ -56,7 +56,10 @@ export class Startup {
     const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
     // The app takes back a leave that was interrupted, but not one that an old copy has learnt of.
-    const mayReturn = options.staysOpenIfExcluded === true && !metadata.current.stale;
+    const mayReturn =
+      options.staysOpenIfExcluded === true &&
+      options.neverRejoins !== true &&
+      !metadata.current.stale;
     if (store.stored.recovery.hasLeft || (group.roster.departed.has(group.self) && !mayReturn))
       return err(HAS_LEFT);
     const isReadOnly = options.startsReadOnly?.() === true;

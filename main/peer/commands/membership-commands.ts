@@ -41,7 +41,7 @@ import {
 } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
+import { hasDhtAddress, isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import {
@@ -300,7 +300,10 @@ export class MembershipCommands {
     const ownName = isAnonymous ? '' : (selfMemberOf(status)?.name ?? '');
     const inviterName = isServerMember(status, status.key) ? SERVER_NAME : ownName;
     const { roster } = this.#deps.group;
-    const relays = this.#deps.directories.mail.relays(roster);
+    // The device that opens a link to public servers takes it for the user's yes.
+    const isLocal = bearerInvite.invite.device !== undefined && status.awaitsConsent === true;
+    const relays = isLocal ? [] : this.#deps.directories.mail.relays(roster);
+    const seeds = usefulSeeds(seedsFor(own, others, relays.length > 0), relays);
     const people =
       roster.direct || isAnonymous ? null : peopleIn(status, this.#deps.group.selfPerson);
     return formatInvite({
@@ -312,7 +315,7 @@ export class MembershipCommands {
       inviterName,
       ...(people && { people }),
       relays,
-      seeds: usefulSeeds(seedsFor(own, others, relays.length > 0), relays),
+      seeds: isLocal ? seeds.filter((seed) => !hasDhtAddress(seed)) : seeds,
     });
   }
 }

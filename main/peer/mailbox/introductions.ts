@@ -1,7 +1,7 @@
 /**
  * A device reads only the senders that it knows, and an old copy may know none that is left. So a member that can't open a device's
  * envelope posts an introduction under that device's tag: a notice with its own mail keys, and the admissions that lead to it. So does
- * a newcomer whose letters nobody would fetch, because its inviter went before it had mail keys.
+ * a device whose letters nobody would fetch: its inviter went before it had mail keys, or it has published them while away.
  */
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import type { PeerKey } from '../../../shared/model.ts';
@@ -73,7 +73,7 @@ export class Introductions {
     if (topology.devices.length > known) mailStore.requireReceipt('refill');
   }
 
-  /** Whether a member has signed this record, and it is a stranger's valid admission or a member's first mail keys. */
+  /** Whether a member has signed this record, and it is a stranger's valid admission, a member's first mail keys, or its own after a withdrawal. */
   #isProvenNews(record: Message): boolean {
     const { directories, group } = this.#deps;
     const { roster } = group;
@@ -86,7 +86,9 @@ export class Introductions {
           roster.admissionProblem(payload, record.sentAt) === null
         : keyOwner !== undefined &&
           roster.isAuthorised(keyOwner) &&
-          !directories.mail.hasKeys(keyOwner);
+          (keyOwner === record.author
+            ? directories.mail.deviceOf(keyOwner) === null
+            : !directories.mail.hasKeys(keyOwner));
     return isNews && group.isIntact(record) && group.hasValidSignature(record);
   }
 

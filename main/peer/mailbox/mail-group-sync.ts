@@ -108,6 +108,7 @@ export class MailGroupSync {
     if (directories.mail.deviceOf(group.self) !== null) mailStore.endJoin();
     else if (!this.#hasPublishedKeys && isCaughtUp && !isOut && !isOptingOut) {
       this.#hasPublishedKeys = true;
+      mailStore.machine.onKeysPublished(group.self);
       void outbox.sendWithoutEvent(
         MAILBOX_KEY,
         encodeMailKeys(signedMailKeys(keys, network.member)),

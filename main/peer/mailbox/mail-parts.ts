@@ -26,6 +26,7 @@ import { MailInbox } from './mail-inbox.ts';
 import { MailPoster } from './mail-poster.ts';
 import { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
+import { consentOf } from '../peer-options.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { RefusalPoster } from './refusal-poster.ts';
 import type { MailPushSender } from './mail-push-sender.ts';
@@ -51,6 +52,8 @@ export interface RunningMailboxDeps
 
 /** What `Mailbox` and `MailboxLifecycle` give `RunningMailbox`. */
 export interface MailContext {
+  /** True from the record that moves the group to public servers without the user's yes, until the running mailbox is closed. */
+  readonly awaitsConsent: () => boolean;
   readonly relays: Relays;
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
@@ -164,7 +167,8 @@ export function assembleMail(
 
   const admission = assembleAdmission(common, context, pushSubscriptions);
 
-  const { webRtc } = network;
+  // WebRTC contacts STUN servers, also in a group whose mail is on a club server.
+  const webRtc = consentOf(deps.options) === 'given' ? network.webRtc : null;
   const signalling =
     webRtc &&
     new MailSignalling({ directory: directoryOf(common), keys, relays, sealer }, webRtc.role);

@@ -7,8 +7,13 @@ import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { consentOf } from '../peer-options.ts';
 import { addressOf } from './nostr/address.ts';
-import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
+import {
+  areClubRelays,
+  clubServersIn,
+  hasPublicRelay,
+} from '../../../shared/mailbox/club-server.ts';
 import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 
 export type MailTopologyDeps = Pick<
@@ -43,6 +48,20 @@ export class MailTopology {
 
   get fileServers(): readonly string[] {
     return this.fileServerChoice?.servers ?? [];
+  }
+
+  /** Whether the mailbox is on, with a relay or a file server that is not a club server's. */
+  get hasPublicServers(): boolean {
+    const { fileServers, relays } = this;
+    if (!areClubRelays(relays)) return relays.length > 0;
+    // While a club moves, its file server is still the old one.
+    const clubs = clubServersIn([...relays, ...this.replaced.flatMap((list) => list.relays)]);
+    return fileServers.some((server) => clubs.every(({ origin }) => origin !== server));
+  }
+
+  get replaced(): readonly ReplacedRelays[] {
+    const { directories, group, history } = this.#deps;
+    return directories.mail.replaced(group.roster, () => history.snapshot()?.uncommitted ?? []);
   }
 
   /** The current members' devices, this one included, except browsers while those are forbidden. */
@@ -112,17 +131,16 @@ export class MailTopology {
   }
 
   get #relayOverlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
-    const { directories, group, history } = this.#deps;
+    const { group, options } = this.#deps;
     const { roster } = group;
-    const pending = () => history.snapshot()?.uncommitted ?? [];
+    const mayUse = ({ relays }: ReplacedRelays): boolean =>
+      consentOf(options) === 'given' || !hasPublicRelay(relays);
     const wall = wallNow();
     const open = [...roster.invites.values()].filter(
       (invite) => isUsableWithinGrace(invite, wall) && roster.isMakerEntitled(invite),
     );
     return {
-      replaced: directories.mail
-        .replaced(roster, pending)
-        .filter((list) => !this.#isOfRemovedServer(list)),
+      replaced: this.replaced.filter((list) => mayUse(list) && !this.#isOfRemovedServer(list)),
       invitedAt: (key) =>
         roster.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
         0,

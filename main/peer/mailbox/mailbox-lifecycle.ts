@@ -7,6 +7,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { hasTrait } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { hasPublicRelay } from '../../../shared/mailbox/club-server.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { Situation } from '../../../shared/recovery/stance.ts';
@@ -16,6 +17,7 @@ import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
+import { consentOf } from '../peer-options.ts';
 import type { MailDebts } from '../services/debts.ts';
 import { writeUpdateNoticeIfFirst } from '../services/update-notice.ts';
 import { guardedRelays } from './guarded-relays.ts';
@@ -95,21 +97,40 @@ export class MailboxLifecycle {
     return !this.#deps.directories.mail.isEmpty && this.#context.topology.relays.length > 0;
   }
 
-  /** False if this app uses no mailbox, the user has opted out, or the peer can't write. */
+  /** False if this app uses no mailbox, the user has opted out or has yet to agree, or the peer can't write. */
   get isParticipating(): boolean {
+    return this.isWilling && !this.awaitsConsent;
+  }
+
+  /** Whether only the user's yes to public servers keeps this peer out of the mailbox. */
+  get awaitsConsent(): boolean {
+    if (consentOf(this.#deps.options) !== 'unanswered' || !this.isWilling) return false;
+    const joinRelays = this.#mailStore?.data.joining?.relays ?? [];
+    return (
+      (this.isOn || this.#isJoining) &&
+      (hasPublicRelay(joinRelays) || this.#context.topology.hasPublicServers)
+    );
+  }
+
+  /** Like {@link isParticipating}, but also true while the user has yet to agree. */
+  get isWilling(): boolean {
     return (
       this.#deps.mailboxOptions !== null &&
       this.#mailStore?.data.isOut !== true &&
-      this.#deps.options.staysOut?.() !== true &&
+      consentOf(this.#deps.options) !== 'out' &&
       !this.#deps.lifecycle.isReadOnly
     );
   }
 
   get shouldRun(): boolean {
-    const isJoining =
+    return this.isParticipating && (this.isOn || this.#isJoining);
+  }
+
+  get #isJoining(): boolean {
+    return (
       (this.#mailStore?.data.joining ?? null) !== null &&
-      (this.#deps.runner.commitIndex === 0 || isReturning(this.#deps));
-    return this.isParticipating && (this.isOn || isJoining);
+      (this.#deps.runner.commitIndex === 0 || isReturning(this.#deps))
+    );
   }
 
   async open(): Promise<void> {
@@ -293,7 +314,8 @@ export class MailboxLifecycle {
     const mailStore = this.isOn ? await this.loadMailStore() : this.#mailStore;
     if (mailStore === null || this.#isClosed) return;
     this.#context.servers.applyOptions(mailStore);
-    if (!this.isParticipating) await this.#withdrawKeys();
+    // An open question is not a no: mail for a device that has keys waits for the answer.
+    if (!this.isWilling) await this.#withdrawKeys();
     // The group may switch again while the running mailbox starts or stops.
     while (!this.#isClosed && (this.#running !== null) !== this.shouldRun)
       await (this.#running === null ? this.#start(mailStore) : this.#stop(this.#running));
@@ -328,6 +350,7 @@ export class MailboxLifecycle {
     if (this.#isClosed) return;
     const relays = guardedRelays(pool, this.#deps.guard);
     const context = {
+      awaitsConsent: () => this.awaitsConsent,
       onBacklogApplied,
       onChange,
       subscription,

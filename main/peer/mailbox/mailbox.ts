@@ -3,6 +3,7 @@
  * status; `MailboxLifecycle` turns it on and off.
  */
 import type { DeliveryStatus } from '../../../shared/mailbox/machine.ts';
+import { holdsChange } from '../../../shared/mailbox/overlap.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -74,6 +75,30 @@ export class Mailbox implements StatusExtension {
   /** See `MailboxLifecycle.isParticipating`. */
   get isParticipating(): boolean {
     return this.#mailboxLifecycle.isParticipating;
+  }
+
+  /** See `MailboxLifecycle.isWilling`. */
+  get isWilling(): boolean {
+    return this.#mailboxLifecycle.isWilling;
+  }
+
+  /** See `MailboxLifecycle.awaitsConsent`. */
+  get awaitsConsent(): boolean {
+    return this.#mailboxLifecycle.awaitsConsent;
+  }
+
+  /** Those of these devices that had the mailbox before it was last off, and are not known to have heard that it is on again. */
+  mayThinkItOff(keys: readonly PeerKey[]): readonly PeerKey[] {
+    const state = this.#mailboxLifecycle.mailStore?.data;
+    const [oldest] = keys.length === 0 ? [] : this.topology.replaced;
+    if (state === undefined || oldest?.relays.length !== 0) return [];
+    return keys.filter((key) => {
+      const device = this.#deps.directories.mail.deviceOf(key);
+      return oldest.by.some(
+        (on) =>
+          device !== null && device.publishedAt < on.sentAt && !holdsChange(state, device, on),
+      );
+    });
   }
 
   /** False until the settings are loaded. */

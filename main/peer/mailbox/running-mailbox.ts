@@ -192,7 +192,8 @@ export class RunningMailbox {
   }
 
   #subscribe(): void {
-    const { topology, mailStore } = this.#context;
+    const { awaitsConsent, topology, mailStore } = this.#context;
+    if (awaitsConsent()) return;
     const { admitter, bans, inbox, introductions, feed, signalling } = this.#parts;
     const { welcomeTag } = inbox;
     const wasSynced = feed.isSynced;
@@ -252,6 +253,7 @@ export class RunningMailbox {
     this.#afterBatch();
     await this.#storeProgress();
     if (this.#abort.signal.aborted || this.#deps.runner.replica === null) return;
+    if (this.#context.awaitsConsent()) return;
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
     // before this peer assigns any seq.
     if (this.#collectUntil !== null && !isForced) this.wake();

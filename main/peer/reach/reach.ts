@@ -19,6 +19,7 @@ import { Alarm, monotonicNow } from '../../util/clock.ts';
 import { onlyAdminsCan } from '../command-errors.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
+import { consentOf } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { FolderMetadata } from '../storage/log-store.ts';
 
@@ -58,8 +59,9 @@ export class Reach implements StatusExtension {
     this.refresh();
   }
 
-  /** Call when `PeerOptions.staysOut` has changed. */
-  async followStaysOut(): Promise<void> {
+  /** Call when `PeerOptions.consent` has changed. */
+  async followConsent(): Promise<void> {
+    this.#deps.status.invalidate();
     this.refresh();
     await this.#deps.mailbox.startOrStop();
     this.refresh();
@@ -97,31 +99,31 @@ export class Reach implements StatusExtension {
 
   /** Call before the peer listens. */
   async open(): Promise<void> {
-    const { mailbox } = this.#deps;
-    if (this.#mayFollow || (mailbox.isOn && this.#deps.group.roster.direct !== null))
-      await mailbox.loadSettings();
+    const { group, mailbox, options } = this.#deps;
+    const needsSettings = group.roster.direct !== null || options.onStoredUse !== undefined;
+    if (this.#mayFollow || (mailbox.isOn && needsSettings)) await mailbox.loadSettings();
+    if (this.#awaitsConsent) options.onStoredUse?.();
     this.refresh();
   }
 
   afterTurn({ events }: Ready, hasStatusChanged: boolean): void {
     if (this.#deps.group.roster.direct !== null && events.some(isNewContent)) this.wake();
     if (!hasStatusChanged) return;
+    const { guard, mailbox, status } = this.#deps;
     // An earlier opt-out is in the mailbox's settings, which are not loaded while the mailbox is off.
-    if (this.#mayFollow && !this.#deps.mailbox.hasSettings) this.#deps.guard(() => this.open());
+    if (this.#mayFollow && !mailbox.hasSettings)
+      guard(() => mailbox.loadSettings().then(() => status.invalidate()));
     else this.refresh();
   }
 
   /** Attaches or detaches the DHT as things stand. */
   refresh(): void {
-    const { guard, lifecycle, mailbox, metadata, network, options } = this.#deps;
+    const { guard, lifecycle, metadata, network, options } = this.#deps;
     if (lifecycle.isClosingOrFailed) return;
-    const follows = this.#mayFollow && mailbox.hasSettings && mailbox.isParticipating;
     // A link or the admin's own yes has switched it on. From now on the group decides, so that it can take its yes back.
-    if (follows && metadata.current.usesNatTraversal === true)
+    if (this.#follows && metadata.current.usesNatTraversal === true)
       guard(() => metadata.update({ usesNatTraversal: false }));
-    const choice = metadata.current.usesNatTraversal;
-    const isOn =
-      options.staysOut?.() !== true && (choice === true || (choice === false && follows));
+    const isOn = consentOf(options) === 'given' && this.#wantsDht;
     const [before, mode] = [
       network.dhtMode,
       isOn ? (this.#isResting ? 'resting' : 'on') : 'off',
@@ -138,8 +140,10 @@ export class Reach implements StatusExtension {
   extend(status: PeerStatus): PeerStatus {
     const { mailbox, network, options } = this.#deps;
     const reach = this.#reachIn(status);
+    const awaitsConsent = this.#awaitsConsent;
     const isOut =
-      options.staysOut?.() === true || (mailbox.isOptedOut && network.dhtMode === 'off');
+      consentOf(options) === 'out' ||
+      (mailbox.isOptedOut && network.dhtMode === 'off' && !awaitsConsent);
     const others = status.peers.some(({ connected }) => connected) ? [] : otherDevicesOf(status);
     const best = others.flatMap(({ address }) => parseAddressList(address).slice(0, 1));
     const whereabouts = others.length === 0 ? null : network.connections?.locate(best);
@@ -147,6 +151,7 @@ export class Reach implements StatusExtension {
       ...status,
       ...(reach && { reach }),
       ...(isOut && { staysOut: true }),
+      ...(awaitsConsent && { awaitsConsent }),
       ...(whereabouts && { whereabouts }),
     };
   }
@@ -156,13 +161,18 @@ export class Reach implements StatusExtension {
     const choice = directories.reach.choice(group.roster);
     if (choice === null) return null;
     const { isAnywhere, sentAt: at } = choice;
-    const uninformed = (isAnywhere ? otherDevicesOf(status) : [])
-      .filter(({ address, key }) => !directories.mail.hasKeys(key) && !hasDhtAddress(address))
+    const absent = (isAnywhere ? otherDevicesOf(status) : [])
       .filter(
         ({ isHeardOnlyByOthers, key }) => !isHeardOnlyByOthers && !onlinePeers.hasConnectionTo(key),
       )
       // A page that a member's computer serves reaches no relay, with or without a link.
-      .filter(({ learner }) => learner !== true)
+      .filter(({ learner }) => learner !== true);
+    const mayThinkItOff = mailbox.mayThinkItOff(absent.map(({ key }) => key));
+    const uninformed = absent
+      .filter(
+        ({ address, key }) =>
+          mayThinkItOff.includes(key) || !(directories.mail.hasKeys(key) || hasDhtAddress(address)),
+      )
       .map(({ key }) => key);
     return {
       isAnywhere,
@@ -170,6 +180,23 @@ export class Reach implements StatusExtension {
       ...(isAnywhere && !mailbox.isOn && mailbox.servers.chosenAt < at && { lacksMailbox: true }),
       ...(uninformed.length > 0 && { uninformed }),
     };
+  }
+
+  /** Whether the group or a link calls for public servers, and only the user's yes is missing. */
+  get #awaitsConsent(): boolean {
+    const { lifecycle, mailbox, options } = this.#deps;
+    if (consentOf(options) !== 'unanswered' || lifecycle.isReadOnly) return false;
+    return mailbox.awaitsConsent || (options.learner !== true && this.#wantsDht);
+  }
+
+  get #wantsDht(): boolean {
+    const choice = this.#deps.metadata.current.usesNatTraversal;
+    return choice === true || (choice === false && this.#follows);
+  }
+
+  get #follows(): boolean {
+    const { mailbox } = this.#deps;
+    return this.#mayFollow && mailbox.hasSettings && mailbox.isWilling;
   }
 
   /** A club server reaches everybody without the DHT. */

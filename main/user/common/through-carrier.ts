@@ -114,7 +114,8 @@ export async function joinThrough(
   link: ParsedInviteLink,
   name?: string,
 ): Promise<Result<GroupRef, PeerError>> {
-  const hasOptedOut = carrier.status.mailbox?.state === 'opted-out';
+  const { awaitsConsent, mailbox } = carrier.status;
+  const hasOptedOut = mailbox?.state === 'opted-out' && awaitsConsent !== true;
   // The sender's own choice for the DHT is no yes of the user's.
   const isOnDht = carrier.status.natTraversal !== 'off';
   const seeds = link.seeds.filter((seed) => isOnDht || !hasDhtAddress(seed));

@@ -2,7 +2,7 @@
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
-import { joinTargetOf } from '../../groups/opener/join-target.ts';
+import { joinTargetOf, leadsToPublicServers } from '../../groups/opener/join-target.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
@@ -82,6 +82,9 @@ async function join(
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
+  // A device whose user has yet to agree makes links without public servers.
+  if (choices?.stayedOutAt === undefined && leadsToPublicServers(target))
+    settingsStore.allowPublicServers();
   const start = storeJoin(deps, { ref, requested, target, stayedOutAt: choices?.stayedOutAt });
   deviceStore.group(ref).offeredBy = offeredBy;
   deviceStore.spendInvite(link.bearerInvite.invite.key);

@@ -59,7 +59,7 @@ export function sharedStateIn(
 }
 
 /** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
-function marksAndMutesIn({ session, settings: stored, syncState }: SyncedGroup): {
+function marksAndMutesIn({ session, settings: stored, status, syncState }: SyncedGroup): {
   marks: ReadMarks;
   choices: SyncedMutes;
 } {
@@ -74,7 +74,13 @@ function marksAndMutesIn({ session, settings: stored, syncState }: SyncedGroup):
     ...(readPending && { readPending }),
   };
   const stayedOutAt = stayedOutAtOf(settings);
-  return { marks, choices: { ...syncState.choices, ...(stayedOutAt && { stayedOutAt }) } };
+  const allowsPublicServers = status.reach?.isAnywhere === true && session.reach.hasConsent;
+  const choices = {
+    ...syncState.choices,
+    ...(stayedOutAt && { stayedOutAt }),
+    ...(allowsPublicServers && { allowsPublicServers }),
+  };
+  return { marks, choices };
 }
 
 /**
@@ -94,7 +100,7 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
 
 /**
  * Writes a state note if there is a new device, or the mutes, the privacy settings or this device's name have changed. With `includesReadMarks`, unsent read
- * marks also trigger a note. Recovery files get one only for the mutes, the privacy settings and the no. Resolves with whether a note was written.
+ * marks also trigger a note. Recovery files get one only for the mutes, the privacy settings and the answers about servers. Resolves with whether a note was written.
  */
 export async function sendStateIfDue(
   deps: DeviceContext,
@@ -178,6 +184,7 @@ export function adoptMarksAndMutes(
   syncState.choices = mergeMutes(before, choices);
   syncState.told = { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) };
   if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);
+  if (choices.allowsPublicServers) settingsStore.allowPublicServers();
   const { mute, topics } = syncState.choices;
   if (mute !== undefined && mute !== before.mute)
     session.setNotificationLevel({

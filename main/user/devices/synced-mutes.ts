@@ -21,6 +21,8 @@ export const syncedMutesSchema = v.object({
   stayedOutAt: v.optional(time),
   /** Only in what is sent, and the same in every group. */
   privacy: v.optional(syncedPrivacySchema),
+  /** Only in what is sent, in a group that works from anywhere: the user has agreed to public servers. */
+  allowsPublicServers: v.optional(v.literal(true)),
 });
 
 export type SyncedMutes = v.InferOutput<typeof syncedMutesSchema>;
@@ -47,7 +49,7 @@ export function withLocalMutes(
   return { mute: { announced, ...until, at: timestampAfter(known.mute, now) }, topics };
 }
 
-/** `a` keeps its `stayedOutAt`. */
+/** `a` keeps its `stayedOutAt` and `allowsPublicServers`. */
 export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {
   const topics = { ...a.topics };
   for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);

@@ -71,7 +71,7 @@ async function followStayingOut(
     own?.staysOut === true &&
     stored.some(({ stayedOutAt }) => stayedOutAt === own.stayedOutAt)
   )
-    await session.reach.setStaysOut({ isOut: false });
+    await session.reach.endStayingOut();
   return session.settings?.staysOut === true;
 }
 

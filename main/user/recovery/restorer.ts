@@ -172,7 +172,7 @@ async function tryFinishIn(
   if (hasReachedPeersCommit || livePeers.length === 0) progress.isRead = true;
   const { staysOut, stayedOutAt } = session.settings ?? {};
   const takesPart = hasReachedPeersCommit && staysOut === true && stayedOutAt === UNKNOWN_CHOICE_AT;
-  if (takesPart && !(await session.reach.setStaysOut({ isOut: false })).ok) return false;
+  if (takesPart && !(await session.reach.endStayingOut()).ok) return false;
   // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
   // Finish only once it is caught up and a voter.
   if (!isRestored) return isCaughtUp && status.voterSets.flat().includes(status.id);

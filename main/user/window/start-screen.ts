@@ -18,7 +18,12 @@ import { parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT, isOwnAddress, parseAddress } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { ownAddressError } from '../../groups/opener/form-errors.ts';
-import { isByMail, type JoinTarget, joinTargetOf } from '../../groups/opener/join-target.ts';
+import {
+  isByMail,
+  type JoinTarget,
+  joinTargetOf,
+  leadsToPublicServers,
+} from '../../groups/opener/join-target.ts';
 import {
   ALL_INTERFACES,
   type Prefill,
@@ -118,6 +123,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return ok(null);
     if (target.parsedLink !== null && this.#deps.canReach?.(target.parsedLink) === false)
       return err({ field: null, code: 'BAD_INVITE', message: t.club.otherServer });
+    this.#agreeByLink(target);
     return this.#join(requested, target);
   }
 
@@ -130,6 +136,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     target: JoinTarget,
   ): Promise<Result<null, FormError>> {
     if (this.#showMailJoin(target)) return ok(null);
+    this.#agreeByLink(target);
     if (isByMail(target)) return this.#join(requested, target);
     return this.#open(joinParams(requested, target));
   }
@@ -259,6 +266,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return own.some((listener) => isOwnAddress(parsed.value, listener, machine));
   }
 
+  /** Joining by a link to public servers is the user's yes to them. */
+  #agreeByLink(target: JoinTarget): void {
+    if (leadsToPublicServers(target)) this.#deps.settingsStore.allowPublicServers();
+  }
+
   #join(requested: RequestedProfile, target: JoinTarget): Promise<Result<null, FormError>> {
     const renewed = renewMailJoin(this.#deps, { requested, target });
     if (renewed === null)
@@ -305,7 +317,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. Reopens the group with the invite's seeds if no member is
    * connected, or if the link has news: the relays of a club that may have moved, or of a mailbox that this member has not heard of.
    */
-  async #showGroupOf({ inviteLink, parsedLink }: JoinTarget): Promise<boolean> {
+  async #showGroupOf(target: JoinTarget): Promise<boolean> {
+    const { inviteLink, parsedLink } = target;
     const session = parsedLink && this.#groupOf(parsedLink);
     if (session === null) return false;
     this.#window.select(session.ref);
@@ -315,8 +328,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     if (mayHaveMoved) settingsStore.updateGroupNow(session.ref, { linkRelays: [...relays] });
     if (hasMissed)
       settingsStore.updateGroupNow(session.ref, { returnLink: inviteLink ?? undefined });
-    if (mayHaveMoved || hasMissed || !session.hasConnectedPeer)
-      await session.opener.reopenGroup({ seeds });
+    if (!mayHaveMoved && !hasMissed && session.hasConnectedPeer) return true;
+    // A link does not answer the question that the group's window is asking.
+    const isAsked = session.lastStatus?.awaitsConsent === true;
+    if (session.settings?.staysOut !== true && !isAsked) this.#agreeByLink(target);
+    await session.opener.reopenGroup({ seeds });
     return true;
   }
 

@@ -1,7 +1,6 @@
 /** The mailbox's status, and the members that it cannot reach. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
-import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { deviceOwnerLabel } from '../../store/selectors.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -14,14 +13,14 @@ export function MailboxSummary({ status }: { readonly status: PeerStatus }) {
     .map(({ key }) => deviceOwnerLabel(status, key));
   return (
     <>
-      <p>{t.mailbox.standing[summaryKindOf(mailbox)]}</p>
+      <p>{t.mailbox.standing[summaryKindOf(status)]}</p>
       {unreachable.length > 0 && <p>{t.mailbox.unreachable(unreachable)}</p>}
     </>
   );
 }
 
-function summaryKindOf(mailbox: MailboxStatus | undefined): keyof typeof t.mailbox.standing {
+function summaryKindOf({ awaitsConsent, mailbox }: PeerStatus): keyof typeof t.mailbox.standing {
   if (mailbox === undefined) return 'off';
-  if (mailbox.state === 'opted-out') return 'out';
+  if (mailbox.state === 'opted-out') return awaitsConsent ? 'unanswered' : 'out';
   return hasUsableRelay(mailbox) ? 'on' : 'down';
 }

@@ -24,6 +24,7 @@ import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
+import { ConsentQuestion } from '../reach/consent-question.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
@@ -70,6 +71,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             </div>
           </div>
           {isByMail && phase.mail !== 'checking' && hostHint}
+          <ConsentQuestion />
           <EarlyComposer phase={phase} />
         </main>
       </div>

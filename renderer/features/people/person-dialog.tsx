@@ -27,6 +27,7 @@ import { describeLockOut } from './lock-out-mark.ts';
 import { ComingBackPrompt, LostDeviceActions } from './lost-device-actions.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
+import { ServerDismissalDialog } from './server-dismissal-dialog.tsx';
 
 export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
   const { onClose } = props;
@@ -37,6 +38,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const isBlocked = useChat(({ app }) => isBlockedIn(selectedGroup(app), who));
   const [isRemoving, setRemoving] = useState(false);
+  const [isDismissing, setDismissing] = useState(false);
   const { problem, run } = useCommand();
   const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.excluded === true) return null;
@@ -44,6 +46,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
 
   if (isRemoving)
     return <RemovalDialog who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
+  if (isDismissing) return <ServerDismissalDialog who={who} onClose={() => setDismissing(false)} />;
   const isOther = !isSelfPerson(status, who);
   const isTheirAdmin = member.admin === true;
   const marks = [
@@ -85,7 +88,11 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
               Icon={UserCog}
               label={isTheirAdmin ? t.person.dismiss : t.person.appoint}
               title={t.person.admin}
-              onClick={() => void run(() => setAdmin({ who, isAdmin: !isTheirAdmin }))}
+              onClick={() =>
+                isTheirAdmin && isServerMember(status, who)
+                  ? setDismissing(true)
+                  : void run(() => setAdmin({ who, isAdmin: !isTheirAdmin }))
+              }
             />
             <ListButton
               Icon={UserMinus}

@@ -1,6 +1,7 @@
 /** Confirmation before an admin removes a member, from this group or from several, with the option to revoke the open invites too. */
 import { useState } from 'react';
 import type { PersonInGroup } from '../../../shared/ipc/people.ts';
+import { isServerMember } from '../../../shared/mailbox/server-member.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { namesakesIn } from '../../../shared/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -26,6 +27,7 @@ export function RemovalDialog(props: {
   const { getInvites, removeMember, removePeople } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
+  const isServer = useChat(({ status }) => status !== null && isServerMember(status, who));
   const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
   const [revokesInvites, setRevokesInvites] = useState(true);
   const here = { group: useChat(({ app }) => app.selected ?? ''), who };
@@ -59,7 +61,14 @@ export function RemovalDialog(props: {
           <PersonActivity who={who} />
         </div>
       )}
-      <p>{texts.body(name)}</p>
+      {isServer ? (
+        <>
+          <p>{t.club.removing.stays}</p>
+          <p>{t.club.removing.lost}</p>
+        </>
+      ) : (
+        <p>{texts.body(name)}</p>
+      )}
       {standings.length > 1 && (
         <>
           <StandingList

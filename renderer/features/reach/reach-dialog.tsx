@@ -29,8 +29,8 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
         <p>{isClub ? `${explained} ${t.mailbox.club.sees}` : t.reach.reveals}</p>
       )}
       <Uninformed />
-      {/* A browser would be left with no way to the others. */}
-      {listens && (!isLocal || status.staysOut === true) && (
+      {/* A browser that relies on the mailbox would be left with no way to the others. */}
+      {((listens && !isLocal) || status.staysOut === true) && (
         <StayOutToggle isOut={status.staysOut === true} />
       )}
       {mayChoose && listens && !isLocal && (

@@ -1,7 +1,7 @@
 /** Says where the group works, with the yes for an admin who has yet to give it. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { adminNames } from '../../store/alone.ts';
-import { useChat } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import './reach.css';
 import { mayChooseReach, reachOf, type useReachCommand } from './use-reach.ts';
@@ -9,6 +9,7 @@ import { mayChooseReach, reachOf, type useReachCommand } from './use-reach.ts';
 export function ReachLine({ command }: { readonly command: ReturnType<typeof useReachCommand> }) {
   const status = useChat((state) => state.status);
   const mayChoose = useChat(mayChooseReach);
+  const { allowPublicServers } = useActions();
   if (status === null) return null;
   const { choose, isBusy, problem } = command;
   const reach = reachOf(status);
@@ -22,6 +23,12 @@ export function ReachLine({ command }: { readonly command: ReturnType<typeof use
         {asksAdmin && t.reach.askAdmin(adminNames(status))}
         {!isBusy && status.reach?.lacksMailbox === true && t.reach.lacksMailbox}
       </p>
+      {reach === 'unanswered' && (
+        <>
+          <Button onClick={() => void allowPublicServers()}>{t.reach.consent.yes}</Button>
+          <p className="field-hint">{t.reach.consent.question}</p>
+        </>
+      )}
       {mayChoose && (isOpen || isBusy) && (
         <Button aria-disabled={isBusy} onClick={() => choose(true)}>
           {isBusy ? t.reach.preparing : t.reach.yes}

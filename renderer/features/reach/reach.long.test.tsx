@@ -72,6 +72,18 @@ test('“Invite” names the admin to a member who can’t say yes', async () =>
   expect(screen.queryByRole('button', { name: t.reach.yes })).toBeNull();
 });
 
+test('a member is asked before any public server is used, until the question is answered', async () => {
+  const { question: asking, yes } = t.reach.consent;
+  const fake = await show('reach-consent');
+  await screen.findByText(asking);
+  expect(screen.getByRole('log').textContent).not.toContain(t.reach.reveals);
+  await press(t.reach.stayOut, yes);
+  expect(fake.asked('setStaysOut')).toMatchObject([{ isOut: true }]);
+  expect(fake.asked('allowPublicServers')).toHaveLength(1);
+  await fake.changeCard({});
+  expect(screen.queryByText(asking)).toBeNull();
+});
+
 test('the row says what the yes reveals, and a member stays out with one click', async () => {
   const fake = await show('reach-uninformed', { status: asMember });
   const log = screen.getByRole('log');

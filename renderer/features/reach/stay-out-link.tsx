@@ -13,7 +13,7 @@ export function StayOutLink() {
   const reach = useChat(({ status }) =>
     status?.reach?.isAnywhere && canSendToGroup(status) ? reachOf(status) : 'local',
   );
-  if (reach === 'local') return null;
+  if (reach === 'local' || reach === 'unanswered') return null;
   const isOut = reach === 'out';
   return (
     <>

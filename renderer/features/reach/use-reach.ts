@@ -8,8 +8,9 @@ import { addressScopeOf } from '../../text/address-scope.ts';
 import { isMailboxAvailable, isOnClubServer } from '../mailbox/use-mailbox.ts';
 
 /** What holds for this device. A group may have its mailbox or the DHT without an admin's word on both. */
-export function reachOf(status: PeerStatus): 'local' | 'anywhere' | 'out' {
-  const { mailbox, natTraversal, reach, staysOut } = status;
+export function reachOf(status: PeerStatus): 'local' | 'anywhere' | 'unanswered' | 'out' {
+  const { awaitsConsent, mailbox, natTraversal, reach, staysOut } = status;
+  if (awaitsConsent) return 'unanswered';
   const isAnywhere = reach?.isAnywhere === true || mailbox !== undefined;
   if (isAnywhere && natTraversal === 'off' && (staysOut === true || mailbox?.state === 'opted-out'))
     return 'out';

@@ -20,6 +20,7 @@ import { InfoBar } from '../group-info/info-bar.tsx';
 import { InviteRequestPlace } from '../invite/invite-requests.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
+import { ConsentQuestion } from '../reach/consent-question.tsx';
 import { ReachQuestion } from '../reach/reach-question.tsx';
 import { RecoveryPrompt } from '../recovery/recovery-banners.tsx';
 import { SoleAdminPrompt } from '../recovery/sole-admin-prompt.tsx';
@@ -104,6 +105,7 @@ export function ChatWindow(props: {
           {!isRemoved && status?.closed === undefined && (
             <>
               <AlwaysOnPrompt health={health} />
+              <ConsentQuestion key={`consent ${phase.origin}`} />
               <ReachQuestion key={phase.origin} />
               <FileServerPrompt key={`files ${phase.origin}`} />
               <ClubNamePrompt key={`name ${phase.origin}`} />

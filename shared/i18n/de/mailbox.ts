@@ -11,6 +11,15 @@ function admitter(by: string): string {
 export const mailbox = {
   club: {
     readsAlong: 'sein Betreiber liest mit',
+    removing: {
+      stays:
+        'Der Server behält, was er hat, und liest nichts Neues. Die Seite und den Briefkasten stellt er weiter bereit, also müsst ihr seinem Betreiber weiter vertrauen.',
+      lost: 'Die Gruppe verliert das Mitglied, das immer an ist: Neue warten, bis jemand von euch online ist, Nachrichten warten vielleicht auf ihre Nummern, und die Einladungen des Servers enden. Nur sein Betreiber kann ihn zurückholen.',
+    },
+    dismissing: {
+      title: (name: string) => `${name} die Admin-Rechte entziehen?`,
+      body: 'Sein Betreiber kann dann niemanden mehr entfernen und keinen neuen Admin ernennen, falls eure ausfallen. Der Server liest weiter mit, lässt Leute herein und stellt die Seite und den Briefkasten bereit.',
+    },
     admits:
       'Du kannst schon schreiben. Der Server der Gruppe lässt dich herein, sobald er antwortet.',
     otherServer:
@@ -84,6 +93,8 @@ export const mailbox = {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',
       on: 'An. Nachrichten warten auf Abwesende.',
       down: 'Gerade geht kein Server. Lockstep versucht es weiter.',
+      unanswered:
+        'Die Gruppe nutzt ihn. Deine App tut das, sobald du öffentlichen Servern zustimmst.',
       out: 'Die Gruppe nutzt ihn, aber deine App macht nicht mit.',
     },
     unposted: (messages: number) =>
@@ -92,7 +103,7 @@ export const mailbox = {
         other: `${count(messages)} deiner Nachrichten liegen noch nicht darin.`,
       }),
     unreachable: (names: readonly string[]) =>
-      `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, muss einmal mit einem anderen Mitglied online sein.`,
+      `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, muss zustimmen und einmal mit einem anderen Mitglied online sein.`,
     servers: 'Server',
     replaced: 'ersetzt, bleibt noch für die, die das nicht wissen',
     relay: {

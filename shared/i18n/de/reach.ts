@@ -11,12 +11,18 @@ export const reach = {
     title: 'Wo die Gruppe funktioniert',
     menu: 'Wo sie funktioniert …',
     works: 'Funktioniert',
-    short: { local: 'In diesem Netz', anywhere: 'Von überall', out: 'Ohne dich' },
+    short: {
+      local: 'In diesem Netz',
+      anywhere: 'Von überall',
+      unanswered: 'Wartet auf dein Ja',
+      out: 'Ohne dich',
+    },
     change: 'Ändern, wo die Gruppe funktioniert',
     standing: {
       local: 'Funktioniert nur in diesem Netz.',
       anywhere: 'Funktioniert von überall.',
       together: 'Funktioniert zwischen Netzen nur, solange ihr gleichzeitig online seid.',
+      unanswered: 'Bis du zustimmst, erreichst du nur Leute in deinem Netz.',
       out: 'Du machst nicht mit und erreichst nur Leute in deinem Netz.',
     },
     reveals:
@@ -34,6 +40,11 @@ export const reach = {
     preparing: 'Server werden gesucht …',
     lacksMailbox:
       'Noch antwortet kein Server für die Post, darum müsst ihr gleichzeitig online sein. Lockstep versucht es weiter.',
+    consent: {
+      question:
+        'Darf Lockstep öffentliche Server nutzen, die deine Internetadresse sehen, aber nicht deine Nachrichten, damit du diese und deine anderen Gruppen von überall erreichst?',
+      yes: 'Öffentliche Server nutzen',
+    },
     stayOut: 'Nicht mitmachen',
     stayOutHint:
       'Deine Geräte nutzen dann keine Server für diese Gruppe und für deine Chats mit ihren Mitgliedern.',
@@ -44,7 +55,7 @@ export const reach = {
     },
     uninformed: {
       who: (names) =>
-        `${and(names)} ${plural(names.length, { one: 'weiß', other: 'wissen' })} noch nicht, dass die Gruppe von überall funktioniert.`,
+        `${and(names)} ${plural(names.length, { one: 'weiß', other: 'wissen' })} vielleicht noch nicht, dass die Gruppe von überall funktioniert, oder ${plural(names.length, { one: 'hat', other: 'haben' })} nicht zugestimmt.`,
       copy: 'Link dafür kopieren',
       copied: 'Kopiert. Schick ihn per Mail oder in einem anderen Chat.',
       toSend: (group) =>
@@ -58,6 +69,7 @@ export const reach = {
         'Die anderen waren zuletzt in einem anderen Netz, und diese Gruppe funktioniert nur in einem. Geh zurück, oder nutze sie von überall und schick ihnen einen Link.',
       local: (who) =>
         `Die anderen sind offline oder in einem anderen Netz. Deine Nachrichten gehen raus, sobald ${who || 'jemand'} hier ist.`,
+      unanswered: 'Du erreichst nur Leute in diesem Netz, bis du öffentlichen Servern zustimmst.',
       'stays-out':
         'Du erreichst nur Leute in diesem Netz, weil du keine öffentlichen Server nutzt.',
       'no-relay': 'Kein Internet, oder dieses Netz sperrt Lockstep. Deine Nachrichten warten hier.',

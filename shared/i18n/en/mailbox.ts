@@ -11,6 +11,15 @@ function admitter(by: string): string {
 export const mailbox = {
   club: {
     readsAlong: 'whoever runs it reads along',
+    removing: {
+      stays:
+        'The server keeps what it has, and reads nothing new. It still serves the page and the mailbox, so you still have to trust whoever runs it.',
+      lost: 'The group loses its member that is always on: newcomers wait until one of you is online, messages may wait for their numbers, and the server’s invitations end. Only whoever runs it can bring it back.',
+    },
+    dismissing: {
+      title: (name: string) => `Remove admin rights from ${name}?`,
+      body: 'Whoever runs it can then no longer remove anybody, or name a new admin if yours are lost. The server still reads along, lets people in, and serves the page and the mailbox.',
+    },
     admits: 'You can write already. The group’s server lets you in as soon as it answers.',
     otherServer:
       'That group doesn’t use this page’s server. Open the link itself in your browser, or in the app for computers.',
@@ -79,6 +88,7 @@ export const mailbox = {
       off: 'Off. Messages arrive while people are online together.',
       on: 'On. Messages wait for people who are away.',
       down: 'No server works right now. Lockstep keeps trying.',
+      unanswered: 'The group uses it. Your app will once you agree to public servers.',
       out: 'The group uses it, but your app stays out.',
     },
     unposted: (messages: number) =>
@@ -87,7 +97,7 @@ export const mailbox = {
         other: `${count(messages)} of your messages are not in it yet.`,
       }),
     unreachable: (names: readonly string[]) =>
-      `The mailbox doesn’t reach ${and(names)}. They may have chosen to stay out, or not have been online with another member yet.`,
+      `The mailbox doesn’t reach ${and(names)}. They may not have agreed to it, or not have been online with another member yet.`,
     servers: 'Servers',
     replaced: 'replaced, and kept for those who don’t know yet',
     relay: {

@@ -11,12 +11,18 @@ export const reach = {
     menu: 'Where it works…',
     /** The status panel's row. */
     works: 'Works',
-    short: { local: 'In this network', anywhere: 'From anywhere', out: 'You stay out' },
+    short: {
+      local: 'In this network',
+      anywhere: 'From anywhere',
+      unanswered: 'Waits for your yes',
+      out: 'You stay out',
+    },
     change: 'Change where the group works',
     standing: {
       local: 'Works in this network only.',
       anywhere: 'Works from anywhere.',
       together: 'Works between networks only while you are online together.',
+      unanswered: 'Until you agree, you reach only people in your network.',
       out: 'You stay out, so you reach only people in your network.',
     },
     reveals: 'Members and public servers see your internet address. No server sees your messages.',
@@ -34,6 +40,11 @@ export const reach = {
     preparing: 'Looking for servers…',
     lacksMailbox:
       'No server for mail answers yet, so people must be online together. Lockstep keeps trying.',
+    consent: {
+      question:
+        'To reach this and your other groups from anywhere, may Lockstep use public servers, which see your internet address but not your messages?',
+      yes: 'Use public servers',
+    },
     stayOut: 'Stay out',
     stayOutHint:
       'Your devices then use no server for this group, or for your chats with its members.',
@@ -44,7 +55,7 @@ export const reach = {
     },
     uninformed: {
       who: (names: readonly string[]) =>
-        `${and(names)} ${plural(names.length, { one: 'doesn’t', other: 'don’t' })} know yet that the group works from anywhere.`,
+        `${and(names)} may not know yet that the group works from anywhere, or ${plural(names.length, { one: 'hasn’t', other: 'haven’t' })} agreed to it.`,
       copy: 'Copy a link for them',
       copied: 'Copied. Send it to them by email or in another chat.',
       toSend: (group: string) =>
@@ -59,6 +70,7 @@ export const reach = {
         'The others were last in another network, and this group works only within one. Go back, or make it work from anywhere and send them a link.',
       local: (who: string) =>
         `The others are offline, or in another network. Your messages are sent once ${who || 'somebody'} is here.`,
+      unanswered: 'You reach only people in this network until you agree to public servers.',
       'stays-out': 'You reach only people in this network, because you stay out of public servers.',
       'no-relay': 'No internet, or this network blocks Lockstep. Your messages wait here.',
       returning: 'You are back as soon as a member opens Lockstep.',

@@ -14,6 +14,7 @@ import { WindowController } from '../../../main/user/window/window-controller.ts
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
+import { consentOf } from '../../../main/peer/peer-options.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/view/view-client.ts';
 import { waitAtMost } from '../../../main/util/wait-at-most.ts';
@@ -334,6 +335,10 @@ export class BrowserHost {
       const opened = await openPeer(
         {
           ...options,
+          // A page that can reach no public server has nothing to ask.
+          ...(reachableRelaysOf(pageInfo) !== 'any' && {
+            consent: () => (consentOf(options) === 'out' ? 'out' : 'given'),
+          }),
           openStore,
           quota,
           mailbox,

@@ -11,6 +11,25 @@ async function inOneNetwork(scene: Scene): Promise<void> {
   await scene.settle();
 }
 
+/** Dan has joined in one network, so no link has answered for him. */
+async function askingDan(scene: Scene): Promise<void> {
+  await inOneNetwork(scene);
+  const terms = { uses: 1, until: 0 };
+  let link: string | null = null;
+  await scene.visit('Ada', async (visit) => {
+    ({ link } = await visit.ask('makeInvite', { group: await visit.group(), ...terms }));
+  });
+  await scene.visit('Dan.laptop', async (visit) => {
+    const { proposed } = (await visit.ask('getApp', {})).start;
+    const inviteLink = must(link, 'Ada has made a link');
+    await visit.ask('joinGroup', { ...proposed, name: 'Dan', inviteLink, seed: '', code: '' });
+  });
+  await scene.visit('Ada', async (visit) =>
+    visit.ask('setReach', { group: await visit.group(), isAnywhere: true }),
+  );
+  await scene.settle();
+}
+
 const onLaptop = { worlds: ['laptops'] } as const;
 
 export const REACH_TAPS = {
@@ -27,6 +46,15 @@ export const REACH_TAPS = {
     endsMail: true,
     request: 'setReach',
     args: inClub({ isAnywhere: false }),
+  },
+  'agree-to-servers': {
+    ...onLaptop,
+    by: 'Dan.laptop',
+    prepare: askingDan,
+    request: 'allowPublicServers',
+    args: inClub({}),
+    // The screen promises the others nothing: mail is of no use to a device that is never opened again.
+    looksDone: () => false,
   },
   'stay-out': {
     ...onLaptop,

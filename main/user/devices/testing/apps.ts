@@ -49,6 +49,8 @@ export class TestApp {
   recovery!: UserServices['recovery'] & { view: () => RecoveryView | null };
   /** Applied to each peer that opens from now on. */
   given: Partial<PeerOptions>;
+  /** Whether the user has agreed to public servers earlier, as a test that passes a mailbox assumes. */
+  #hasAgreed = false;
   #kill: () => Promise<void> = () => Promise.resolve();
 
   private constructor(name: string, given: Partial<PeerOptions>) {
@@ -63,7 +65,15 @@ export class TestApp {
     stored?: string,
   ): Promise<TestApp> {
     const app = new TestApp(name, given);
-    if (stored !== undefined) cpSync(stored, app.root, { recursive: true });
+    if (stored === undefined) app.#hasAgreed = true;
+    else cpSync(stored, app.root, { recursive: true });
+    await app.start();
+    return app;
+  }
+
+  /** An app whose user has yet to be asked about public servers. */
+  static async openUnasked(name: string, given: Partial<PeerOptions>): Promise<TestApp> {
+    const app = new TestApp(name, given);
     await app.start();
     return app;
   }
@@ -79,6 +89,7 @@ export class TestApp {
       return opened;
     });
     const settingsStore = openSettingsStore(this.root, SILENT);
+    if (this.#hasAgreed && this.given.mailbox) settingsStore.allowPublicServers();
     const notifier = new Notifier({
       settings: () => settingsStore.settings(),
       isFocused: () => false,
