@@ -9,7 +9,13 @@ import { decodeProtocolFrame } from '../protocol/wire/codec.ts';
 import { isQuorum } from './checkers.ts';
 import { isRemoved } from './departures.ts';
 import { Disk } from './disk.ts';
-import { type Host, type NetworkDirection, type RefusalReason, idsOf } from './host.ts';
+import {
+  type Host,
+  type HostPair,
+  type NetworkDirection,
+  type RefusalReason,
+  idsOf,
+} from './host.ts';
 import { memberFor } from './machines.ts';
 import type { SimAction, Operation } from './operations.ts';
 import type { Simulation } from './simulation.ts';
@@ -37,6 +43,9 @@ export class FaultInjector {
   /** The first peer to remove another; no other may. Mutual removals are resolved by the records, not by the core. */
   #admin: PeerKey | null = null;
   readonly #departed = new Set<PeerKey>();
+  /** The pairs that the partition separates, and those whose link is cut. Either blocks a pair. */
+  readonly #partitioned = new Set<HostPair>();
+  readonly #cut = new Set<HostPair>();
 
   constructor(sim: Simulation, follow: (operation: Operation) => void) {
     this.#sim = sim;
@@ -58,10 +67,12 @@ export class FaultInjector {
       case 'lose':
         sim.network.lose(act.frame);
         return;
+      case 'cut':
+      case 'mend':
+        this.#setCut(this.#pairOf(act), act.kind === 'cut');
+        return;
       case 'break': {
-        const a = sim.hosts[act.a];
-        const b = sim.hosts[act.b];
-        const pair = a !== undefined && b !== undefined ? sim.network.pairOf(a, b) : undefined;
+        const pair = this.#pairOf(act);
         if (pair !== undefined) sim.network.breakConnection(pair);
         return;
       }
@@ -330,10 +341,35 @@ export class FaultInjector {
     const { network } = this.#sim;
     const sideOf = ({ index }: Host): number => sides.findIndex((side) => side.includes(index));
     for (const direction of network.directions()) {
-      if (sideOf(direction.from) === sideOf(direction.to)) network.unblock(direction);
-      else network.block(direction, { now: true, breaks: true });
+      const { from, pair, to } = direction;
+      if (sideOf(from) === sideOf(to)) this.#partitioned.delete(pair);
+      else this.#partitioned.add(pair);
+      this.#updateBlock(direction);
     }
     this.#sim.tracePartition(sides);
+  }
+
+  #setCut(pair: HostPair | undefined, isCut: boolean): void {
+    if (pair === undefined || this.#cut.has(pair) === isCut) return;
+    if (isCut) this.#cut.add(pair);
+    else this.#cut.delete(pair);
+    for (const direction of [pair.ab, pair.ba]) {
+      this.#updateBlock(direction);
+      this.#sim.traceCondition(direction, isCut ? 'cut' : 'whole');
+    }
+  }
+
+  #updateBlock(direction: NetworkDirection): void {
+    const { network } = this.#sim;
+    const isBlocked = this.#partitioned.has(direction.pair) || this.#cut.has(direction.pair);
+    if (isBlocked) network.block(direction, { now: true, breaks: true });
+    else network.unblock(direction);
+  }
+
+  #pairOf(ends: { readonly a: number; readonly b: number }): HostPair | undefined {
+    const { hosts, network } = this.#sim;
+    const [a, b] = [hosts[ends.a], hosts[ends.b]];
+    return a === undefined || b === undefined || a === b ? undefined : network.pairOf(a, b);
   }
 
   #forEachDirection(

@@ -7,7 +7,9 @@ import { defaultConfig } from '../protocol/config.ts';
 import type { TraceListener } from '../trace/events.ts';
 import { realCore } from './core-under-test.ts';
 import { FaultInjector } from './faults.ts';
+import type { Host } from './host.ts';
 import { memberFor } from './machines.ts';
+import type { SimNetwork } from './network.ts';
 import type { SimAction } from './operations.ts';
 import { type SimOptions, drawOptions } from './options.ts';
 import { Simulation } from './simulation.ts';
@@ -70,6 +72,15 @@ export class InteractiveRun {
     return this.#sim.now;
   }
 
+  /** The machines and the network, whose state is the ground truth for the trace. */
+  get hosts(): readonly Host[] {
+    return this.#sim.hosts;
+  }
+
+  get network(): SimNetwork {
+    return this.#sim.network;
+  }
+
   /** Time of the next event; Infinity if there is none. */
   get nextAt(): number {
     return this.broken === null ? this.#sim.nextAt : Infinity;
@@ -77,8 +88,12 @@ export class InteractiveRun {
 
   /** Runs all events up to and including this time. */
   runTo(at: number): void {
-    while (this.nextAt <= at) this.#attempt(() => this.#sim.runNextEvent());
+    while (this.nextAt <= at) this.runNextEvent();
     this.#sim.now = Math.max(this.#sim.now, at);
+  }
+
+  runNextEvent(): void {
+    this.#attempt(() => this.#sim.runNextEvent());
   }
 
   /** Applies a user's action at the current time. */

@@ -10,7 +10,12 @@ import { messagesIn, type ProtocolFrame } from '../protocol/frames.ts';
 import type { CoreEvent, Input, Inspection, ConnectedPeer, Ready } from '../protocol/ready.ts';
 import type { ChainHash, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import type { CheckResult, PeerTraceEvent, TraceListener } from '../trace/events.ts';
+import type {
+  CheckResult,
+  ConnectionCondition,
+  PeerTraceEvent,
+  TraceListener,
+} from '../trace/events.ts';
 import {
   traceStart,
   traceInput,
@@ -165,6 +170,10 @@ export abstract class SimCluster {
     const idsOf = (side: readonly number[]): PeerId[] =>
       side.flatMap((index) => this.hosts[index]?.id ?? []);
     this.hooks.onTrace?.({ kind: 'splits', at: this.now, sides: sides.map(idsOf) });
+  }
+
+  traceCondition({ from, to }: NetworkDirection, how: ConnectionCondition): void {
+    this.hooks.onTrace?.({ kind: 'treats', at: this.now, from: from.id, to: to.id, how });
   }
 
   /** Lets both sides accept or refuse a connection before it opens. */

@@ -48,6 +48,8 @@ export type SimAction =
   | { readonly kind: 'unblock'; readonly from: readonly number[]; readonly to: readonly number[] }
   /** Partitions the network into these sides; a single side with all hosts heals it. */
   | { readonly kind: 'split'; readonly sides: readonly (readonly number[])[] }
+  /** Cuts the link between two hosts in both directions, or mends it. A cut outlasts partitions and restarts. */
+  | { readonly kind: 'cut' | 'mend'; readonly a: number; readonly b: number }
   /** Drops this in-flight frame; later ones still arrive. */
   | { readonly kind: 'lose'; readonly frame: number }
   | { readonly kind: 'break'; readonly a: number; readonly b: number }
