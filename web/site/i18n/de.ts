@@ -35,8 +35,8 @@ export const siteGerman: SiteTexts = {
       ['Einladung öffnen', 'Sie zeigt deinen Freunden den Weg, Schritt für Schritt.'],
     ],
     curious:
-      'Kein Server hält die Nachrichten in der richtigen Reihenfolge: Die Computer einigen sich darauf. Auf der Spielwiese schaltest du einen aus und siehst, wie die anderen weitermachen.',
-    toPlayground: 'Zur Spielwiese',
+      'Kein Server hält die Nachrichten in der richtigen Reihenfolge: Die Computer einigen sich darauf. Auf dem Spielplatz schaltest du einen aus und siehst, wie die anderen weitermachen.',
+    toPlayground: 'Zum Spielplatz',
   },
 
   downloads: {
