@@ -127,7 +127,48 @@ test('from a web server: a link opens the same run at the same moment', async ()
   expect(await story.innerText()).toBe(told);
   await page.goto(link.slice(0, -8));
   await page.reload();
-  await page.getByText(protocol.notARun).waitFor();
+  await page.getByRole('alert').getByText(protocol.damaged.link).waitFor();
+  // The message outlasts a change of layout, and ends when a run opens.
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.getByRole('button', { name: protocol.more }).waitFor();
+  expect(await page.getByRole('alert').isVisible()).toBe(true);
+  await page.goto(link);
+  await page.getByRole('alert').waitFor({ state: 'detached' });
+});
+
+test('by keyboard: few tab stops, and the focus stays after each action', async () => {
+  await open(pathToFileURL(file).href);
+  const { keyboard } = page;
+  const focused = (): Promise<string | null | undefined> =>
+    page.evaluate(() => document.activeElement?.ariaLabel);
+  await page.getByRole('button', { name: protocol.free.title }).press('Enter');
+  await page.getByRole('button', { name: protocol.say('Ada') }).press('Enter');
+  await keyboard.press('Enter');
+  await expect.poll(focused).toBe(protocol.say('Ada'));
+  await keyboard.press('ArrowRight');
+  await keyboard.press('Enter');
+  await expect.poll(focused).toBe(protocol.start('Ada'));
+  await keyboard.press('Enter');
+  await expect.poll(focused).toBe(protocol.crash('Ada'));
+
+  let stops = 0;
+  do {
+    await keyboard.press('Tab');
+    stops += 1;
+  } while ((await focused()) !== protocol.crash('Ada') && stops < 100);
+  expect(stops).toBeLessThan(24);
+
+  await page.getByRole('tab', { name: protocol.tabs.links }).press('Enter');
+  await page.getByRole('button', { name: protocol.cut('Ada', 'Ben') }).press('ArrowLeft');
+  await keyboard.press('Enter');
+  await expect.poll(focused).toBe(protocol.mend('Ada', 'Emil'));
+  const language = page.getByRole('combobox', { name: protocol.language });
+  await language.press('ArrowDown');
+  await expect.poll(focused).toBe(teachingGerman.language);
+  await page.getByRole('button', { name: teachingGerman.mend('Ada', 'Emil') }).waitFor();
+  await page.getByRole('button', { name: teachingGerman.crash('Ada') }).waitFor();
+  expect(await axeViolations({ page })).toEqual([]);
+  expect(complaints).toEqual([]);
 });
 
 test('each step of the tour does what its buttons say, in German, too', async () => {
@@ -182,6 +223,31 @@ test('on a phone: one panel at a time, with every control reachable by touch', a
     }
   }
   expect(complaints).toEqual([]);
+});
+
+test('in German on a phone, no text of the tour is cut off', async () => {
+  await open(pathToFileURL(file).href);
+  await page.getByRole('combobox', { name: protocol.language }).selectOption(protocol.languages.de);
+  await page.setViewportSize({ width: 360, height: 740 });
+  const { lesson, logs, peers } = teachingGerman.parts;
+  const clipped = (): Promise<string[]> =>
+    page
+      .locator('.phone :is(button, .cell, .guide-text)')
+      .evaluateAll((elements) =>
+        elements
+          .filter(
+            (each) =>
+              each.scrollWidth > each.clientWidth + 1 || each.scrollHeight > each.clientHeight + 2,
+          )
+          .map((each) => each.outerHTML),
+      );
+  for (const [at, { id }] of tour().entries()) {
+    if (at > 0) await page.getByRole('button', { name: teachingGerman.next, exact: true }).click();
+    for (const name of [lesson, logs, peers]) {
+      await page.getByRole('tab', { name }).click();
+      expect(await clipped(), `${id}, ${name}`).toEqual([]);
+    }
+  }
 });
 
 /** Lists elements that are too small to touch or read, or that overflow the screen. Runs in the browser. */

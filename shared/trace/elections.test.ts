@@ -1,54 +1,115 @@
 import { InteractiveRun } from '../sim/interactive.ts';
+import type { SimAction } from '../sim/operations.ts';
+import { isCalmAt } from './calm.ts';
 import { electionsIn } from './elections.ts';
-import type { NarrativeItem } from './narrative.ts';
-import { TraceTimeline } from './timeline.ts';
+import { TraceTimeline, snapshotAt } from './timeline.ts';
 import { expect, test } from 'vitest';
 
+const crash = (host: number): SimAction => ({ kind: 'crash', host, power: false, survivors: 0 });
+const cut = (a: number, b: number): SimAction => ({ kind: 'cut', a, b });
+
+/** Runs the actions, each at its time, and four more seconds. */
+function play(peers: number, acts: readonly (readonly [number, SimAction])[]) {
+  const timeline = new TraceTimeline();
+  const names = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil'].slice(0, peers);
+  const run = new InteractiveRun({ seed: 7, names }, timeline.apply);
+  for (const [at, act] of acts) {
+    run.runTo(at);
+    run.act(act);
+  }
+  run.runTo(run.now + 4_000);
+  const elections = electionsIn(timeline, run.now).filter(({ at }) => at >= 1_500);
+  const told = timeline.narrative.filter(({ at }) => at >= 1_500);
+  return { run, timeline, elections, told };
+}
+
 test('an election lists its cause, its participants and the messages that it delayed', () => {
-  const picture = new TraceTimeline();
-  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.apply);
-  play.runTo(1_500);
-  play.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
-  play.act({ kind: 'say', host: 0, text: 'hello' });
-  play.runTo(3_000);
-  play.act({ kind: 'start', host: 2 });
-  play.runTo(6_000);
-  const { journeys, narrative } = picture;
-  const all = electionsIn({ narrative, journeys: journeys.all }, 6_000);
-  const told = all.map(({ cause, from, stood, waited, winner }) => {
-    return { why: cause?.kind, from, stood, winner, waited: waited.map(({ text }) => text) };
-  });
-  expect(told.slice(-2)).toEqual([
-    { why: 'ended', from: 1_500, stood: expect.arrayContaining([2]), winner: 2, waited: ['hello'] },
-    { why: 'began', from: 3_000, stood: expect.arrayContaining([3]), winner: 3, waited: [] },
+  const { elections, timeline } = play(3, [
+    [1_500, crash(2)],
+    [1_500, { kind: 'say', host: 0, text: 'hello' }],
+    [3_000, { kind: 'start', host: 2 }],
   ]);
-  expect(all.at(-2)?.promisedBy).toEqual([1]);
-  expect(electionsIn({ narrative, journeys: journeys.all }, 3_000)).toHaveLength(all.length - 1);
+  expect(elections).toMatchObject([
+    {
+      cause: { events: [{ kind: 'ended' }], loss: { kind: 'closed', leader: 3 } },
+      from: 1_500,
+      stood: expect.arrayContaining([2]),
+      winner: 2,
+      promisedBy: [1],
+      waited: [{ text: 'hello' }],
+    },
+    { cause: { events: [{ kind: 'began' }] }, from: 3_000, winner: 3, waited: [] },
+  ]);
+  expect(electionsIn(timeline, 3_000).at(-1)?.winner).toBe(2);
 });
 
-test('a provisional leader that gains a quorum counts as one election', () => {
-  const began = { at: 10, kind: 'began', peer: 3 } as const;
-  const narrative: readonly NarrativeItem[] = [
-    began,
-    { at: 10, kind: 'led-for-now', peer: 3, hears: 1, voters: 3, wasLeader: false },
-    { at: 40, kind: 'stood', bids: [{ at: 40, peer: 3, asked: [1, 2] }] },
-    { at: 60, kind: 'led', peer: 3, isAgain: false, promisedBy: [2], voters: 3 },
-  ];
-  const [election, ...others] = electionsIn({ narrative, journeys: [] }, 100);
-  expect(others).toEqual([]);
-  expect(election).toMatchObject({ cause: began, from: 10, at: 60, stood: [3], established: true });
+test('a later fault of a follower is not the cause of an election', () => {
+  const { elections } = play(5, [
+    [1_500, { kind: 'pause', host: 4 }],
+    [1_700, crash(0)],
+  ]);
+  const events = [{ kind: 'froze', peer: 5 }];
+  expect(elections).toMatchObject([
+    { winner: 4, from: 1_500, cause: { events, loss: { kind: 'timer', leader: 5 } } },
+  ]);
 });
 
-test('a candidacy that came to nothing is no part of the election after the leader’s crash', () => {
-  const ended = { at: 900, kind: 'ended', peer: 3, how: 'crashed', unsaved: [] } as const;
-  const narrative: readonly NarrativeItem[] = [
-    { at: 60, kind: 'led', peer: 3, isAgain: false, promisedBy: [2], voters: 2 },
-    { at: 70, kind: 'joined', peer: 1 },
-    { at: 80, kind: 'stood', bids: [{ at: 80, peer: 1, asked: [2, 3] }] },
-    ended,
-    { at: 910, kind: 'stood', bids: [{ at: 910, peer: 2, asked: [1] }] },
-    { at: 930, kind: 'led', peer: 2, isAgain: false, promisedBy: [1], voters: 3 },
-  ];
-  const election = electionsIn({ narrative, journeys: [] }, 1_000).at(-1);
-  expect(election).toMatchObject({ cause: ended, from: 900, stood: [2], winner: 2 });
+test('a thawed follower is never said to lead, and follows again', () => {
+  const { elections, timeline, told } = play(5, [
+    [1_500, { kind: 'pause', host: 0 }],
+    [5_000, { kind: 'resume', host: 0 }],
+  ]);
+  expect(elections).toEqual([]);
+  expect(timeline.lanes[0]?.spans.map(({ doing }) => doing)).not.toContain('leads-for-now');
+  expect(told.slice(-3).map(({ kind }) => kind)).toEqual(['thawed', 'unheard', 'followed']);
+});
+
+test('the wait of a flaky leader is told, and the group is not calm until it is over', () => {
+  const flaps = [1_500, 9_000].flatMap((at): [number, SimAction][] => [
+    [at, { kind: 'pause', host: 2 }],
+    [at + 3_000, { kind: 'resume', host: 2 }],
+  ]);
+  const { run, timeline, told } = play(3, flaps);
+  const waits = told.filter(({ kind }) => kind === 'held-back');
+  expect(waits).toMatchObject([1, 2].map((breaks) => ({ peer: 3, leader: 2, breaks })));
+  expect(isCalmAt(timeline, 15_500)).toBe(false);
+  run.runTo(20_000);
+  expect(isCalmAt(timeline, 20_000)).toBe(true);
+  expect(electionsIn(timeline, 20_000).at(-1)).toMatchObject({
+    from: 12_000,
+    cause: { events: [{ kind: 'thawed' }], reason: { kind: 'takeover', hasWaited: true } },
+  });
+});
+
+test('a leader that loses its quorum link by link is replaced because of all those cuts', () => {
+  const { elections, told } = play(5, [
+    [1_500, cut(0, 4)],
+    [5_000, cut(1, 4)],
+    [9_000, cut(2, 4)],
+  ]);
+  const detours = told.flatMap((item) => (item.kind === 'detoured' ? item.peer : []));
+  expect(new Set(detours)).toEqual(new Set([1, 2]));
+  expect(elections).toMatchObject([
+    {
+      winner: 4,
+      from: 9_000,
+      cause: {
+        events: [1, 2, 3].map((from) => ({ kind: 'treated', from, to: 5, isBoth: true })),
+        reason: { kind: 'no-quorum', peer: 5, reached: [4] },
+      },
+    },
+  ]);
+});
+
+test.for([
+  ['a cut outlasts the end of a partition', { kind: 'split', sides: [[0, 1, 2]] }],
+  ['a partition outlasts the end of a cut', { kind: 'mend', a: 0, b: 2 }],
+] as const)('%s', ([, repair]) => {
+  const { run, timeline } = play(3, [
+    [1_500, cut(0, 2)],
+    [1_500, { kind: 'split', sides: [[1, 2], [0]] }],
+    [3_000, repair],
+  ]);
+  const [ada] = timeline.lanes.map((lane) => snapshotAt(lane, run.now));
+  expect(ada?.status?.connected).toEqual(repair.kind === 'split' ? [2] : []);
 });

@@ -1,124 +1,96 @@
-/** Extracts elections from the narrative: cause, participants, duration, and the messages that each delayed. */
+/** Extracts elections from a timeline: cause, participants, duration, and the messages that each delayed. */
 import type { PeerId } from '../model.ts';
+import { type ElectionCause, type Win, causeOf } from './election-cause.ts';
 import type { Journey } from './journeys.ts';
 import type { NarrativeItem } from './narrative.ts';
+import { FaultHistory } from './outages.ts';
+import type { TraceTimeline } from './timeline.ts';
 
-export interface TracedElection {
-  /** Time of the cause or, without a cause, of the first candidacy. */
+export interface TracedElection extends Win {
+  /** The peer whose trace gives the cause: the winner or, if that is untraced, a follower. */
+  readonly seenBy: PeerId;
+  /** Null if that follower knows of none. */
+  readonly cause: ElectionCause | null;
+  /** When the cause took effect; `at` without one. */
   readonly from: number;
-  /** When a leader emerged. */
-  readonly at: number;
-  /** Null if no cause was observed, as at the start of a group. */
-  readonly cause: NarrativeItem | null;
+  /** The winner, and the candidates that asked it. */
   readonly stood: readonly PeerId[];
   /** Candidates that a higher peer ordered to stand down. */
   readonly heldBack: readonly PeerId[];
-  readonly winner: PeerId;
   /** Peers that promised to follow the winner, where that is known. */
   readonly promisedBy: readonly PeerId[];
-  /** False for a leader without a quorum. */
-  readonly established: boolean;
   /** Messages written before the election ended and not final by then. */
   readonly waited: readonly Journey[];
 }
 
-/** Accumulates the parts of an election in progress. */
-interface OpenElection {
-  readonly causes: NarrativeItem[];
-  stoodAt: number | null;
-  readonly stood: Set<PeerId>;
-  readonly heldBack: Set<PeerId>;
-}
+type ElectionResult = Win & Pick<TracedElection, 'promisedBy' | 'seenBy'>;
 
-/** The elections as of the given time, oldest first. */
+/** The last `count` elections as of the given time, oldest first. */
 export function electionsIn(
-  trace: { readonly narrative: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
+  timeline: TraceTimeline,
   until: number,
+  count = Infinity,
 ): readonly TracedElection[] {
-  const elections: TracedElection[] = [];
-  let open = emptyElection();
-  for (const item of trace.narrative) {
+  const results: ElectionResult[] = [];
+  for (const item of timeline.narrative) {
     if (item.at > until) break;
+    const result = resultOf(timeline, item, results.at(-1));
+    if (result !== null) results.push(result);
+  }
+  const faults = new FaultHistory(timeline, until);
+  const elections: TracedElection[] = [];
+  for (const result of results.slice(-count)) {
+    const { at, seenBy, winner } = result;
+    // An untraced leader's election is visible only through a follower, which gave the same leader up.
+    const seen = causeOf(timeline, faults, { ...result, winner: seenBy });
+    const cause =
+      seenBy === winner || ('peer' in seen.reason && seen.reason.peer !== winner) ? seen : null;
+    const from = cause?.from ?? at;
+    // A peer may lead provisionally until a quorum promises to follow it: with one cause, both are one election.
     const last = elections.at(-1);
-    // The leader has outlasted the candidacies so far, so they belong to no election.
-    if (strikes(item, last?.winner) && !open.causes.some((cause) => strikes(cause, last?.winner)))
-      open = emptyElection();
-    addToElection(open, item);
-    const end = resultOf(item, last?.winner ?? null);
-    if (end === null) continue;
-    const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
-    // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
-    const earlier = isSame ? elections.pop() : undefined;
-    const cause = earlier?.cause ?? causeOf(open.causes);
-    const { at } = item;
-    const from = earlier?.from ?? Math.min(cause?.at ?? at, open.stoodAt ?? at);
-    const waited = trace.journeys.filter((journey) => hasWaited(journey, at));
-    const stood = [...new Set([...(earlier?.stood ?? []), ...open.stood])];
-    const heldBack = [...new Set([...(earlier?.heldBack ?? []), ...open.heldBack])];
-    elections.push({ from, at, cause, stood, heldBack, ...end, waited });
-    open = emptyElection();
+    if (last?.winner === winner && !last.established && last.from === from) elections.pop();
+    const waited = timeline.journeys.all.filter((journey) => hasWaited(journey, at));
+    elections.push({ ...result, cause, from, ...candidatesIn(timeline, from, result), waited });
   }
   return elections;
 }
 
-function strikes(item: NarrativeItem, peer: PeerId | undefined): boolean {
-  return (item.kind === 'ended' || item.kind === 'froze') && item.peer === peer;
-}
-
-function emptyElection(): OpenElection {
-  return { causes: [], stoodAt: null, stood: new Set(), heldBack: new Set() };
-}
-
-function addToElection(open: OpenElection, item: NarrativeItem): void {
+function resultOf(
+  timeline: TraceTimeline,
+  item: NarrativeItem,
+  last: ElectionResult | undefined,
+): ElectionResult | null {
+  if (!('peer' in item)) return null;
+  const result = { at: item.at, winner: item.peer, seenBy: item.peer, promisedBy: [] };
   switch (item.kind) {
-    case 'stood':
-      open.stoodAt ??= item.at;
-      for (const { peer } of item.bids) open.stood.add(peer);
-      break;
-    case 'outranked':
-      for (const { peer } of item.others) open.heldBack.add(peer);
-      break;
-    case 'ended':
-    case 'froze':
-    case 'thawed':
-    case 'began':
-    case 'joined':
-    case 'split':
-    case 'treated':
-    case 'silence':
-      // Events after the first candidacy are not causes.
-      if (open.stoodAt === null) open.causes.push(item);
-      break;
-    default:
-      break;
-  }
-}
-
-/** The last injected fault, or else the first suspected failure. */
-function causeOf(causes: readonly NarrativeItem[]): NarrativeItem | null {
-  return causes.findLast(({ kind }) => kind !== 'silence') ?? causes[0] ?? null;
-}
-
-type ElectionResult = Pick<TracedElection, 'winner' | 'promisedBy' | 'established'>;
-
-/** Detects the end of an election: the leader has changed. */
-function resultOf(item: NarrativeItem, before: PeerId | null): ElectionResult | null {
-  switch (item.kind) {
-    case 'led': {
-      const { isAgain, peer: winner, promisedBy } = item;
-      return isAgain ? null : { winner, promisedBy, established: true };
-    }
+    case 'led':
+      return item.isAgain ? null : { ...result, promisedBy: item.promisedBy, established: true };
     case 'led-for-now':
-      if (item.wasLeader) return null;
-      return { winner: item.peer, promisedBy: [], established: false };
-    // An untraced leader's election is visible only through its followers.
+      return item.wasLeader ? null : { ...result, established: false };
     case 'followed': {
       const { established, leader: winner } = item;
-      return winner === before ? null : { winner, promisedBy: [], established };
+      const isNews = timeline.lane(winner)?.isTraced !== true && winner !== last?.winner;
+      return isNews ? { ...result, winner, established } : null;
     }
     default:
       return null;
   }
+}
+
+function candidatesIn({ narrative }: TraceTimeline, from: number, { at, winner }: Win) {
+  const stood = new Set<PeerId>();
+  const heldBack = new Set<PeerId>();
+  const isWithin = (part: { readonly at: number }): boolean => part.at >= from && part.at <= at;
+  for (const item of narrative) {
+    if (item.at > at) break;
+    if (item.kind === 'stood') {
+      for (const { asked, peer } of item.bids.filter(isWithin))
+        if (peer === winner || asked.includes(winner)) stood.add(peer);
+    } else if (item.kind === 'outranked') {
+      for (const { peer } of item.others.filter(isWithin)) if (stood.has(peer)) heldBack.add(peer);
+    }
+  }
+  return { stood: [...stood], heldBack: [...heldBack] };
 }
 
 function hasWaited({ steps }: Journey, at: number): boolean {

@@ -127,7 +127,7 @@ export function traceHealth({ peers }: Pick<ReplicaStatus, 'peers'>): PeerTraceE
 }
 
 export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
-  const { role, leader, established, epoch, voters, peers } = status;
+  const { role, leader, established, epoch, voters, peers, leadWait } = status;
   return {
     role: role === 'joining' ? 'candidate' : role,
     leader,
@@ -136,6 +136,7 @@ export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
     voters,
     connected: peers.filter(({ connected }) => connected).map(({ id }) => id),
     suspects: peers.filter(({ suspected }) => suspected).map(({ id }) => id),
+    ...(leadWait?.id === status.id && leadWait.cause === 'unstable' && { breaks: leadWait.breaks }),
   };
 }
 

@@ -10,8 +10,14 @@ import type {
   FrameContent,
   ConnectionCondition,
   TracedMessage,
+  TracedStatus,
 } from './events.ts';
-import { type PeerSnapshot, snapshotEntriesBetween, snapshotEntries } from './peer-snapshot.ts';
+import {
+  type PeerSnapshot,
+  isUnheard,
+  snapshotEntriesBetween,
+  snapshotEntries,
+} from './peer-snapshot.ts';
 
 export interface NumberedMessage {
   readonly seq: Seq;
@@ -67,12 +73,13 @@ export type NarrativeContent =
   /** A new voter set is final. */
   | { readonly kind: 'voters-changed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
   | { readonly kind: 'split'; readonly sides: readonly (readonly PeerId[])[] }
-  /** A fault is injected into one direction of a connection, or removed. */
+  /** A fault is injected into one direction of a connection or into both, or removed. */
   | {
       readonly kind: 'treated';
       readonly from: PeerId;
       readonly to: PeerId;
       readonly how: ConnectionCondition;
+      readonly isBoth: boolean;
     }
   | { readonly kind: 'noted'; readonly text: string }
   | { readonly kind: 'silence'; readonly silences: readonly ContactLoss[] }
@@ -108,7 +115,18 @@ export type NarrativeContent =
       readonly voters: number;
       readonly wasLeader: boolean;
     }
-  /** A peer learns who leads. Narrated only if that leader's election was not traced. */
+  /** A resumed peer finds that the others no longer hear it. */
+  | { readonly kind: 'unheard'; readonly peer: PeerId }
+  /** A peer follows, through another peer, a leader that it does not hear. The leader still has a quorum. */
+  | { readonly kind: 'detoured'; readonly peer: PeerId; readonly leader: PeerId }
+  /** Flap damping keeps a peer from taking over from a lower leader. */
+  | {
+      readonly kind: 'held-back';
+      readonly peer: PeerId;
+      readonly leader: PeerId;
+      readonly breaks: number;
+    }
+  /** A peer learns who leads. Narrated only if that leader is untraced, or the peer was on its own. */
   | {
       readonly kind: 'followed';
       readonly peer: PeerId;
@@ -154,6 +172,8 @@ export class Narrator {
   changes = 0;
   readonly #diagram: DiagramData;
   readonly #campaigns = new Map<PeerId, Campaign>();
+  /** The last epoch in which each peer was an established leader. */
+  readonly #ledEpochs = new Map<PeerId, number>();
   /** The highest number that each peer has acknowledged to a leader. */
   readonly #stored = new Map<string, Seq>();
   readonly #ended = new Set<string>();
@@ -181,7 +201,7 @@ export class Narrator {
       case 'judged':
         break;
       case 'treats':
-        this.#add({ ...event, kind: 'treated' });
+        this.#narrateTreatment(event);
         break;
       case 'sent':
         this.#narrateSent(event);
@@ -199,6 +219,15 @@ export class Narrator {
       default:
         this.#narrateOfPeer(event, before);
     }
+  }
+
+  /** Merges the two directions of a connection, if they change together. */
+  #narrateTreatment({ at, from, how, to }: Extract<TraceEvent, { kind: 'treats' }>): void {
+    const last = this.narrative.at(-1);
+    const isReverse = last?.kind === 'treated' && last.from === to && last.to === from;
+    if (isReverse && last.at === at && last.how === how) {
+      this.#change(this.narrative.length - 1, { ...last, isBoth: true });
+    } else this.#add({ at, kind: 'treated', from, to, how, isBoth: false });
   }
 
   #narrateOfPeer(event: EventOfPeer, before: PeerSnapshot | undefined): void {
@@ -333,27 +362,47 @@ export class Narrator {
     for (const about of status.suspects) {
       if (!earlierSuspects.includes(about)) this.#narrateSilence(at, peer, about);
     }
-    const { leader, established } = status;
-    const isNews = leader !== previousStatus?.leader || established !== previousStatus.established;
-    if (leader !== null && isNews && !this.#isTraced(leader)) {
+    if (status.role === 'follower') this.#narrateFollowing(at, peer, status, previousStatus);
+    const isAgain = this.#ledEpochs.get(peer) === status.epoch[0];
+    if (status.role === 'leader' && status.established) this.#ledEpochs.set(peer, status.epoch[0]);
+    // The peer was not traced before its first status, so this is no change.
+    if (status.role !== 'leader' || before === undefined || previousStatus === null) return;
+    const { connected, voters } = status;
+    const now = this.#diagram.lane(peer)?.snapshots.at(-1) ?? before;
+    if (now.doing === 'leads' && before.doing !== 'leads') {
+      const promisedBy = [...(this.#campaigns.get(peer)?.promises ?? [])];
+      this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters: voters.length });
+      this.#campaigns.delete(peer);
+    } else if (now.doing === 'leads-for-now' && before.doing !== 'leads-for-now') {
+      const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
+      const wasLeader = before.doing === 'leads';
+      this.#add({ at, kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
+    } else if (isUnheard(now) && !isUnheard(before)) this.#add({ at, kind: 'unheard', peer });
+  }
+
+  #narrateFollowing(
+    at: number,
+    peer: PeerId,
+    status: TracedStatus,
+    before: TracedStatus | null,
+  ): void {
+    const { breaks, established, leader } = status;
+    if (leader === null) return;
+    const isNews = leader !== before?.leader || established !== before.established;
+    const leaders = this.#diagram.lane(leader)?.snapshots.at(-1);
+    const isDetour = ({ suspects }: TracedStatus): boolean => suspects.includes(leader);
+    const isNewDetour = isDetour(status) && (isNews || !isDetour(before));
+    if (established && isNewDetour && leaders?.doing === 'leads') {
+      this.#add({ at, kind: 'detoured', peer, leader });
+    } else if (isNews && (!this.#isTraced(leader) || before?.role === 'leader')) {
       this.#add({ at, kind: 'followed', peer, leader, established });
     }
-    // The peer was not traced before its first status, so this is no change.
-    if (status.role !== 'leader' || previousStatus === null) return;
-    const wasLeader = previousStatus.role === 'leader' && previousStatus.established;
-    if (status.established && !wasLeader) {
-      const campaign = this.#campaigns.get(peer);
-      const promisedBy = [...(campaign?.promises ?? [])];
-      const voters = status.voters.length;
-      // A sole voter needs no campaign.
-      const isAgain = campaign === undefined && voters > 1;
-      this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
-      this.#campaigns.delete(peer);
-    } else if (!status.established && (wasLeader || previousStatus.role !== 'leader')) {
-      const { voters, connected } = status;
-      const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
-      this.#add({ at, kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
-    }
+    if (breaks === undefined || breaks === before?.breaks) return;
+    // A resumed peer follows, is unheard, and follows again, all with one wait.
+    const told = this.narrative.findLast((item) => item.kind === 'held-back' && item.peer === peer);
+    if (told?.kind === 'held-back' && told.breaks === breaks && at - told.at < SAME_CAUSE_MS)
+      return;
+    this.#add({ at, kind: 'held-back', peer, leader, breaks });
   }
 
   /** Merges losses of contact with one cause into one item. */
@@ -373,9 +422,15 @@ export class Narrator {
     } else if (content.kind === 'prepare') {
       const last = this.narrative.at(-1);
       if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
+      // A leader prepares a higher epoch without a pre-vote.
+      if (!this.#campaigns.has(from)) this.#beginCampaign(from);
       const supporters = [...(this.#campaigns.get(from)?.supporters ?? [])];
       this.#add({ at, kind: 'prepared', peer: from, supporters });
     }
+  }
+
+  #beginCampaign(peer: PeerId): void {
+    this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
   }
 
   #narrateCandidacy(at: number, peer: PeerId, to: PeerId): void {
@@ -387,7 +442,7 @@ export class Narrator {
       this.#change(this.narrative.length - 1, { ...last, bids: [...bids.slice(0, -1), longer] });
       return;
     }
-    this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
+    this.#beginCampaign(peer);
     const next = { at, peer, asked: [to] };
     if (last?.kind === 'stood' && this.#isLargeGroup) {
       this.#change(this.narrative.length - 1, { ...last, bids: [...bids, next] });

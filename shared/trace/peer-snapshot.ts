@@ -2,7 +2,7 @@
  * A peer's state at one instant, and the reducer that applies a trace event to it. Snapshots are immutable, so views
  * may retain them.
  */
-import type { MessageId, Seq } from '../model.ts';
+import type { MessageId, PeerId, Seq } from '../model.ts';
 import type { TracedEntry, PeerTraceEvent, TracedStatus, TracedMessage } from './events.ts';
 
 export type PeerActivity = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
@@ -36,7 +36,12 @@ export interface PeerSnapshot {
   readonly waiting: readonly TracedPendingMessage[];
   /** The peer's side of a network partition. */
   readonly side: number;
+  /** When the process last resumed from a pause, and the peers that it was connected to before. */
+  readonly thaw: { readonly at: number; readonly connected: readonly PeerId[] } | null;
 }
+
+/** A resumed process has read the frames that waited for it after this many milliseconds. */
+const BACKLOG_MS = 250;
 
 /** The state before a peer's first event. */
 export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
@@ -46,11 +51,12 @@ export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
   log: { cells: [], length: 0, stored: 0, final: 0, writes: [] },
   waiting: [],
   side: 0,
+  thaw: null,
 };
 
 /** The fields of a peer's snapshot that an event changes. */
 export function snapshotChanges(
-  event: PeerTraceEvent,
+  event: PeerTraceEvent & { readonly at: number },
   snapshot: PeerSnapshot,
 ): Partial<PeerSnapshot> {
   const { log, waiting, status } = snapshot;
@@ -62,7 +68,10 @@ export function snapshotChanges(
     case 'freezes':
       return { doing: 'frozen' };
     case 'thaws':
-      return { doing: activityOf(status) };
+      return {
+        doing: activityOf(status),
+        thaw: { at: event.at, connected: status?.connected ?? [] },
+      };
     case 'logs': {
       const next = append(event.after === null ? log : cut(log, event.after), event.cells);
       const write = { number: event.write, end: lastSeqOf(next) };
@@ -84,8 +93,11 @@ export function snapshotChanges(
         waiting: waiting.map((message) => (message.id === id ? { ...message, place } : message)),
       };
     }
-    case 'stands':
-      return { status: event.standing, doing: activityOf(event.standing) };
+    case 'stands': {
+      const { at, standing } = event;
+      const doing = staysUnheard(snapshot, standing, at) ? 'seeks' : activityOf(standing);
+      return { status: standing, doing };
+    }
     case 'seems':
       return { doing: event.doing };
     default:
@@ -145,6 +157,23 @@ function waitingAfter(
 
 function idIn({ content }: TracedEntry): MessageId | null {
   return content.kind === 'message' ? content.message.id : null;
+}
+
+/**
+ * A resumed process first reads old heartbeats, which say that their senders no longer hear it. For one round trip its
+ * core leads provisionally, though it has lost nobody. That is shown as seeking a leader.
+ */
+export function isUnheard({ doing, status }: PeerSnapshot): boolean {
+  return doing === 'seeks' && status?.role === 'leader';
+}
+
+function staysUnheard(before: PeerSnapshot, status: TracedStatus, at: number): boolean {
+  const { doing, thaw } = before;
+  if (thaw === null || doing === 'leads-for-now' || activityOf(status) !== 'leads-for-now')
+    return false;
+  if (!isUnheard(before) && at - thaw.at > BACKLOG_MS) return false;
+  const { connected, suspects } = status;
+  return thaw.connected.some((id) => !connected.includes(id) && !suspects.includes(id));
 }
 
 function activityOf(status: TracedStatus | null): PeerActivity {

@@ -70,6 +70,8 @@ const standing = v.object({
   connected: numbers,
   /** Peers that have been silent for too long. */
   suspects: numbers,
+  /** Set while flap damping keeps the peer from taking over: how often its connection has broken. */
+  breaks: v.exactOptional(number),
 });
 
 const peerHealth = v.object({

@@ -13,7 +13,13 @@ import type {
   ActivitySpan,
   ConnectionFault,
 } from './diagram.ts';
-import type { TracedEntry, TraceEvent, FrameContent, CheckResult } from './events.ts';
+import type {
+  ConnectionCondition,
+  TracedEntry,
+  TraceEvent,
+  FrameContent,
+  CheckResult,
+} from './events.ts';
 import { JourneyTracker } from './journeys.ts';
 import { type NarrativeItem, Narrator } from './narrative.ts';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
@@ -254,6 +260,19 @@ export function checkResultAt(
   at: number,
 ): CheckResult | undefined {
   return checkResults[partitionPoint(checkResults, (checkResult) => checkResult.at > at) - 1];
+}
+
+/** The injected fault in one direction of a connection at this time. */
+export function conditionAt(
+  { connectionFaults }: TraceTimeline,
+  from: PeerId,
+  to: PeerId,
+  at: number,
+): ConnectionCondition {
+  const last = connectionFaults.findLast(
+    (fault) => fault.at <= at && fault.from === from && fault.to === to,
+  );
+  return last?.how ?? 'whole';
 }
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */

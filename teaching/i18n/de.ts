@@ -6,6 +6,7 @@ import {
   CONTROL_RECORD_SYMBOLS,
   type ConnectionCondition,
 } from '../../shared/trace/events.ts';
+import type { ElectionReason, LeaderLoss } from '../../shared/trace/election-cause.ts';
 import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
 import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
@@ -128,7 +129,7 @@ function cellContent(content: TracedEntryContent, leader: string): string {
     case 'leader':
       return `${leader} leitet`;
     case 'voters':
-      return 'wer abstimmt';
+      return 'wer wählt';
   }
 }
 
@@ -227,15 +228,16 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         ? 'Das Netz ist wieder ganz.'
         : `Das Netz zerfällt: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
-      return treated[item.how](nameOf(item.from), nameOf(item.to));
+      return tellTreatment(item, nameOf);
     case 'noted':
       return item.text;
     case 'silence':
       return tellSilence(item.silences, nameOf);
     case 'followed':
-      return item.established
-        ? `${nameOf(item.leader)} leitet, ${name} folgt.`
-        : `${name} folgt vorläufig ${nameOf(item.leader)}: Es gibt kein Quorum.`;
+    case 'unheard':
+    case 'detoured':
+    case 'held-back':
+      return tellFollower(item, nameOf);
     case 'withdrew':
       return `${name} nimmt ${messages(item.messages)} zurück. Endgültig war das nie. Es wartet auf eine neue Nummer.`;
     case 'caught-up':
@@ -278,6 +280,92 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         hears * 2 > voters ? `Kein Quorum folgt ${name}.` : `${name} hört ${heard}: kein Quorum.`;
       return `${why} ${wasLeader ? 'Jetzt wird nichts mehr endgültig.' : `${name} leitet vorläufig, und nichts wird endgültig.`}`;
     }
+  }
+}
+
+function tellFollower(
+  item: Extract<NarrativeItem, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
+  nameOf: NameOf,
+): string {
+  const name = nameOf(item.peer);
+  switch (item.kind) {
+    case 'followed':
+      return item.established
+        ? `${nameOf(item.leader)} leitet, ${name} folgt.`
+        : `${name} folgt vorläufig ${nameOf(item.leader)}: Es gibt kein Quorum.`;
+    case 'unheard':
+      return `${name} liest, was inzwischen angekommen ist: Die anderen hatten ${name} aufgegeben. Bis sie wieder etwas hören, ist ${name} allein.`;
+    case 'detoured': {
+      const leader = nameOf(item.leader);
+      return `${name} hört ${leader} nicht, erfährt aber, dass andere ${leader} noch folgen. Also folgt ${name} auch, über einen von ihnen. Solange ein Quorum ${leader} folgt, muss niemand anderes leiten.`;
+    }
+    case 'held-back': {
+      const often = item.breaks === 1 ? 'gerade erst' : `schon ${item.breaks}-mal`;
+      return `${name} hat eine höhere Nummer als ${nameOf(item.leader)}, hat aber ${often} den Kontakt zur Gruppe verloren. Deshalb wartet ${name} mit dem Übernehmen, jedes Mal länger: Jeder Wechsel hält die Gruppe auf.`;
+    }
+  }
+}
+
+function tellTreatment(item: Extract<NarrativeItem, { kind: 'treated' }>, nameOf: NameOf): string {
+  const { from, how, isBoth, to } = item;
+  const one = treated[how](nameOf(from), nameOf(to));
+  if (!isBoth) return one;
+  const link = `Die Verbindung zwischen ${people([from, to], nameOf)}`;
+  if (how === 'cut') return `${link} ist gekappt.`;
+  if (how === 'whole') return `${link} ist repariert.`;
+  return `${one} ${treated[how](nameOf(to), nameOf(from))}`;
+}
+
+function electionReason(reason: ElectionReason, winner: string, nameOf: NameOf): string {
+  switch (reason.kind) {
+    case 'started':
+      return `${winner} ist seit dem Start niemandem gefolgt.`;
+    case 'woke':
+      return `${winner} war eingefroren und hat seitdem niemanden gefunden, der leitet.`;
+    case 'alone':
+      return `${winner} erreicht kein Quorum.`;
+    case 'back':
+      return `Jetzt erreicht ${winner} wieder ein Quorum.`;
+    case 'takeover': {
+      const higher = `${winner} hat eine höhere Nummer als ${nameOf(reason.leader)}`;
+      return reason.hasWaited
+        ? `${higher}, musste nach dem Ausfall warten und übernimmt dann.`
+        : `${higher} und übernimmt.`;
+    }
+    case 'outbid':
+      return `${winner} hatte geleitet, erfährt aber, dass inzwischen jemand versprochen hat, einem anderen zu folgen.`;
+    default:
+      break;
+  }
+  const peer = nameOf(reason.peer);
+  const role = reason.isCandidate ? `${peer} sollte gerade leiten` : `${peer} hat geleitet`;
+  switch (reason.kind) {
+    case 'stopped':
+      return `${role}.`;
+    case 'unreachable':
+      return `${role} und war nicht zu erreichen.`;
+    case 'no-quorum': {
+      const { reached } = reason;
+      const whom =
+        reached.length === 0
+          ? 'niemanden mehr, der abstimmt'
+          : `nur noch ${people(reached, nameOf)}`;
+      return `${role} und erreicht ${whom}: kein Quorum.`;
+    }
+    case 'given-up':
+      return `${role}, wurde aber aufgegeben.`;
+  }
+}
+
+function leaderLoss(loss: LeaderLoss, name: string, nameOf: NameOf): string {
+  const leader = nameOf(loss.leader);
+  switch (loss.kind) {
+    case 'closed':
+      return `${name} hat ${leader} aufgegeben, als die Verbindung zuging.`;
+    case 'timer':
+      return `${name} hat ${leader} nach ${decimal(loss.silentMs / 1_000, 2)} s Stille aufgegeben.`;
+    case 'frame':
+      return `${name} hat nach einer Nachricht von ${nameOf(loss.from)} nicht mehr auf ${leader} gezählt.`;
   }
 }
 
@@ -337,19 +425,12 @@ export const teachingGerman: TeachingTexts = {
     hello: 'hallo',
     tea: 'Tee?',
     coffee: 'Kaffee?',
-    enough: 'zwei reichen',
-    anybody: 'ist jemand da?',
-    two: 'wir sind zwei',
-    three: 'wir sind drei',
+    enough: 'zu zweit',
+    anybody: 'noch wer?',
+    two: 'wir zwei',
+    three: 'wir drei',
   },
-  phrases: [
-    'hallo',
-    'wer bringt Brot mit?',
-    'ich',
-    'bis um sechs',
-    'nehmt Jacken mit',
-    'und Käse?',
-  ],
+  phrases: ['hallo', 'Brot nötig?', 'ja, bitte', 'bis später', 'es regnet', 'und Käse?'],
   lessons: {
     bully: {
       title: 'Die höchste Nummer leitet',
@@ -408,6 +489,14 @@ export const teachingGerman: TeachingTexts = {
       answer:
         'Sie bekommen die nächsten Nummern, hinter allem, was schon endgültig war. Nichts geht verloren, nichts steht doppelt da, und alle fünf sehen wieder dasselbe.',
     },
+    'half-cut': {
+      title: 'Halb abgeschnitten',
+      text: 'Ein Netz kann auch an einer einzigen Stelle reißen. Emil leitet. Kapp erst nur die Verbindung zwischen Ada und Emil. Kapp dann zwei weitere, sodass Emil nur noch Dina erreicht.',
+      tries: ['Von Ada zu Emil kappen', 'Auch von Ben und Cleo kappen'],
+      question: 'Warum bleibt Emil zuerst und wird später abgelöst?',
+      answer:
+        'Fehlt eine Verbindung, erreicht Emil noch ein Quorum, und Ada folgt über jemand anderen. Fehlen drei, sind Emil und Dina nur zwei von fünf, und nichts könnte endgültig werden. Dina erreicht alle und übernimmt. Reparier die Verbindungen, und Emil leitet wieder.',
+    },
   },
 
   people,
@@ -437,6 +526,9 @@ export const teachingGerman: TeachingTexts = {
     thawed: 'macht weiter',
     led: 'leitet',
     ledForNow: 'leitet vorläufig',
+    heldBack: 'wartet ab',
+    cut: (other) => `✂ ${other}`,
+    mended: (other) => `↔ ${other}`,
     withdrew: (which) => `nimmt ${numbers(which)} zurück`,
   },
 
@@ -448,6 +540,7 @@ export const teachingGerman: TeachingTexts = {
       'Drück auf eine Person, mach etwas mit ihrem Computer und schau, was die anderen daraus machen.',
     peers: 'Leute',
     join: 'Jemand kommt dazu',
+    anew: 'Neue Gruppe',
     riddles: 'Rätsel',
     riddleList: [
       'Bring zwei dazu, gleichzeitig zu leiten. Was kann einer von beiden nicht?',
@@ -550,6 +643,9 @@ export const teachingGerman: TeachingTexts = {
   thaw: (name) => `${name} weitermachen lassen`,
   cutOff: (name) => `${name} abtrennen`,
   reconnect: (name) => `${name} wieder verbinden`,
+  cut: (a, b) => `Verbindung zwischen ${a} und ${b} kappen`,
+  mend: (a, b) => `Verbindung zwischen ${a} und ${b} reparieren`,
+  singleLinks: 'Eine Verbindung kappen oder reparieren',
   peer: (id) => `Peer ${id}`,
 
   play: 'Abspielen',
@@ -582,7 +678,10 @@ export const teachingGerman: TeachingTexts = {
     result: (name, established) => (established ? `${name} leitet` : `${name} leitet vorläufig`),
     took: (ms) => `nach ${decimal(ms / 1_000, 2)} s`,
     why: 'Warum',
-    noCause: 'Niemand hat geleitet.',
+    noCause: 'Das ist nicht bekannt: Wer gewonnen hat, zeigt nicht, was er tut.',
+    reason: electionReason,
+    noticed: 'Bemerkt',
+    loss: leaderLoss,
     stood: 'Wollte leiten',
     heldBack: 'Wartete',
     promised: 'Versprochen',
@@ -665,6 +764,9 @@ export const teachingGerman: TeachingTexts = {
   inAddress: 'Die Adresse dieser Seite ist der Link. Er öffnet diesen Ablauf in diesem Moment.',
   save: 'Speichern',
   open: 'Öffnen',
-  notARun: 'Das ist kein Ablauf vom Spielplatz, oder er stammt von einem neueren.',
+  damaged: {
+    link: 'Dieser Link lässt sich nicht öffnen: Ein Teil fehlt oder wurde verändert, oder er stammt von einem neueren Spielplatz. Was du siehst, ist nicht sein Ablauf. Kopier den ganzen Link noch einmal, oder lass dir den Ablauf als Datei geben.',
+    file: 'Diese Datei lässt sich nicht öffnen: Sie ist kein Ablauf vom Spielplatz, ist beschädigt oder stammt von einem neueren. Was du siehst, kommt nicht aus dieser Datei.',
+  },
   fileName: 'lockstep-ablauf.json',
 };

@@ -6,6 +6,7 @@ import {
   CONTROL_RECORD_SYMBOLS,
   type ConnectionCondition,
 } from '../../shared/trace/events.ts';
+import type { ElectionReason, LeaderLoss } from '../../shared/trace/election-cause.ts';
 import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
 import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
@@ -222,15 +223,16 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         ? 'The network is whole again.'
         : `The network splits: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
-      return treated[item.how](nameOf(item.from), nameOf(item.to));
+      return tellTreatment(item, nameOf);
     case 'noted':
       return item.text;
     case 'silence':
       return tellSilence(item.silences, nameOf);
     case 'followed':
-      return item.established
-        ? `${name} follows ${nameOf(item.leader)}, who leads.`
-        : `${name} follows ${nameOf(item.leader)} for now: there is no quorum.`;
+    case 'unheard':
+    case 'detoured':
+    case 'held-back':
+      return tellFollower(item, nameOf);
     case 'withdrew':
       return `${name} takes ${messages(item.messages)} back: it never was final. It waits for a new number.`;
     case 'caught-up':
@@ -270,6 +272,90 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         hears * 2 > voters ? `No quorum follows ${name}.` : `${name} hears ${heard}: no quorum.`;
       return `${why} ${wasLeader ? 'It can make nothing final any more.' : 'It leads for now, and nothing becomes final.'}`;
     }
+  }
+}
+
+function tellFollower(
+  item: Extract<NarrativeItem, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
+  nameOf: NameOf,
+): string {
+  const name = nameOf(item.peer);
+  switch (item.kind) {
+    case 'followed':
+      return item.established
+        ? `${name} follows ${nameOf(item.leader)}, who leads.`
+        : `${name} follows ${nameOf(item.leader)} for now: there is no quorum.`;
+    case 'unheard':
+      return `${name} reads what has come in meanwhile: the others had given it up. It is on its own until they hear it again.`;
+    case 'detoured': {
+      const leader = nameOf(item.leader);
+      return `${name} does not hear ${leader}, but learns that others still follow ${leader}. So ${name} does too, through one of them. While a quorum follows ${leader}, no new leader is needed.`;
+    }
+    case 'held-back': {
+      const often = item.breaks === 1 ? 'just now' : `${item.breaks} times`;
+      return `${name} has a higher number than ${nameOf(item.leader)}, but lost touch with the group ${often}. So it waits before it takes over, longer each time: every change of leader holds the group up.`;
+    }
+  }
+}
+
+function tellTreatment(item: Extract<NarrativeItem, { kind: 'treated' }>, nameOf: NameOf): string {
+  const { from, how, isBoth, to } = item;
+  const one = treated[how](nameOf(from), nameOf(to));
+  if (!isBoth) return one;
+  const link = `The link between ${people([from, to], nameOf)}`;
+  if (how === 'cut') return `${link} is cut.`;
+  if (how === 'whole') return `${link} is mended.`;
+  return `${one} ${treated[how](nameOf(to), nameOf(from))}`;
+}
+
+/** What follows from the faults or the repair that caused an election. */
+function electionReason(reason: ElectionReason, winner: string, nameOf: NameOf): string {
+  switch (reason.kind) {
+    case 'started':
+      return `${winner} has had no leader since it started.`;
+    case 'woke':
+      return `${winner} was frozen, and has found no leader since.`;
+    case 'alone':
+      return `${winner} reaches no quorum.`;
+    case 'back':
+      return `Now ${winner} can reach a quorum again.`;
+    case 'takeover': {
+      const higher = `${winner} has a higher number than ${nameOf(reason.leader)}`;
+      return reason.hasWaited
+        ? `${higher}. It had to wait because it had lost touch, and then takes over.`
+        : `${higher}, and takes over.`;
+    }
+    case 'outbid':
+      return `${winner} had led, but finds that somebody has promised to follow another since.`;
+    default:
+      break;
+  }
+  const peer = nameOf(reason.peer);
+  const role = reason.isCandidate ? `${peer} was about to lead` : `${peer} was the leader`;
+  switch (reason.kind) {
+    case 'stopped':
+      return `${role}.`;
+    case 'unreachable':
+      return `${role}, and could not be reached.`;
+    case 'no-quorum': {
+      const { reached } = reason;
+      const whom = reached.length === 0 ? 'no other voter' : `only ${people(reached, nameOf)}`;
+      return `${role}, and now reaches ${whom}: no quorum.`;
+    }
+    case 'given-up':
+      return `${role}, but was given up.`;
+  }
+}
+
+function leaderLoss(loss: LeaderLoss, name: string, nameOf: NameOf): string {
+  const leader = nameOf(loss.leader);
+  switch (loss.kind) {
+    case 'closed':
+      return `${name} gave ${leader} up when the connection closed.`;
+    case 'timer':
+      return `${name} gave ${leader} up after ${(loss.silentMs / 1_000).toFixed(2)} s of silence.`;
+    case 'frame':
+      return `${name} stopped counting on ${leader} after a message from ${nameOf(loss.from)}.`;
   }
 }
 
@@ -390,6 +476,14 @@ export const teachingEnglish = {
       answer:
         'They get the next numbers, behind those that were final already. Nothing is lost, nothing stands there twice, and all five see the same again.',
     },
+    'half-cut': {
+      title: 'A leader half cut off',
+      text: 'A network can also break in a single place. Emil leads. First cut only the link between Ada and Emil. Then cut two more, so that Emil reaches only Dina.',
+      tries: ['Cut Ada’s link to Emil', 'Cut Ben’s and Cleo’s, too'],
+      question: 'Why does Emil stay at first, and is replaced later?',
+      answer:
+        'With one link cut, Emil still reaches a quorum, and Ada follows through somebody else. With three cut, Emil and Dina are only two of five, and nothing could become final. Dina reaches everybody, so Dina takes over. Mend the links, and Emil leads again.',
+    },
   },
 
   people,
@@ -421,6 +515,9 @@ export const teachingEnglish = {
     thawed: 'goes on',
     led: 'leads',
     ledForNow: 'leads for now',
+    heldBack: 'waits to lead',
+    cut: (other: string) => `✂ ${other}`,
+    mended: (other: string) => `↔ ${other}`,
     withdrew: (which: readonly NumberedMessage[]) => `takes ${numbers(which)} back`,
   },
 
@@ -433,6 +530,7 @@ export const teachingEnglish = {
       'Press a person to do something to their computer, and see what the others make of it.',
     peers: 'People',
     join: 'Let somebody join',
+    anew: 'New group',
     riddles: 'Riddles',
     riddleList: [
       'Get two peers to lead at the same time. What can one of them not do?',
@@ -536,6 +634,9 @@ export const teachingEnglish = {
   thaw: (name: string) => `Let ${name} go on`,
   cutOff: (name: string) => `Cut off ${name}`,
   reconnect: (name: string) => `Connect ${name} again`,
+  cut: (a: string, b: string) => `Cut the link between ${a} and ${b}`,
+  mend: (a: string, b: string) => `Mend the link between ${a} and ${b}`,
+  singleLinks: 'Cut or mend a single link',
   peer: (id: number) => `peer ${id}`,
 
   play: 'Play',
@@ -571,7 +672,10 @@ export const teachingEnglish = {
       established ? `${name} leads` : `${name} leads for now`,
     took: (ms: number) => `after ${(ms / 1_000).toFixed(2)} s`,
     why: 'Why',
-    noCause: 'There was no leader.',
+    noCause: 'That is not known: the winner does not show what it does.',
+    reason: electionReason,
+    noticed: 'Noticed',
+    loss: leaderLoss,
     stood: 'Asked to lead',
     heldBack: 'Had to wait',
     promised: 'Promised',
@@ -648,7 +752,10 @@ export const teachingEnglish = {
   inAddress: 'The address of this page is the link. It opens this run at this moment.',
   save: 'Save',
   open: 'Open',
-  notARun: 'This is no run of the playground, or a newer playground made it.',
+  damaged: {
+    link: 'This link does not open: part of it is missing or changed, or a newer playground made it. What you see is not its run. Copy the whole link again, or ask for the run as a file.',
+    file: 'This file does not open: it is no run of the playground, it is damaged, or a newer playground made it. What you see is not from that file.',
+  },
   fileName: 'lockstep-run.json',
 };
 

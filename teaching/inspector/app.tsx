@@ -14,6 +14,7 @@ import type { SetConnectionCondition } from '../views/connections.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
 import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
+import { useKeptFocus } from '../views/use-kept-focus.ts';
 import { CheckBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
 import { LabCard } from './lab-card.tsx';
@@ -29,6 +30,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const { timeline, since, at, picked, message, isFollowing } = useStore(live.store);
   // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
+  useKeptFocus();
   const diagramOptions = useDiagramOptions();
   const { nameOf } = timeline;
   const isLab = view.kind === 'lab';

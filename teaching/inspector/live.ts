@@ -86,7 +86,7 @@ export class InspectorSession {
   /** Advances a recording's playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
     const { at, timeline } = this.store.getState();
-    const next = at + elapsedMs * playbackRateAt(timeline, at, DEFAULT_PLAYBACK_SPEED).rate;
+    const next = at + elapsedMs * playbackRateAt(timeline, at, DEFAULT_PLAYBACK_SPEED);
     const isOver = next >= timeline.until;
     this.store.setState({ at: Math.min(next, timeline.until), isFollowing: !isOver, picked: null });
   };

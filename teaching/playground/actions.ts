@@ -11,6 +11,8 @@ export const simulatedPeerActions: PeerActions = {
     else if (action.kind === 'say') session.act({ kind: 'say', host: peer - 1, text: action.text });
     else session.act({ kind: action.kind, host: peer - 1 });
   },
+  setCut: (a, b, isCut) =>
+    session.act({ kind: isCut ? 'cut' : 'mend', a: Math.min(a, b) - 1, b: Math.max(a, b) - 1 }),
   canPause: true,
   suggestText: () => {
     const { acts } = session.store.getState().run;

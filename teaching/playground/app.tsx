@@ -1,10 +1,10 @@
 /** The playground's root: diagram and logs, the tour and narrative beside them, playback controls below. */
 import './app.css';
-import { useState } from 'react';
-import { useStore } from 'zustand';
+import { useEffect, useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { FrameCaption, explainedFrame } from './caption.tsx';
 import { PlaybackControls } from './controls.tsx';
+import { DamageAlert } from './damage-alert.tsx';
 import { FreePlayCard } from './free-card.tsx';
 import { simulatedPeerActions } from './actions.ts';
 import { PlaygroundHeader } from './header.tsx';
@@ -16,6 +16,7 @@ import { session, usePlaygroundState } from './page-session.ts';
 import { usePlaybackKeys } from './use-keys.ts';
 import { useReadingSpeed } from './use-reading-speed.ts';
 import { usePlaybackLoop } from './use-playing.ts';
+import { useKeptFocus } from '../views/use-kept-focus.ts';
 import { LogRows } from '../views/logs.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
@@ -28,9 +29,13 @@ import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
 const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (min-height: 640px)';
 
 export function PlaygroundApp() {
-  const language = useStore(session.store, (state) => state.language);
-  // Changing the language remounts the page.
-  return <Page key={language} />;
+  useKeptFocus();
+  return (
+    <>
+      <DamageAlert />
+      <Page />
+    </>
+  );
 }
 
 function Page() {
@@ -55,6 +60,9 @@ function Page() {
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isCircleView = wanted ?? run.lesson !== null;
   useReadingSpeed(isPhone || isCircleView);
+  useEffect(() => {
+    document.title = texts.title;
+  }, [state.language]);
   if (isPhone) return <PhonePage diagramOptions={diagramOptions} actions={actions} />;
   const Pane = isCircleView ? CirclePane : DiagramPane;
   return (
@@ -80,7 +88,7 @@ function Page() {
           </section>
         )}
         {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
-        <SideTabs {...timelineProps} onGo={session.go} />
+        <SideTabs {...timelineProps} onGo={session.go} setCut={actions?.setCut} />
       </aside>
       <PlaybackControls />
     </div>

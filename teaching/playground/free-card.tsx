@@ -27,6 +27,7 @@ export function FreePlayCard() {
             ))}
           </select>
         </label>
+        <Button onClick={() => session.show(freeRun(run.peers))}>{free.anew}</Button>
         <Button disabled={isFull} onClick={() => session.addPeer()}>
           {free.join}
         </Button>

@@ -5,10 +5,11 @@ import { useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import type { Language } from '../../shared/i18n/texts.ts';
-import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
+import { lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
 import { teachingLanguage, texts } from '../i18n/index.ts';
 import { session, usePlaygroundState } from './page-session.ts';
+import { rovingFocus } from '../views/roving-focus.ts';
 import { CheckBadge } from '../views/verdict.tsx';
 
 const LANGUAGES: readonly Language[] = ['en', 'de'];
@@ -16,7 +17,7 @@ const LANGUAGES: readonly Language[] = ['en', 'de'];
 export function PlaygroundHeader() {
   const { timeline, at } = usePlaygroundState();
   return (
-    <header className="top">
+    <header className="top" ref={rovingFocus}>
       <h1>{texts.title}</h1>
       <ModePicker />
       <CheckBadge timeline={timeline} at={at} />
@@ -31,16 +32,17 @@ export function PlaygroundHeader() {
 export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
   const { isRecorded, run } = usePlaygroundState();
   const isTour = run.lesson !== null;
-  const show = (next: PlaygroundRun): void => {
-    session.show(next);
+  const choose = (wantsTour: boolean): void => {
+    if (!wantsTour) session.playFreely();
+    else if (!isTour) session.show(lessonRun('bully'));
     onChoose?.();
   };
   return (
     <nav className="modes">
-      <button type="button" aria-pressed={isTour} onClick={() => show(lessonRun('bully'))}>
+      <button type="button" aria-pressed={isTour} onClick={() => choose(true)}>
         {texts.tour}
       </button>
-      <button type="button" aria-pressed={!isTour && !isRecorded} onClick={() => show(freeRun(5))}>
+      <button type="button" aria-pressed={!isTour && !isRecorded} onClick={() => choose(false)}>
         {texts.free.title}
       </button>
     </nav>

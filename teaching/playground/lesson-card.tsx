@@ -6,6 +6,7 @@ import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { type Lesson, type LessonAction, nextTryIndex, tour } from './tour.ts';
+import { rovingFocus } from '../views/roving-focus.ts';
 import { session, usePlaygroundState } from './page-session.ts';
 
 export function LessonCard() {
@@ -74,7 +75,7 @@ export function LessonSteps() {
     if (next !== undefined) session.show(lessonRun(next.id));
   };
   return (
-    <div className="lesson-steps">
+    <div className="lesson-steps" ref={rovingFocus}>
       <span>{texts.step(index + 1, lessons.length)}</span>
       <IconButton label={texts.again} onClick={() => go(index)} size={24} Icon={RotateCcw} />
       <IconButton

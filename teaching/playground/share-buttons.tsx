@@ -1,6 +1,6 @@
 /** Exports a run as a link or a file, and imports one. */
 import { FolderOpen, Link, Save } from 'lucide-react';
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useListener } from '../../renderer/hooks/use-listener.ts';
 import { FileInput } from '../../renderer/ui/file-input.tsx';
@@ -24,11 +24,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     return () => clearTimeout(timer);
   }, [notice]);
 
-  const show = (shared: SharedRun | null): void => {
-    if (shared === null) setNotice(texts.notARun);
-    else session.show(shared.run, shared.at);
-  };
-  useRunInUrl(show);
+  useRunInUrl();
 
   const copy = async (): Promise<void> => {
     history.replaceState(null, '', `#${runToHash(session.store.getState())}`);
@@ -48,8 +44,9 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     onShared?.();
     const text = await chosen.text();
     const timeline = timelineFromRecording(text);
-    if (timeline === null) show(parseRun(text));
-    else session.showRecording(timeline);
+    if (timeline === null) return show(parseRun(text), 'file');
+    session.showRecording(timeline);
+    session.setDamaged(null);
   };
   return (
     <div className="share">
@@ -82,18 +79,23 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   );
 }
 
-/** The buttons are mounted anew when the language or the layout changes, which must not discard the user's later actions. */
+function show(shared: SharedRun | null, source: 'link' | 'file'): void {
+  if (shared !== null) session.show(shared.run, shared.at, shared.end);
+  session.setDamaged(shared === null ? source : null);
+}
+
+/** The buttons are mounted anew when the layout changes, which must not discard the user's later actions. */
 let hasReadUrl = false;
 
 /** Loads the run in the URL fragment, on the first mount and whenever the fragment changes. */
-function useRunInUrl(show: (shared: SharedRun | null) => void): void {
-  const read = (): void => {
-    hasReadUrl = true;
-    if (location.hash.length > 1) show(runFromHash(location.hash));
-  };
-  const onMount = useEffectEvent(read);
+function useRunInUrl(): void {
   useEffect(() => {
-    if (!hasReadUrl) onMount();
+    if (!hasReadUrl) readUrl();
   }, []);
-  useListener(window, 'hashchange', read);
+  useListener(window, 'hashchange', readUrl);
+}
+
+function readUrl(): void {
+  hasReadUrl = true;
+  if (location.hash.length > 1) show(runFromHash(location.hash), 'link');
 }

@@ -1,5 +1,6 @@
 /** Checks the answer to each lesson's question against the protocol. */
 import { expect, test } from 'vitest';
+import { isCalmAt } from '../../shared/trace/calm.ts';
 import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
 import { checkResultAt, snapshotAt } from '../../shared/trace/timeline.ts';
 import { PlaygroundSession, lessonRun } from './run/session.ts';
@@ -10,7 +11,7 @@ import { type LessonId, tour } from './tour.ts';
 /** Applies a lesson's actions in order, playing between them. */
 function tryOut(
   id: LessonId,
-  afterMs = 4_000,
+  afterMs = 5_000,
 ): { snapshots: (PeerSnapshot | undefined)[]; narrative: string } {
   const session = new PlaygroundSession(lessonRun(id));
   for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
@@ -19,6 +20,8 @@ function tryOut(
   }
   const { at, timeline, run } = session.store.getState();
   expect(checkResultAt(timeline, at)).toMatchObject({ broken: null });
+  // A phone shows the lesson's question only then.
+  expect(isCalmAt(timeline, at)).toBe(true);
   const nameOf = (peer: number): string => timeline.lane(peer)?.name ?? '';
   return {
     snapshots: timeline.lanes.map((lane) => snapshotAt(lane, at)),
@@ -75,4 +78,22 @@ test('split: the side with three of five peers keeps committing', () => {
 test('reunion: pending messages follow the final ones on all five peers', () => {
   const logs = tryOut('reunion').snapshots.map(finalTextsIn);
   expect(new Set(logs.map((log) => log.join(', ')))).toEqual(new Set(['we are three, we are two']));
+});
+
+test('half-cut: one cut link leaves Emil the lead, and three give it to Dina', () => {
+  const { snapshots, narrative } = tryOut('half-cut');
+  expect(snapshots.map((snapshot) => snapshot?.status?.leader)).toEqual([4, 4, 4, 4, 4]);
+  const [withOneCut] = narrative.split('The link between Ben and Emil is cut.');
+  expect(withOneCut).toContain('Ada does not hear Emil, but learns that others still follow Emil.');
+  expect(withOneCut).not.toContain('promise');
+});
+
+test('half-cut: Emil leads again once the links are mended', () => {
+  const session = new PlaygroundSession(lessonRun('half-cut'));
+  for (const kind of ['cut', 'mend'] as const) {
+    session.act(...[0, 1, 2].map((a) => ({ kind, a, b: 4 })));
+    playFor(session, 5_000);
+  }
+  const led = session.store.getState().timeline.narrative.filter(({ kind }) => kind === 'led');
+  expect(led).toMatchObject([{ peer: 5 }, { peer: 4 }, { peer: 5 }]);
 });

@@ -118,13 +118,25 @@ export const tour = (): readonly Lesson[] => [
     since: 5_000,
     tries: [does({ kind: 'split', sides: [[0, 1, 2, 3, 4]] })],
   },
+  {
+    id: 'half-cut',
+    peers: 5,
+    seed: 1,
+    before: [],
+    since: SETTLED_MS,
+    tries: [
+      does({ kind: 'cut', a: 0, b: 4 }),
+      does({ kind: 'cut', a: 1, b: 4 }, { kind: 'cut', a: 2, b: 4 }),
+    ],
+  },
 ];
 
 /** The index of the first action that the user has not applied since the lesson began; -1 if there is none. */
 export function nextTryIndex({ before, tries }: Lesson, acts: readonly Operation[]): number {
   const done = acts.slice(before.length).map(({ act }) => act);
-  const isDone = (act: SimAction): boolean =>
-    done.some((other) => JSON.stringify(other) === JSON.stringify(act));
+  // A message counts whatever its text, which depends on the language.
+  const keyOf = (act: SimAction): string => JSON.stringify({ ...act, text: null });
+  const isDone = (act: SimAction): boolean => done.some((other) => keyOf(other) === keyOf(act));
   return tries.findIndex((attempt) =>
     attempt.kind === 'lose'
       ? !done.some(({ kind }) => kind === 'lose')

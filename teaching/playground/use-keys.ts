@@ -37,7 +37,7 @@ export function usePlaybackKeys(handlers: PlaybackKeyHandlers): void {
   useListener(document, 'keydown', (event) => {
     const { target, key, ctrlKey, altKey, metaKey } = event;
     const element = target instanceof HTMLElement ? target : null;
-    if (altKey || element?.matches(HANDLES_KEYS) === true) return;
+    if (altKey || event.defaultPrevented || element?.matches(HANDLES_KEYS) === true) return;
     const isPressed = element !== null && element.closest(HANDLES_SPACE) !== null;
     const isCommand = ctrlKey || metaKey;
     if (isCommand && key !== 'z') return;

@@ -17,6 +17,7 @@ import {
   type TracedFrame,
   type Lane,
   type TraceTimeline,
+  conditionAt,
   snapshotAt,
 } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
@@ -25,6 +26,7 @@ import { type CirclePosition, circlePositions, circleDetailLevel } from './circl
 import { frameCategoryOf } from './diagram/frame-style.ts';
 import { activityText } from './diagram/lane-head.tsx';
 import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
+import { rovingFocus } from './roving-focus.ts';
 import { useSize } from './use-size.ts';
 import type { TimelineProps } from './timeline-props.ts';
 
@@ -80,9 +82,9 @@ export function PeerCircle(props: PeerCircleProps) {
       ref={section}
       aria-label={texts.circle}
     >
-      <div className="circle-scaled" style={{ width, height, scale }}>
+      <div className="circle-scaled" style={{ width, height, scale }} ref={rovingFocus}>
         <svg width={width} height={height} aria-hidden>
-          <ConnectionLines lanes={lanes} at={at} placeOf={placeOf} />
+          <ConnectionLines timeline={timeline} at={at} placeOf={placeOf} />
           {frames
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
             .map(dotOf)}
@@ -118,14 +120,14 @@ function framesAt(timeline: TraceTimeline, since: number, at: number): readonly 
     .reverse();
 }
 
-/** A line between each pair of connected peers. */
+/** A line between each pair of running peers on one side; dashed if their link is cut. */
 function ConnectionLines(props: {
-  readonly lanes: readonly Lane[];
+  readonly timeline: TraceTimeline;
   readonly at: number;
   readonly placeOf: (peer: PeerId) => CirclePosition;
 }) {
-  const { lanes, at, placeOf } = props;
-  const up = lanes.flatMap((lane) => {
+  const { timeline, at, placeOf } = props;
+  const up = timeline.lanes.flatMap((lane) => {
     const { doing = 'gone', side } = snapshotAt(lane, at) ?? {};
     return doing === 'gone' ? [] : [{ id: lane.id, side }];
   });
@@ -136,7 +138,17 @@ function ConnectionLines(props: {
       .map((other) => {
         const a = placeOf(peer.id);
         const b = placeOf(other.id);
-        return <line key={`${peer.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+        const isCut = conditionAt(timeline, peer.id, other.id, at) === 'cut';
+        return (
+          <line
+            key={`${peer.id} ${other.id}`}
+            data-cut={isCut}
+            x1={a.x}
+            y1={a.y}
+            x2={b.x}
+            y2={b.y}
+          />
+        );
       }),
   );
 }

@@ -6,10 +6,13 @@ import type { PeerHealth, ConnectionCondition } from '../../shared/trace/events.
 import {
   type Lane,
   type TraceTimeline,
+  conditionAt,
   partitionPoint,
   snapshotAt,
 } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
+import { LinkButtons } from './link-buttons.tsx';
+import type { SetCut } from './peer-actions.ts';
 
 /** The default phi threshold at which a peer is suspected. */
 const SUSPECT_AT = 8;
@@ -28,8 +31,9 @@ export function ConnectionsPanel(props: {
   readonly at: number;
   /** Null in read-only views. */
   readonly treat: SetConnectionCondition | null;
+  readonly setCut: SetCut | undefined;
 }) {
-  const { at, timeline, treat } = props;
+  const { at, setCut, timeline, treat } = props;
   const { lanes } = timeline;
   const [chosen, setChosen] = useState<PeerId | null>(null);
   const peer = chosen ?? (lanes.length > ALL_UP_TO ? (lanes[0]?.id ?? null) : null);
@@ -56,6 +60,7 @@ export function ConnectionsPanel(props: {
           ))}
         </select>
       )}
+      {setCut && <LinkButtons timeline={timeline} at={at} peer={peer} setCut={setCut} />}
       <table className="links">
         <thead>
           <tr>
@@ -70,7 +75,7 @@ export function ConnectionsPanel(props: {
               key={`${from.id} ${to.id}`}
               names={texts.arrow(from.name, to.name)}
               samples={samplesOf(to, from.id, at)}
-              how={conditionOf(timeline, from.id, to.id, at)}
+              how={conditionAt(timeline, from.id, to.id, at)}
               onTreat={treat === null ? null : (how) => treat(from.id, to.id, how)}
             />
           ))}
@@ -148,16 +153,4 @@ function samplesOf(lane: Lane, of: PeerId, at: number): readonly PeerHealth[] {
   return healthSamples
     .slice(Math.max(0, end - SAMPLES), end)
     .flatMap(({ others }) => others.filter((other) => other.of === of));
-}
-
-function conditionOf(
-  { connectionFaults }: TraceTimeline,
-  from: PeerId,
-  to: PeerId,
-  at: number,
-): ConnectionCondition {
-  const last = connectionFaults.findLast(
-    (fault) => fault.at <= at && fault.from === from && fault.to === to,
-  );
-  return last?.how ?? 'whole';
 }

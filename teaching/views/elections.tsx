@@ -6,8 +6,8 @@ import { type ReactNode, useMemo } from 'react';
 import { type TracedElection, electionsIn } from '../../shared/trace/elections.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
 import { lastStop } from '../../shared/trace/timeline.ts';
-import { narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
+import { rovingFocus } from './roving-focus.ts';
 import type { TimelineProps } from './timeline-props.ts';
 
 /** Older elections are reached by seeking back. */
@@ -19,17 +19,16 @@ export function ElectionsPanel(props: TimelineProps & { readonly onGo: (at: numb
   const stop = lastStop(timeline, at);
   const elections = useMemo(
     () =>
-      electionsIn({ narrative: timeline.narrative, journeys: timeline.journeys.all }, stop)
+      electionsIn(timeline, stop, SHOWN)
         .filter((election) => election.at >= since)
-        .slice(-SHOWN)
         .toReversed(),
     [timeline, since, stop],
   );
   if (elections.length === 0) return <p>{texts.elections.empty}</p>;
   return (
-    <ol className="elections">
+    <ol className="elections" ref={rovingFocus}>
       {elections.map((election) => (
-        <li key={election.at}>
+        <li key={`${election.at} ${election.winner}`}>
           <button
             type="button"
             title={texts.goThere(texts.seconds(election.from - since))}
@@ -51,14 +50,23 @@ function ElectionDetails(props: {
   readonly nameOf: NameOf;
 }) {
   const { at, election, nameOf } = props;
-  const { cause, heldBack, promisedBy, stood, waited } = election;
+  const { cause, heldBack, promisedBy, seenBy, stood, waited, winner } = election;
+  const loss = cause?.loss ?? null;
   const words = texts.elections;
   const people = (ids: readonly number[]): string => texts.people(ids, nameOf);
   return (
     <dl>
       <Line name={words.why}>
-        {cause === null ? words.noCause : texts.tell(narrativeItemAt(cause, election.at), nameOf)}
+        {cause === null
+          ? words.noCause
+          : [
+              ...cause.events.map((event) => texts.tell(event, nameOf)),
+              words.reason(cause.reason, nameOf(winner), nameOf),
+            ].join(' ')}
       </Line>
+      {loss !== null && (
+        <Line name={words.noticed}>{words.loss(loss, nameOf(seenBy), nameOf)}</Line>
+      )}
       {stood.length > 0 && <Line name={words.stood}>{people(stood)}</Line>}
       {heldBack.length > 0 && <Line name={words.heldBack}>{people(heldBack)}</Line>}
       {promisedBy.length > 0 && <Line name={words.promised}>{people(promisedBy)}</Line>}

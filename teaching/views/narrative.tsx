@@ -4,6 +4,7 @@ import { memo, useLayoutEffect, useRef } from 'react';
 import { partitionPoint } from '../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { texts } from '../i18n/index.ts';
+import { rovingFocus } from './roving-focus.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import { useSize } from './use-size.ts';
 
@@ -29,7 +30,7 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
     end.current?.scrollIntoView({ block: 'nearest' });
   }, [last, height]);
   return (
-    <section className="story" aria-label={texts.story}>
+    <section className="story" aria-label={texts.story} ref={rovingFocus}>
       {last <= first && <p className="story-empty">{texts.storyEmpty}</p>}
       <ol ref={list} aria-live="polite">
         {narrative.slice(from, last).map((item, index) => (

@@ -4,11 +4,12 @@ import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useState } from 'react';
 import type { MessageId } from '../../shared/model.ts';
 import { lastStop } from '../../shared/trace/timeline.ts';
-import { texts } from '../i18n/index.ts';
+import { teachingLanguage, texts } from '../i18n/index.ts';
 import { ElectionsPanel } from './elections.tsx';
 import { JourneysPanel } from './journeys.tsx';
 import { type SetConnectionCondition, ConnectionsPanel } from './connections.tsx';
 import { NarrativePanel } from './narrative.tsx';
+import type { SetCut } from './peer-actions.ts';
 import type { TimelineProps } from './timeline-props.ts';
 
 const TABS = ['story', 'elections', 'ways', 'links'] as const;
@@ -17,11 +18,12 @@ export function SideTabs(
   props: TimelineProps & {
     readonly onGo: (at: number) => void;
     readonly treat?: SetConnectionCondition;
+    readonly setCut?: SetCut | undefined;
     /** The message whose journey to show. */
     readonly message?: MessageId | null;
   },
 ) {
-  const { at, message = null, onGo, timeline, since, treat = null } = props;
+  const { at, message = null, onGo, setCut, timeline, since, treat = null } = props;
   const [tab, setTab] = useState<(typeof TABS)[number]>('story');
   const [chosen, setChosen] = useState<MessageId | null>(null);
   useEffect(() => {
@@ -39,8 +41,8 @@ export function SideTabs(
           </Tabs.Tab>
         ))}
       </Tabs.List>
-      <Tabs.Panel className="side-panel" value="story">
-        <NarrativePanel {...timelineProps} at={lastStop(timeline, at)} />
+      <Tabs.Panel className="side-panel" value="story" tabIndex={-1}>
+        <NarrativePanel key={teachingLanguage} {...timelineProps} at={lastStop(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
         <ElectionsPanel {...timelineProps} />
@@ -49,7 +51,7 @@ export function SideTabs(
         <JourneysPanel {...timelineProps} chosen={chosen} onChoose={setChosen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
-        <ConnectionsPanel timeline={timeline} at={at} treat={treat} />
+        <ConnectionsPanel timeline={timeline} at={at} treat={treat} setCut={setCut} />
       </Tabs.Panel>
     </Tabs.Root>
   );

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { coloursOf } from '../../renderer/store/colours.ts';
 import { snapshotAt } from '../../shared/trace/timeline.ts';
+import { teachingLanguage } from '../i18n/index.ts';
 import { DiagramBar } from './diagram/diagram-bar.tsx';
 import { FramesAsText } from './frames-as-text.tsx';
 import { LaneHead, laneHeadSize } from './diagram/lane-head.tsx';
@@ -35,6 +36,7 @@ export function DiagramPane(props: PaneProps) {
         zoom={zoom}
         head={(lane, laneWidth) => (
           <LaneHead
+            key={teachingLanguage}
             lane={lane}
             snapshot={snapshotAt(lane, at)}
             colour={colours.get(lane.key) ?? 0}

@@ -8,7 +8,7 @@ import { partitionPoint, lastStop } from '../../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../../shared/trace/narrative.ts';
 import { FrameCaption, isActionPaused } from '../caption.tsx';
 import { TryButton, useLesson } from '../lesson-card.tsx';
-import { type PlaygroundState, freeRun, lessonRun } from '../run/session.ts';
+import { type PlaygroundState, lessonRun } from '../run/session.ts';
 import { texts } from '../../i18n/index.ts';
 import { nextTryIndex, tour } from '../tour.ts';
 import { session, usePlaygroundState } from '../page-session.ts';
@@ -82,7 +82,9 @@ function Question(props: { readonly question: string; readonly answer: string })
       </div>
       <Button
         look="primary"
-        onClick={() => session.show(next === undefined ? freeRun(5) : lessonRun(next.id))}
+        onClick={() =>
+          next === undefined ? session.playFreely() : session.show(lessonRun(next.id))
+        }
       >
         {next === undefined ? texts.free.title : texts.nextStep}
       </Button>

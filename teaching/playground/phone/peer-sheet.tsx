@@ -5,6 +5,7 @@ import type { PeerId } from '../../../shared/model.ts';
 import { type Lane, snapshotAt } from '../../../shared/trace/timeline.ts';
 import { texts } from '../../i18n/index.ts';
 import { activityText, canPeerSend } from '../../views/diagram/lane-head.tsx';
+import { LinkButtons } from '../../views/link-buttons.tsx';
 import { PeerMessageForm } from '../../views/message-form.tsx';
 import { type PeerActions, peerActionsFor } from '../../views/peer-actions.ts';
 import { usePeerDraft } from '../../views/use-draft.ts';
@@ -40,6 +41,7 @@ function PeerSheet(props: {
 }) {
   const { actions, isOpen, lane, onClose } = props;
   const { at, timeline } = usePlaygroundState();
+  const { setCut } = actions;
   const snapshot = snapshotAt(lane, at);
   const title = `${lane.name} ${activityText(snapshot, timeline.nameOf)}`;
   const draft = usePeerDraft(actions.suggestText);
@@ -61,9 +63,9 @@ function PeerSheet(props: {
           <MessageSquare aria-hidden /> {texts.say(lane.name)}
         </Button>
       )}
-      {peerActionsFor(lane, snapshot, actions).map(({ icon: Icon, label, perform }) => (
+      {peerActionsFor(lane, snapshot, actions).map(({ icon: Icon, key, label, perform }) => (
         <Button
-          key={label}
+          key={key}
           onClick={() => {
             perform();
             onClose();
@@ -72,6 +74,17 @@ function PeerSheet(props: {
           <Icon aria-hidden /> {label}
         </Button>
       ))}
+      {isOpen && setCut && (
+        <LinkButtons
+          timeline={timeline}
+          at={at}
+          peer={lane.id}
+          setCut={(...link) => {
+            setCut(...link);
+            onClose();
+          }}
+        />
+      )}
     </BottomSheet>
   );
 }

@@ -33,7 +33,7 @@ type Part = keyof typeof PARTS;
 
 export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) {
   const { actions, diagramOptions } = props;
-  const { at, isPlaying, isRecorded, picked, timeline, run } = usePlaygroundState();
+  const { at, isPlaying, isRecorded, language, picked, timeline, run } = usePlaygroundState();
   const timelineProps = { timeline, since: run.since, at, picked, onPick: session.pick };
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
@@ -58,7 +58,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
       <main className="phone-main">
         <Tabs.Panel className="phone-part phone-peers" value="peers">
           <PeerCircle {...timelineProps} onPeer={setPeer} />
-          <PhoneGuide />
+          <PhoneGuide key={language} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="lesson">
           {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
@@ -83,7 +83,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
           <CheckBadge timeline={timeline} at={at} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
-          <SideTabs {...timelineProps} onGo={session.go} />
+          <SideTabs {...timelineProps} onGo={session.go} setCut={actions?.setCut} />
         </Tabs.Panel>
       </main>
       <footer className="phone-controls">

@@ -5,6 +5,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../../shared/i18n/texts.ts';
 import type { PeerId } from '../../../shared/model.ts';
+import { CALM_MS, isCalmAt, quietMsAt } from '../../../shared/trace/calm.ts';
 import { type TracedFrame, TraceTimeline, snapshotAt } from '../../../shared/trace/timeline.ts';
 import type { SimAction, Operation } from '../../../shared/sim/operations.ts';
 import { InteractiveRun } from '../../../shared/sim/interactive.ts';
@@ -41,9 +42,11 @@ export interface PlaygroundState {
   readonly picked: number | null;
   /** The timeline is a recording, and so is read-only. */
   readonly isRecorded: boolean;
-  /** The undo stack: the run before each action, the newest last. */
+  /** The undo stack: the run before each action or change of run, the newest last. */
   readonly undoStack: readonly UndoEntry[];
   readonly language: Language;
+  /** What the user tried to open in vain, until that is dismissed or another run opens. */
+  readonly damaged: 'link' | 'file' | null;
 }
 
 interface UndoEntry {
@@ -51,11 +54,17 @@ interface UndoEntry {
   readonly at: number;
 }
 
-/**
- * Simulated milliseconds without notable events after which a group is idle; longer than any timeout of a healthy
- * group.
- */
-const IDLE_MS = 2_600;
+/** The group with which free play begins. */
+const FREE_PEERS = 5;
+
+/** One step skips at most this much of a wait, in simulated milliseconds. */
+const WAIT_MAX_MS = 60_000;
+
+/** The greatest speed-up of a long wait. */
+const HASTE_MAX = 20;
+
+/** Playback stops after this much silence even if the group is not calm; longer than any wait of flap damping. */
+const SILENCE_MAX_MS = 660_000;
 
 /** Depth of the undo stack. */
 const UNDO_MAX = 100;
@@ -79,21 +88,43 @@ export class PlaygroundSession {
       speed: DEFAULT_PLAYBACK_SPEED,
       undoStack: [],
       language: teachingLanguage,
+      damaged: null,
     }));
   }
 
-  /** Replaces the current run. */
-  show(run: PlaygroundRun, at = run.since): void {
+  /** Replaces the current run, and simulates all of it. `undo` brings back one in which the user has acted. */
+  show(run: PlaygroundRun, at = run.since, end = at): void {
+    this.#keepForUndo();
+    this.#load(run, at, end);
+  }
+
+  #load(run: PlaygroundRun, at: number, end = at): void {
     this.#playedFrom = 0;
-    this.store.setState({
-      ...this.#simulate(run, Math.max(at, run.since)),
-      ...STOPPED,
-      undoStack: [],
-    });
+    const playhead = Math.max(at, run.since);
+    const until = Math.max(playhead, end, run.acts.at(-1)?.at ?? 0);
+    this.store.setState({ ...this.#simulate(run, until), at: playhead, ...STOPPED });
+  }
+
+  #keepForUndo(): void {
+    const { end, run, undoStack } = this.store.getState();
+    if (!hasUserActs(run)) return;
+    this.store.setState({ undoStack: [...undoStack, { run, at: end }].slice(-UNDO_MAX) });
+  }
+
+  /** Leaves the tour. The run stays if the user has acted in it. */
+  playFreely(): void {
+    const { isRecorded, run } = this.store.getState();
+    if (hasUserActs(run)) this.store.setState({ run: { ...run, lesson: null } });
+    else if (run.lesson !== null || isRecorded) this.show(freeRun(FREE_PEERS));
+  }
+
+  setDamaged(damaged: PlaygroundState['damaged']): void {
+    this.store.setState({ damaged });
   }
 
   /** Replaces the current run with a recording. */
   showRecording(timeline: TraceTimeline): void {
+    this.#keepForUndo();
     this.#simulation = null;
     const since = timeline.moments[0] ?? 0;
     this.store.setState({
@@ -103,7 +134,6 @@ export class PlaygroundSession {
       end: timeline.until,
       ...STOPPED,
       isRecorded: true,
-      undoStack: [],
     });
   }
 
@@ -115,7 +145,11 @@ export class PlaygroundSession {
     const { simulation, at } = now;
     const past = { run: before, at: end };
     this.store.setState({ undoStack: [...undoStack, past].slice(-UNDO_MAX) });
-    for (const act of acts) simulation.act(act);
+    for (const act of acts) {
+      // As in a replay, what one action causes at once comes before the next.
+      simulation.runTo(at);
+      simulation.act(act);
+    }
     const { run } = this.store.getState();
     const more = acts.map((act) => ({ at, act }));
     this.#update(at, { run: { ...run, acts: [...run.acts, ...more] } });
@@ -134,40 +168,51 @@ export class PlaygroundSession {
     else this.lose(frameToDrop(attempt, this.store.getState())?.number ?? -1);
   }
 
-  /** Undoes the last action, including any branch that it created. */
+  /** Undoes the last action, including any branch that it created, or the last change of run. */
   readonly undo = (): void => {
     const { undoStack } = this.store.getState();
     const past = undoStack.at(-1);
     if (past === undefined) return;
-    this.show(past.run, past.at);
+    this.#load(past.run, past.at);
     this.store.setState({ undoStack: undoStack.slice(0, -1) });
   };
 
-  /** Starts a new peer that asks to join. */
+  /** Starts a new peer that asks to join, on the first side of a partition. */
   addPeer(): void {
-    const ids = this.store.getState().timeline.lanes.map(({ id }) => id);
+    const [near, far] = this.#sides();
+    const ids = [...near, ...far].map((host) => host + 1).sort((a, b) => a - b);
     const name = texts.names[ids.length];
     if (name === undefined) return;
-    this.act({ kind: 'join', id: ids.length + 1, seeds: ids, name });
+    const join: SimAction = { kind: 'join', id: ids.length + 1, seeds: ids, name };
+    if (far.length === 0) this.act(join);
+    else this.act(join, { kind: 'split', sides: [[...near, ids.length], far] });
   }
 
   /** Moves a peer to the other side of the network partition. */
   moveAcross(id: PeerId): void {
-    const { timeline, at } = this.store.getState();
-    const sides: number[][] = [[], []];
-    for (const lane of timeline.lanes) {
-      const isPartitioned = (snapshotAt(lane, at)?.side ?? 0) > 0;
-      sides[isPartitioned === (lane.id !== id) ? 1 : 0]?.push(lane.id - 1);
-    }
+    const host = id - 1;
+    const sides = this.#sides().map((side) =>
+      side.includes(host)
+        ? side.filter((other) => other !== host)
+        : [...side, host].sort((a, b) => a - b),
+    );
     this.#undoLastSplit();
     this.act({ kind: 'split', sides: sides.filter((side) => side.length > 0) });
+  }
+
+  /** The hosts on each side of the partition, without those that join after the playhead. */
+  #sides(): readonly [number[], number[]] {
+    const { timeline, at } = this.store.getState();
+    const hostsOn = (side: number): number[] =>
+      timeline.lanes.filter((lane) => snapshotAt(lane, at)?.side === side).map(({ id }) => id - 1);
+    return [hostsOn(0), hostsOn(1)];
   }
 
   /** Peers that change sides at the same instant move together, so the connection between them survives. */
   #undoLastSplit(): void {
     const { run, at } = this.store.getState();
     const last = run.acts.at(-1);
-    if (last?.act.kind !== 'split' || last.at < at) return;
+    if (last?.act.kind !== 'split' || last.at !== instantOf(at)) return;
     this.store.setState(this.#simulate({ ...run, acts: run.acts.slice(0, -1) }, last.at));
   }
 
@@ -192,7 +237,20 @@ export class PlaygroundSession {
   /** Advances to the next delivered frame or narrated event. */
   readonly stepForward = (): void => {
     const { timeline, at } = this.store.getState();
-    const limit = at + IDLE_MS;
+    let limit = at + CALM_MS;
+    let next = this.#nextStop(limit);
+    while (next === Infinity && !isCalmAt(timeline, limit) && limit < at + WAIT_MAX_MS) {
+      limit += CALM_MS;
+      next = this.#nextStop(limit);
+    }
+    const isIdle = next === Infinity && isCalmAt(timeline, limit);
+    const to = next === Infinity ? limit : next;
+    this.#update(to, { ...STOPPED, isPausedByUser: !isIdle, isIdle });
+  };
+
+  /** The first stop after the playhead, simulating up to `limit` to find it; Infinity if there is none. */
+  #nextStop(limit: number): number {
+    const { timeline, at } = this.store.getState();
     const simulation = this.#simulation;
     while (
       simulation !== null &&
@@ -201,10 +259,8 @@ export class PlaygroundSession {
     ) {
       simulation.runTo(simulation.nextAt);
     }
-    const next = timeline.stopAfter(at);
-    const isIdle = next === undefined;
-    this.#update(next ?? limit, { ...STOPPED, isPausedByUser: !isIdle, isIdle });
-  };
+    return timeline.stopAfter(at) ?? Infinity;
+  }
 
   readonly stepBack = (): void => {
     const { timeline, at, run } = this.store.getState();
@@ -225,9 +281,9 @@ export class PlaygroundSession {
   setLanguage(language: Language): void {
     setTeachingLanguage(language);
     this.store.setState({ language });
-    // The tour's sample messages are localised too.
-    const { lesson } = this.store.getState().run;
-    if (lesson !== null) this.show(lessonRun(lesson));
+    // The tour's sample messages are localised too, unless they are part of what the user has done.
+    const { at, end, run } = this.store.getState();
+    if (run.lesson !== null && !hasUserActs(run)) this.#load(lessonRun(run.lesson), at, end);
   }
 
   readonly pick = (picked: number | null): void => {
@@ -238,10 +294,15 @@ export class PlaygroundSession {
   readonly tick = (elapsedMs: number): void => {
     const { timeline, at, end, speed, isPlaying } = this.store.getState();
     if (!isPlaying) return;
-    const { isBusy, last, rate } = playbackRateAt(timeline, at, speed);
-    const next = at + elapsedMs * rate;
-    const isIdle = at - Math.max(last, this.#playedFrom) > IDLE_MS && !isBusy && at >= end;
-    this.#update(next, { isPlaying: !isIdle, isIdle });
+    // A wait for a timer may last minutes. It passes ever faster, up to the event that ends it.
+    const waitedMs = isCalmAt(timeline, at) ? 0 : quietMsAt(timeline, at);
+    const haste = Math.min(Math.max(1, waitedMs / CALM_MS), HASTE_MAX);
+    const limit = at + elapsedMs * playbackRateAt(timeline, at, speed) * haste;
+    const next = haste > 1 ? Math.min(limit, this.#nextStop(limit)) : limit;
+    this.#update(next, {});
+    if (next < end || at - this.#playedFrom <= CALM_MS) return;
+    const isIdle = isCalmAt(timeline, next);
+    if (isIdle || waitedMs > SILENCE_MAX_MS) this.store.setState({ isPlaying: false, isIdle });
   };
 
   #update(at: number, changes: Partial<PlaygroundState>): void {
@@ -259,7 +320,7 @@ export class PlaygroundSession {
   #branch(): { readonly simulation: InteractiveRun; readonly at: number } | null {
     if (this.#simulation === null) return null;
     const { run, at: seen } = this.store.getState();
-    const at = Math.ceil(seen * 1_000) / 1_000;
+    const at = instantOf(seen);
     if (at < this.#simulation.now) {
       const acts = run.acts.filter((operation) => operation.at <= at);
       this.store.setState(this.#simulate({ ...run, acts }, at));
@@ -281,6 +342,17 @@ export class PlaygroundSession {
     this.#simulation = simulation;
     return { run, timeline, at: simulation.now, end: simulation.now, isRecorded: false };
   }
+}
+
+/** The time of an action at the playhead: whole microseconds, which keep a link short. */
+function instantOf(at: number): number {
+  // The addend keeps a whole microsecond from being rounded up once more.
+  return Math.max(at, Math.ceil(at * 1_000 - 1e-3) / 1_000);
+}
+
+/** Whether the run has actions beyond its lesson's setup. */
+function hasUserActs({ acts, lesson }: PlaygroundRun): boolean {
+  return acts.length > (lesson === null ? 0 : lessonRun(lesson).acts.length);
 }
 
 /** The frame that a lesson's `lose` action targets; undefined until it has been sent. */

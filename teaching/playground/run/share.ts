@@ -31,6 +31,7 @@ const act = v.variant('kind', [
     kind: v.literal('split'),
     sides: v.pipe(v.array(v.array(host)), v.maxLength(2)),
   }),
+  v.strictObject({ kind: v.picklist(['cut', 'mend']), a: host, b: host }),
   v.strictObject({ kind: v.literal('lose'), frame: v.pipe(v.number(), v.integer()) }),
   v.strictObject({
     kind: v.literal('join'),
@@ -43,13 +44,14 @@ const act = v.variant('kind', [
 const shared = v.strictObject({
   format: v.literal(FORMAT),
   at: time,
+  end: v.exactOptional(time),
   run: v.strictObject({
     peers: id,
     seed: v.pipe(v.number(), v.integer(), v.minValue(0)),
     since: time,
     acts: v.pipe(v.array(v.strictObject({ at: time, act })), v.maxLength(10_000)),
     lesson: v.nullable(
-      v.picklist(['bully', 'back', 'sequencer', 'quorum', 'loss', 'split', 'reunion']),
+      v.picklist(['bully', 'back', 'sequencer', 'quorum', 'loss', 'split', 'reunion', 'half-cut']),
     ),
   }),
 });
@@ -58,10 +60,12 @@ const shared = v.strictObject({
 export interface SharedRun {
   readonly run: PlaygroundRun;
   readonly at: number;
+  /** How far the run goes; without it, up to the playhead or the last action. */
+  readonly end?: number;
 }
 
-export function serializeRun({ run, at }: SharedRun): string {
-  return JSON.stringify({ format: FORMAT, at, run });
+export function serializeRun({ run, at, end = at }: SharedRun): string {
+  return JSON.stringify({ format: FORMAT, at, end: Math.min(end, LONGEST_MS), run });
 }
 
 /** Null if the text is not a valid run. */

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { Lane } from '../../../shared/trace/timeline.ts';
 import { texts } from '../../i18n/index.ts';
+import { rovingFocus } from '../roving-focus.ts';
 import { ZOOMS } from './axis.ts';
 import { FRAME_CATEGORIES, type FrameCategory } from './frame-style.ts';
 import type { DiagramOptions } from './use-diagram.ts';
@@ -22,7 +23,7 @@ export function DiagramBar(props: {
     setFilter({ ...filter, hidden });
   };
   return (
-    <div className="diagram-bar" role="toolbar" aria-label={texts.shown}>
+    <div className="diagram-bar" role="toolbar" aria-label={texts.shown} ref={rovingFocus}>
       {props.children}
       {FRAME_CATEGORIES.map((topic) => (
         <button

@@ -30,9 +30,9 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   const { lane, snapshot, colour, nameOf, size, actions } = props;
   const draft = usePeerDraft(() => actions?.suggestText() ?? '');
   const doing = snapshot?.doing ?? 'gone';
-  const buttonFor = ({ word, label, icon: Icon, isOn = false, perform }: PeerAction) => (
+  const buttonFor = ({ key, word, label, icon: Icon, isOn = false, perform }: PeerAction) => (
     <button
-      key={word}
+      key={key}
       type="button"
       className="lane-act"
       title={label}
@@ -61,6 +61,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
         <div className="lane-acts">
           {canPeerSend(snapshot) &&
             buttonFor({
+              key: 'say',
               word: texts.acts.say,
               label: texts.say(lane.name),
               icon: MessageSquare,

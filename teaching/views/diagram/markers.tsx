@@ -2,7 +2,7 @@
 import { partitionPoint } from '../../../shared/trace/timeline.ts';
 import type { NarrativeItem } from '../../../shared/trace/narrative.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
-import { texts } from '../../i18n/index.ts';
+import { type NameOf, texts } from '../../i18n/index.ts';
 import type { DiagramContext } from './scene.ts';
 
 /** Width factor of bold text. */
@@ -18,7 +18,7 @@ export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
   for (let i = first; i < narrative.length; i++) {
     const item = narrative[i] as NarrativeItem;
     if (item.at > window.to) break;
-    const mark = markOf(item);
+    const mark = markOf(item, timeline.nameOf);
     if (mark === null) continue;
     const x = xOf(mark.peer);
     // The first lane's labels go on the outside, clear of arrows.
@@ -51,7 +51,7 @@ interface Mark {
 }
 
 /** The marker for a narrative item, if it has one. */
-function markOf(item: NarrativeItem): Mark | null {
+function markOf(item: NarrativeItem, nameOf: NameOf): Mark | null {
   const { marks } = texts;
   switch (item.kind) {
     case 'wrote':
@@ -73,6 +73,13 @@ function markOf(item: NarrativeItem): Mark | null {
       return { peer: item.peer, kind: 'good', text: marks.led };
     case 'led-for-now':
       return { peer: item.peer, kind: 'plain', text: marks.ledForNow };
+    case 'held-back':
+      return { peer: item.peer, kind: 'plain', text: marks.heldBack };
+    case 'treated': {
+      if (!item.isBoth) return null;
+      const mark = item.how === 'whole' ? marks.mended : marks.cut;
+      return { peer: item.from, kind: 'plain', text: mark(nameOf(item.to)) };
+    }
     case 'withdrew':
       return { peer: item.peer, kind: 'plain', text: marks.withdrew(item.messages) };
     default:

@@ -14,6 +14,7 @@ import { LabelLayout } from './label-layout.ts';
 import { LaneLine } from './lane-line.tsx';
 import { LaneMarkers } from './markers.tsx';
 import { FRAME_LATENCY_MAX_MS, type DiagramContext, type DiagramProps } from './scene.ts';
+import { rovingFocus } from '../roving-focus.ts';
 import { useSize } from '../use-size.ts';
 
 /** Top padding before the first instant, in pixels. */
@@ -81,7 +82,7 @@ export function SpaceTimeDiagram(props: Props) {
 
   return (
     <section className="diagram" aria-label={texts.diagram}>
-      <div className="heads">
+      <div className="heads" ref={rovingFocus}>
         {lanes.map((lane, index) => (
           <div key={lane.id} className="head" style={{ left: xs[index] }}>
             {head(lane, laneWidth)}
