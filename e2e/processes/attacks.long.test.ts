@@ -75,7 +75,7 @@ test('addresses of non-members are not dialled, nor those of one-time visitors f
       return { id: 1_000 + i, key, name: 'x', address: invented.address };
     });
     for (let from = 0; from < members.length; from += 100)
-      link.send({ kind: 'addresses', members: members.slice(from, from + 100) });
+      link.send({ kind: 'addresses', members: members.slice(from, from + 100), online: [] });
     await expectUnharmed(group);
   });
   expect(invented.calls).toBe(0);

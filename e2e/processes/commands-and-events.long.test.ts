@@ -48,7 +48,6 @@ describe('events and commands', () => {
       sentAt: expect.any(Number),
       hash: expect.stringMatching(hex32),
     };
-    const address = `127.0.0.1:${ready.port}`;
     expect(peer.final.slice(0, 3)).toEqual([
       {
         ...common,
@@ -56,7 +55,7 @@ describe('events and commands', () => {
         epoch: [0, 1],
         kind: 'voters',
         text: null,
-        voters: [{ id: 1, key: ready.key, name: 'peer_1', address }],
+        voters: [{ id: 1, key: ready.key, name: 'peer_1', address: '' }],
       },
       { ...common, seq: 2, epoch: [1, 1], kind: 'leader', text: null },
       {

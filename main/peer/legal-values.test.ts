@@ -274,7 +274,7 @@ test('protocol frames', () =>
     }));
     const frames: ProtocolFrame[] = [
       { kind: 'join', member },
-      { kind: 'addresses', members: membersLike(member, ADDRESSES_MAX) },
+      { kind: 'addresses', members: membersLike(member, ADDRESSES_MAX), online: [member.id] },
       { kind: 'election', round: seq, last: position, voterSet },
       { kind: 'support', round: seq, ...log },
       { kind: 'promise', epoch, ...log },

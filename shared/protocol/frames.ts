@@ -234,7 +234,7 @@ export interface Entries {
   readonly commitIndex: Seq;
 }
 
-/** A non-voter asks to become a voter, or a voter reports a new name or address. */
+/** A non-voter asks to become a voter, or a voter reports a new name. */
 export interface Join {
   readonly kind: 'join';
   readonly member: PeerInfo;
@@ -251,10 +251,12 @@ export interface Leave {
   readonly kind: 'leave';
 }
 
-/** Names and last known addresses of other peers, sent on a new connection. An address may be empty. */
+/** Names and last known addresses: of other peers on a new connection, and the sender's own when it changes. An address may be empty. */
 export interface Addresses {
   readonly kind: 'addresses';
   readonly members: readonly PeerInfo[];
+  /** The ids of the members that are connected to the sender, so that their addresses are current. */
+  readonly online: readonly PeerId[];
 }
 
 export type ProtocolFrame =

@@ -6,7 +6,7 @@ import type { TokenBucket } from '../util/token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { DelayEstimate } from './delay-estimate.ts';
 import { FailureDetector } from './election/failure-detector.ts';
-import type { KeptHeartbeat, ProvisionalRun, Testimony } from './frames.ts';
+import type { Addresses, KeptHeartbeat, ProvisionalRun, Testimony } from './frames.ts';
 import type { ConnectedPeer } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';
@@ -17,6 +17,8 @@ export class PeerState {
   key: PeerKey;
   name: string;
   address: string;
+  /** The ADDRESSES of the current connection, while the peer is not trusted: this log may lack the voter set that lists it. */
+  heldAddresses: Addresses | null = null;
   nonce: number;
   /** A connection is open, so frames can be sent, even if the peer is suspected or has diverged. */
   isTransportOpen = true;
@@ -79,6 +81,7 @@ export class PeerState {
     this.key = peer.key;
     this.name = peer.name;
     this.address = peer.address;
+    this.heldAddresses = null;
     if (this.nonce !== peer.nonce) {
       this.metAt = now;
       this.heartbeat = null;

@@ -37,7 +37,7 @@ import { warningDueAt } from './election/links.ts';
 import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
 import { onDialFailed } from './election/start-up.ts';
 import { awaitedLeader, inquire, nextInquiryAt } from './election/witnesses.ts';
-import { addressesToDial, onAddresses } from './membership/addresses.ts';
+import { addressesToDial, onAddresses, onMoved } from './membership/addresses.ts';
 import {
   resetAfterPause,
   updateSuspicions,
@@ -58,7 +58,6 @@ import {
   onJoin,
   onJoinRefused,
   onLeave,
-  onMoved,
   onRename,
 } from './membership/membership.ts';
 import type { ProtocolFrame, Reject } from './frames.ts';
@@ -411,7 +410,7 @@ function onFrame(s: ReplicaState, peer: PeerState, frame: ProtocolFrame): void {
     case 'leave':
       return onLeave(s, peer);
     case 'addresses':
-      return onAddresses(s, frame.members);
+      return onAddresses(s, peer, frame);
     default:
       return assertNever(frame, 'frame');
   }

@@ -113,7 +113,8 @@ function membersOf(s: ReplicaState): readonly MemberDevice[] {
     if (member.key !== s.self.key) members.set(member.key, member);
   }
   for (const { member } of s.knownPeers.values()) members.set(member.key, member);
-  for (const voter of voters) members.set(voter.key, voter);
+  for (const voter of voters)
+    members.set(voter.key, { ...voter, address: members.get(voter.key)?.address ?? voter.address });
   const voterKeys = new Set(voters.map(({ key }) => key));
   return [...members.values()]
     .map((member): MemberDevice => ({ ...member, voter: voterKeys.has(member.key) }))

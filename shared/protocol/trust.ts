@@ -91,6 +91,8 @@ function isAllowedUntrusted(frame: ProtocolFrame): boolean {
     case 'fetch':
     case 'join':
     case 'leave':
+    // Only for the sender's own address (membership/addresses.ts).
+    case 'addresses':
     // A joining peer with a higher promise than the leader's epoch cannot follow until the leader learns of it.
     case 'reject':
       return true;
@@ -105,7 +107,6 @@ function isAllowedUntrusted(frame: ProtocolFrame): boolean {
     case 'accept':
     case 'entries':
     case 'join-refused':
-    case 'addresses':
       return false;
     default:
       return assertNever(frame, 'message');

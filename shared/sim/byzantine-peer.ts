@@ -263,6 +263,7 @@ const GENERATORS: {
   addresses: (f) => ({
     kind: 'addresses',
     members: f.subsetOf([f.member(), f.member(), f.member()]),
+    online: [],
   }),
 };
 

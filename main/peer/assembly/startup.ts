@@ -8,6 +8,7 @@ import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
 import { EPOCH_ZERO, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { recordId } from '../../../shared/record/record.ts';
@@ -146,7 +147,7 @@ export class Startup {
       groupHash: hash,
     });
     await group.save(created, first);
-    const voterSets = [{ seq: 1, voters: [self] }];
+    const voterSets = [{ seq: 1, voters: votersIn(first) }];
     this.#startReplica(created, {
       ...emptyState(hash),
       promised: first.epoch,

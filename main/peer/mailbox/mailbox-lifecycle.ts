@@ -5,7 +5,7 @@
 import type { Timer } from '#platform/runtime';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { hasTrait } from '../../../shared/record/record-types.ts';
+import { hasTrait, MAILBOX } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { hasPublicRelay } from '../../../shared/mailbox/club-server.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
@@ -251,8 +251,10 @@ export class MailboxLifecycle {
     // This peer has changed the voter set or begun to lead, or the group has just switched the mailbox on.
     const { self } = this.#deps.group;
     if (
-      committed.some(
-        ({ author, kind }) => author === self && (kind !== 'message' || this.#running === null),
+      committed.some(({ author, body, kind }) =>
+        kind === 'message' && recordTypeOf(body) === MAILBOX
+          ? status?.role === 'leader' || author === self
+          : author === self && (kind !== 'message' || this.#running === null),
       )
     )
       this.introduceVoters();

@@ -395,7 +395,7 @@ export function describeProtocolSummary(
     ...(returnedVoters.length > 0 ? [t.rows.back(namesIn(status, returnedVoters))] : []),
     ...(droppedVoters.length > 0 ? [t.rows.away(namesIn(status, droppedVoters))] : []),
   ];
-  // The voter set has the same members: one changed its address or was briefly absent.
+  // The voter set has the same members: one changed its name or was briefly absent.
   return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;
 }
 

@@ -1,9 +1,12 @@
-/** Which peers this one dials, and the exchange of names and addresses on a new connection. */
-import { markAddressesDirty, markStatusDirty } from '../output.ts';
+/** Which peers this one dials, and the exchange of names and addresses. Each peer keeps only the newest ones, outside the log. */
+import type { Addresses } from '../frames.ts';
+import { markAddressesDirty, markStatusDirty, send } from '../output.ts';
+import type { PeerState } from '../peers.ts';
 import type { KnownPeer } from '../ready.ts';
 import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
-import { wasVoter } from '../trust.ts';
+import { isTrustedPeer, wasVoter } from '../trust.ts';
 import { EPOCH_ZERO, type PeerId } from '../types.ts';
+import { writable } from '../writable.ts';
 import { saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner } from './learners.ts';
 import type { PeerInfo, PeerKey } from '../../model.ts';
@@ -51,19 +54,24 @@ function hasVoterConnection(s: ReplicaState): boolean {
 
 /**
  * The members announced to a newly connected peer. Non-voters that have disconnected come last, with names but without
- * addresses: the recipient shows their messages but need not dial them (V10).
+ * addresses: the recipient shows their messages but need not dial them (V10). Former members have none either.
  */
-export function introductions(s: ReplicaState): readonly PeerInfo[] {
-  const hasOpenConnection = ({ member: { id, key } }: KnownPeer): boolean => {
-    const peer = s.peers.get(id);
-    return peer?.isTransportOpen === true && peer.key === key;
-  };
+export function introductions(s: ReplicaState): Addresses {
+  const online = knownMembers(s, (known) => hasOpenConnection(s, known));
   const met = knownMembers(s, ({ nonce }) => nonce !== 0);
-  return votersAnd(s, [
+  const members = votersAnd(s, [
     ...knownMembers(s, ({ bound }) => bound),
-    ...knownMembers(s, hasOpenConnection),
+    ...online,
     ...met.map((member) => ({ ...member, address: '' })),
-  ]).slice(0, ADDRESSES_MAX);
+  ])
+    .slice(0, ADDRESSES_MAX)
+    .map((member) => (s.membership.former.has(member.key) ? { ...member, address: '' } : member));
+  return { kind: 'addresses', members, online: online.map(({ id }) => id) };
+}
+
+function hasOpenConnection(s: ReplicaState, { member: { id, key } }: KnownPeer): boolean {
+  const peer = s.peers.get(id);
+  return peer?.isTransportOpen === true && peer.key === key;
 }
 
 function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly PeerInfo[] {
@@ -81,22 +89,56 @@ function votersAnd(s: ReplicaState, others: readonly PeerInfo[]): readonly PeerI
   return [...all.values()];
 }
 
-/** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
-export function onAddresses(s: ReplicaState, members: readonly PeerInfo[]): void {
+/** ADDRESSES: any peer may name its own address, but only a trusted one those of others (V8). */
+export function onAddresses(s: ReplicaState, from: PeerState, frame: Addresses): void {
+  const own = frame.members.find(({ id, key }) => id === from.id && key === from.key);
+  if (own !== undefined) {
+    from.address = own.address;
+    setAddress(s, from.key, own.address);
+  } else if (isTrustedPeer(s, from)) onHints(s, frame.members, frame.online);
+  else from.heldAddresses = frame;
+}
+
+/** Call when a voter set has become final, which may have made their senders trusted. */
+export function applyHeldAddresses(s: ReplicaState): void {
+  for (const peer of s.peers.values()) {
+    const held = peer.heldAddresses;
+    if (held === null || !isTrustedPeer(s, peer)) continue;
+    peer.heldAddresses = null;
+    onHints(s, held.members, held.online);
+  }
+}
+
+/** Another peer's word on names and addresses. It replaces a known address only if that peer is `online` with the member, and this one is not. */
+export function onHints(
+  s: ReplicaState,
+  members: readonly PeerInfo[],
+  online: readonly PeerId[] = [],
+): void {
   let room = remainingNonVoterSlots(s, 'told');
   for (const member of members) {
     if (member.key === s.self.key) continue;
     const known = s.knownPeers.get(member.key);
-    const shouldSave = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
-    if (!shouldSave) continue;
-    saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
-    markAddressesDirty(s);
-    if (known === undefined) room--;
+    if (known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '') {
+      saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
+      markAddressesDirty(s);
+      if (known === undefined) room--;
+    } else if (known !== undefined && member.address !== '' && !hasOpenConnection(s, known)) {
+      if (known.member.address === '' || online.includes(member.id))
+        setAddress(s, member.key, member.address);
+    }
   }
 }
 
-/** A known peer's word on its own address. Like that in a HELLO, it holds until the next voter set with that peer. */
-export function onOwnAddress(s: ReplicaState, key: PeerKey, address: string): void {
+/** This peer's address has changed. Peers that connect later read it in the HELLO. */
+export function onMoved(s: ReplicaState, address: string): void {
+  writable(s).self = { ...s.self, address };
+  for (const { id, isTransportOpen } of s.peers.values())
+    if (isTransportOpen) send(s, id, { kind: 'addresses', members: [s.self], online: [] });
+}
+
+/** Replaces the address of a known peer. */
+export function setAddress(s: ReplicaState, key: PeerKey, address: string): void {
   const known = s.knownPeers.get(key);
   if (known === undefined || key === s.self.key || known.member.address === address) return;
   saveKnownPeer(s, { ...known, member: { ...known.member, address } });

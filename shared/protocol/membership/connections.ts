@@ -51,7 +51,7 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   if (s.isLearner) markAddressesDirty(s);
   if (restarted) unfollowRestartedLeader(s, peer.id);
   markStatusDirty(s);
-  send(s, peer.id, { kind: 'addresses', members: introductions(s) });
+  send(s, peer.id, introductions(s));
   announceLeadership(s, peer.id);
   if (leaderRoute(s) === peer.id) resubmit(s);
   repeatLostRequests(s, peer.id);
@@ -145,6 +145,7 @@ export function persistReportedPromise(
   // A voter's name comes from the voter set.
   const member: PeerInfo = bound ? { ...known.member, address } : { id, key, name, address };
   saveKnownPeer(s, { member, bound, promised: isHigher ? promised : known.promised, nonce });
+  if (bound && !hasSameAddress) markAddressesDirty(s);
 }
 
 /** Handles a closed connection. `refused`: a redial was refused too, so the peer is suspected at once. */

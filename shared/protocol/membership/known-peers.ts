@@ -46,8 +46,15 @@ export function knownPeersAtStart({
 }: DurableState): readonly KnownPeer[] {
   const peers = new Map(known.map((peer) => [peer.member.key, peer]));
   for (const member of voterSets.findLast(({ seq }) => seq <= commitIndex)?.voters ?? []) {
-    if (peers.get(member.key)?.bound !== true)
-      peers.set(member.key, { member, bound: true, promised: EPOCH_ZERO, nonce: 0 });
+    const stored = peers.get(member.key);
+    if (stored?.bound === true) continue;
+    const address = stored?.member.address || member.address;
+    peers.set(member.key, {
+      member: { ...member, address },
+      bound: true,
+      promised: EPOCH_ZERO,
+      nonce: 0,
+    });
   }
   return [...peers.values()];
 }

@@ -40,7 +40,7 @@ test('a founder writes a voter set of itself after hash 0, in an epoch below all
     after: null,
     sentAt: 5,
   });
-  expect(decodeVoters(entry.body)).toEqual({ ok: true, value: [memberOf(3)] });
+  expect(decodeVoters(entry.body)).toEqual({ ok: true, value: [{ ...memberOf(3), address: '' }] });
   expect(entry.hash).toEqual(readableHash(hashZero, entry));
 });
 

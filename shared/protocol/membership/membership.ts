@@ -53,7 +53,7 @@ const ASK_AGAIN_MS = 500;
 /** Reconfiguration state. Only this file and graceful-leave.ts change it. */
 export interface MembershipState {
   // Leader only: input for the next voter set.
-  /** Peers that asked to become voters, or to update their name or address. */
+  /** Peers that asked to become voters, or to update their name. */
   readonly joins: Map<PeerId, PeerInfo>;
   /** Peers that asked to be removed from the voter set. */
   readonly leaves: Set<PeerId>;
@@ -115,9 +115,14 @@ export function createForkEntry(
     author: self.key,
     after: null,
     sentAt: options.sentAt,
-    body: encodeVoters([self]),
+    body: encodeVoters([withoutAddress(self)]),
   };
   return { ...unhashed, hash: options.chainHash(options.groupHash, unhashed) };
+}
+
+/** The log holds no addresses: every later member could read in it where the others have been. */
+function withoutAddress(member: PeerInfo): PeerInfo {
+  return { ...member, address: '' };
 }
 
 /** True if the id is free or bound to this key. */
@@ -127,7 +132,7 @@ export function mayUseId(s: ReplicaState, who: Pick<PeerInfo, 'id' | 'key'>): bo
   return (holder ?? learnerWithId(s, who.id) ?? who.key) === who.key;
 }
 
-/** JOIN: a request to become a voter, or to update a voter's name or address. */
+/** JOIN: a request to become a voter, or to update a voter's name. */
 export function onJoin(s: ReplicaState, from: PeerState, { member }: Join): void {
   if (s.role.kind !== 'leading') return;
   if (member.id !== from.id || member.key !== from.key) return;
@@ -224,7 +229,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
     author: s.self.key,
     after: null,
     sentAt: wallTimeOf(s),
-    body: encodeVoters(members),
+    body: encodeVoters(members.map(withoutAddress)),
   });
   if (voterSet.voters.length === 1) {
     (s.membership as MembershipState).revertible = {
@@ -274,7 +279,7 @@ function staysAway(s: ReplicaState, { seq }: VoterSet): boolean {
 
 function isSelfCurrent(s: ReplicaState, members: readonly PeerInfo[]): boolean {
   const own = members.find(({ id }) => id === s.self.id);
-  return own === undefined || (own.name === s.self.name && own.address === s.self.address);
+  return own === undefined || own.name === s.self.name;
 }
 
 /** The voter set with the queued changes applied; null if it is unchanged. */
@@ -321,7 +326,7 @@ function withJoiningPeers(
   }
 }
 
-/** The voter with its current name and address. */
+/** The voter with its current name. */
 function withCurrentDetails(s: ReplicaState, voter: PeerInfo): PeerInfo {
   const current = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
   return current?.key === voter.key ? current : voter;
@@ -433,7 +438,6 @@ function sameMembers(a: readonly PeerInfo[], b: readonly PeerInfo[]): boolean {
         other !== undefined &&
         member.id === other.id &&
         member.name === other.name &&
-        member.address === other.address &&
         member.key === other.key
       );
     })
@@ -510,7 +514,7 @@ function isHeardBySomeone(
   });
 }
 
-/** Sends JOIN to the leader if this peer is not a voter, or if its name or address in the voter set is outdated. */
+/** Sends JOIN to the leader if this peer is not a voter, or if its name in the voter set is outdated. */
 export function maybeAskToJoin(s: ReplicaState): void {
   const { role } = s;
   const membership = s.membership as MembershipState;
@@ -538,12 +542,6 @@ export function resetRequestTimers(s: ReplicaState): void {
 /** Changes this peer's name; the next voter set carries it. */
 export function onRename(s: ReplicaState, name: string): void {
   writable(s).self = { ...s.self, name };
-  (s.membership as MembershipState).joinAskedAt = null;
-}
-
-/** Changes this peer's address; the next voter set carries it. */
-export function onMoved(s: ReplicaState, address: string): void {
-  writable(s).self = { ...s.self, address };
   (s.membership as MembershipState).joinAskedAt = null;
 }
 

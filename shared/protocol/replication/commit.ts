@@ -3,6 +3,7 @@
  * that those entries are committed and equal to the group's (G1).
  */
 import { assert } from '../../util/assert.ts';
+import { applyHeldAddresses } from '../membership/addresses.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
 import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
 import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from '../output.ts';
@@ -36,7 +37,7 @@ function hasLaggingFollower({ role, peers }: ReplicaState): boolean {
   return false;
 }
 
-/** Applies a final voter set: permanently binds its ids to their keys and records its addresses. */
+/** Applies a final voter set: permanently binds its ids to their keys. */
 function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
   const decoded = decodeVoters(entry.body);
   assert(decoded.ok, 'a voters entry was checked before it was appended');
@@ -46,13 +47,16 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
     // If the key has a new id, its promise is reset: that belonged to the old id (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
-    saveKnownPeer(s, { member, bound: true, promised, nonce });
+    // Only old entries have addresses, and any other source is newer.
+    const address = known?.member.address || member.address;
+    saveKnownPeer(s, { member: { ...member, address }, bound: true, promised, nonce });
     const linked = s.peers.get(member.id);
     if (linked?.isTransportOpen === true && linked.key !== member.key) {
       // Another key connected under this id before the binding was known here.
       disconnect(s, member.id, 'ID_TAKEN');
     }
   }
+  applyHeldAddresses(s);
   markAddressesDirty(s);
   markStatusDirty(s);
   if (newestVoterSet(s)?.seq === entry.seq) onNewestVoterSetFinal(s);

@@ -7,7 +7,7 @@ import { assertNever } from '../../util/assert.ts';
 import { clearElectionDelay } from '../election/candidacy.ts';
 import { trackGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';
-import { onAddresses, onOwnAddress } from '../membership/addresses.ts';
+import { onHints, setAddress } from '../membership/addresses.ts';
 import { markStatusDirty } from '../output.ts';
 import type { Checkpoint, MailInput } from '../ready.ts';
 import { hasHistory, isQuorumAlone, needsAnotherVoter, type ReplicaState } from '../state.ts';
@@ -46,12 +46,12 @@ export function onMail(s: ReplicaState, mail: MailInput): void {
       break;
     case 'members': {
       const writes = s.out.ops.length;
-      onAddresses(s, mail.members);
+      onHints(s, mail.members);
       if (s.out.ops.length > writes) markStatusDirty(s);
       break;
     }
     case 'address':
-      onOwnAddress(s, mail.key, mail.address);
+      setAddress(s, mail.key, mail.address);
       break;
     case 'final':
       adoptFinal(s, mail.entries);

@@ -201,7 +201,13 @@ const fields: FieldsByKind = {
   join: fc.record({ member: arbitraryMember }),
   'join-refused': fc.constant({ code: 'ID_TAKEN' as const }),
   leave: fc.constant({}),
-  addresses: fc.record({ members: fc.array(arbitraryMember, { maxLength: 4 }) }),
+  addresses: fc.record({
+    members: fc.array(arbitraryMember, { maxLength: 4 }),
+    online: fc.array(
+      arbitraryMember.map(({ id }) => id),
+      { maxLength: 4 },
+    ),
+  }),
 };
 
 /** A message of any kind, each kind as likely as the next. */

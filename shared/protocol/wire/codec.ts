@@ -251,8 +251,16 @@ const CODECS: { readonly [K in Kind]: Codec<FrameOf<K>> } = {
   leave: { code: 0x15, write: () => {}, read: () => ({ kind: 'leave' }) },
   addresses: {
     code: 0x16,
-    write: (w, message) => writeMemberRows(w, message.members),
-    read: (r) => ({ kind: 'addresses', members: readMemberRows(r) }),
+    write: (w, { members, online }) => {
+      writeMemberRows(w, members);
+      w.u16(online.length);
+      for (const id of online) w.peer(id);
+    },
+    read: (r) => {
+      const members = readMemberRows(r);
+      const online = Array.from({ length: r.count(r.u16(), 4) }, () => r.peer());
+      return { kind: 'addresses', members, online };
+    },
   },
 };
 
