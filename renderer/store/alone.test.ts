@@ -25,6 +25,8 @@ test.each([
   ['by-mail', { mailbox: mail(), whereabouts: 'other-network' }],
   ['away', { mailbox: mail({ relays: relays('unreachable', CLUB) }) }],
   ['away', { natTraversal: 'on', whereabouts: 'other-network' }],
+  ['no-ipv4', { natTraversal: 'blocked', lacksIpv4: true }],
+  ['no-ipv4-by-mail', { natTraversal: 'blocked', lacksIpv4: true, mailbox: mail() }],
   ['away', { whereabouts: undefined }],
 ])('%s %#', (reason, part) => {
   expect(aloneReasonOf(alone(part))).toBe(reason);

@@ -10,6 +10,7 @@ import { isAdmin, offlineNamesText, peopleOf } from './selectors.ts';
  * - `local`: the others are offline, or in another network. Nothing tells which.
  * - `returning`: this member has missed the mailbox, and its link waits for a member.
  * - `by-mail`: texts travel all the same.
+ * - `no-ipv4`: the DHT needs IPv4. `no-ipv4-by-mail`: and texts travel all the same.
  * - `away`: nothing is known to be in the way.
  */
 export type AloneReason =
@@ -19,21 +20,24 @@ export type AloneReason =
   | 'unanswered'
   | 'stays-out'
   | 'no-relay'
+  | 'no-ipv4'
+  | 'no-ipv4-by-mail'
   | 'returning'
   | 'by-mail'
   | 'away';
 
 export function aloneReasonOf(status: PeerStatus): AloneReason {
-  const { mailbox, natTraversal, reach, whereabouts } = status;
+  const { lacksIpv4, mailbox, natTraversal, reach, whereabouts } = status;
   if (whereabouts === 'no-network') return 'no-network';
   if (status.awaitsConsent) return 'unanswered';
   if (mailbox !== undefined && mailbox.state !== 'opted-out') {
     // A club server that is down has a notice of its own.
     if (!hasUsableRelay(mailbox)) return areClubRelays(relayUrlsOf(status)) ? 'away' : 'no-relay';
     if (mailbox.state === 'joining') return status.commit > 0 ? 'returning' : 'away';
-    return canPostMail(status) ? 'by-mail' : 'away';
+    if (!canPostMail(status)) return 'away';
+    return lacksIpv4 ? 'no-ipv4-by-mail' : 'by-mail';
   }
-  if (natTraversal === 'blocked') return 'no-relay';
+  if (natTraversal === 'blocked') return lacksIpv4 ? 'no-ipv4' : 'no-relay';
   if (natTraversal !== 'off' || whereabouts === undefined) return 'away';
   if (mailbox !== undefined || reach?.isAnywhere === true) return 'stays-out';
   return whereabouts === 'other-network' ? 'other-network' : 'local';

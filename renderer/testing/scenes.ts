@@ -635,6 +635,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     } as const;
     return talk(0, { status: status(lone) });
   },
+  'no-ipv4': () =>
+    talk(14, { status: status({ ...alone, natTraversal: 'blocked', lacksIpv4: true }) }),
   'other-network': () => talk(14, { status: status({ ...alone, whereabouts: 'other-network' }) }),
   'no-quorum': () =>
     talk(1234, {

@@ -111,6 +111,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly staysOut?: true;
   /** The group uses public servers, and this device contacts none until the user agrees. */
   readonly awaitsConsent?: true;
+  /** The DHT does not answer, and this computer has only IPv6 addresses: HyperDHT needs IPv4. */
+  readonly lacksIpv4?: true;
   /** Present while this computer has other members, but no connection. */
   readonly whereabouts?: Whereabouts;
   /** Absent while the group does not use the mailbox. */

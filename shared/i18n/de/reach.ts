@@ -73,6 +73,10 @@ export const reach = {
       'stays-out':
         'Du erreichst nur Leute in diesem Netz, weil du keine öffentlichen Server nutzt.',
       'no-relay': 'Kein Internet, oder dieses Netz sperrt Lockstep. Deine Nachrichten warten hier.',
+      'no-ipv4':
+        'Dieses Netz hat nur IPv6, und Lockstep braucht IPv4, um Leute anderswo zu erreichen. Deine Nachrichten warten hier.',
+      'no-ipv4-by-mail':
+        'Dieses Netz hat nur IPv6, deshalb siehst du nicht, wer anderswo online ist. Deine Nachrichten gehen über den Briefkasten.',
       returning: 'Du bist wieder dabei, sobald ein Mitglied Lockstep öffnet.',
     },
   },

@@ -73,6 +73,10 @@ export const reach = {
       unanswered: 'You reach only people in this network until you agree to public servers.',
       'stays-out': 'You reach only people in this network, because you stay out of public servers.',
       'no-relay': 'No internet, or this network blocks Lockstep. Your messages wait here.',
+      'no-ipv4':
+        'This network has only IPv6, and Lockstep needs IPv4 to reach people elsewhere. Your messages wait here.',
+      'no-ipv4-by-mail':
+        'This network has only IPv6, so you don’t see who is online elsewhere. Your messages go through the mailbox.',
       returning: 'You are back as soon as a member opens Lockstep.',
     },
   },
