@@ -18,6 +18,8 @@ export interface Endpoint {
   readonly host: string;
   /** A killed process sends nothing more. */
   readonly isKilled: () => boolean;
+  /** Collects what is sent to it. */
+  readonly received?: Uint8Array[];
 }
 
 export const LOOPBACK: Endpoint = { host: '127.0.0.1', isKilled: () => false };
@@ -31,15 +33,16 @@ export function connectedStreams(from: Endpoint, to: Endpoint): readonly [Duplex
   const [here, there] = [placeOf(from.host), placeOf(to.host)];
   const isUp = (): boolean =>
     reaches(from.host, to.host) && placeOf(from.host) === here && placeOf(to.host) === there;
-  const near: Duplex = streamTo(() => far, from, isUp);
-  const far: Duplex = streamTo(() => near, to, isUp);
+  const near: Duplex = streamTo(() => far, from, to, isUp);
+  const far: Duplex = streamTo(() => near, to, from, isUp);
   return [near, far];
 }
 
-function streamTo(other: () => Duplex, from: Endpoint, isUp: () => boolean): Duplex {
+function streamTo(other: () => Duplex, from: Endpoint, to: Endpoint, isUp: () => boolean): Duplex {
   const onArrival = (action: () => void): void =>
     void setTimeout(() => unlessHeld(isUp, action), LATENCY_MS);
   const send = (bytes: Uint8Array | null, done: () => void): void => {
+    if (bytes !== null) to.received?.push(bytes);
     if (bytes === null || !from.isKilled()) onArrival(() => other().push(bytes));
     done();
   };

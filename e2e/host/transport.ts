@@ -63,7 +63,7 @@ export function memoryTransport(
   const tcp = memoryTcp(self, origin);
   return dht === undefined
     ? tcp
-    : combineTransports(tcp, () => memoryDht(self, dht.privateKey), dht);
+    : combineTransports(tcp, (keys) => memoryDht(self, keys), dht.dhtSwitch);
 }
 
 function memoryTcp(self: Endpoint, origin: Listener['origin']): Transport {

@@ -24,6 +24,7 @@ const NODES_HOST = '45.0.200.2';
 const NODES_PORT = 49_737;
 const AT_HOME = '192.168.1.2';
 const LAB = 201;
+const OPEN_PLACES = 100;
 let opened = 0;
 
 /** The addresses of the public servers. */
@@ -169,6 +170,17 @@ export class SimulatedInternet implements TestNetwork {
       `route add default via ${router}`,
     ];
     run('ip', ['-n', this.#namespaceOf(id), '-batch', '-'], steps.join('\n'));
+  }
+
+  /** Takes a peer's computer from its home to a public address, in place of the lab. `carry` takes it home again. */
+  carryToOpenAddress(id: number): void {
+    const [name, number] = [this.#namespaceOf(id), OPEN_PLACES + id];
+    run('ip', ['-n', name, '-batch', '-'], 'addr flush dev wire\nlink set wire down');
+    this.#wire(
+      { name: this.#middle, end: `to${number}`, address: `45.0.${number}.1/24` },
+      { name, end: 'wifi', address: `45.0.${number}.2/24` },
+    );
+    run('ip', ['-n', name, 'route', 'add', 'default', 'via', `45.0.${number}.1`]);
   }
 
   /** Each host to which a packet has left the lab. */

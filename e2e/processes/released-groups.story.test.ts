@@ -5,12 +5,15 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { verifyFile } from '../../main/cli/commands/verify.ts';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
-import { SILENT, until } from '../../main/peer/testing/peers.ts';
+import { peerIn } from '../../main/user/direct/testing/chats.ts';
+import { hmac, identityFromPrivateKey } from '../../main/peer/keys/identity.ts';
+import { openLocalStore } from '../../main/peer/storage/testing/local-store.ts';
+import { SILENT, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
 import { checksum } from '../host/curves.ts';
-import { dhtUseOf } from '../host/dht.ts';
+import { dhtUseOf, lookUp } from '../host/dht.ts';
 import { memoryTransport } from '../host/transport.ts';
 import { HeadlessGroup } from '../stories/headless-group.ts';
 import { setClockAfter } from './fixtures/frozen-mailbox.ts';
@@ -159,14 +162,21 @@ describe.each(releasesSince('d2b2d5906'))('of %s', (release) => {
     const frozen = frozenData(release, 'choices');
     setClockAfter(frozen, HOUR_MS);
     const relay = await frozenRelay(frozen);
+    /** The private key of the folder that was opened last. */
+    const opened = { privateKey: null };
+    const openStore = async (...args) => {
+      const store = await openLocalStore(...args);
+      opened.privateKey = valueOf(store).stored.metadata.privateKey;
+      return store;
+    };
     const open = (name: string, host: string) => {
       const urls = [relay.url];
       const self = { host, isKilled: () => false };
       const mailbox = new MailServerProvider({ allowed: urls, candidates: urls, logger: SILENT });
       const createTransport = (dht) => memoryTransport(self, () => null, dht);
-      return TestApp.open(name, { mailbox, createTransport }, join(frozen, name));
+      return TestApp.open(name, { mailbox, createTransport, openStore }, join(frozen, name));
     };
-    return { open, relay };
+    return { open, opened, relay };
   }
 
   test('a guest whose join request waits gets in, with the greeting once', async () => {
@@ -196,6 +206,20 @@ describe.each(releasesSince('d2b2d5906'))('of %s', (release) => {
       expect(relay.counters.connections).toBeGreaterThan(0);
       expect(dhtUseOf('192.0.2.1').announcements).toBeGreaterThan(0);
     });
+  });
+
+  test('the DHT key that an open link names is announced until that link has ended, and for no later one', async () => {
+    const { open, opened, relay } = await frozenClub();
+    relay.events.length = 0;
+    const ada = await open('ada', '192.0.2.1');
+    await until(() => expect(ada.status('Club').natTraversal).toBe('on'));
+    const key = identityFromPrivateKey(hmac(opened.privateKey, Buffer.from('lockstep place')));
+    expect(lookUp(key.publicKey)).toBe('192.0.2.1');
+    const { membership } = peerIn(ada, 'Club');
+    const earlier = membership.invites().at(-1);
+    valueOf(await membership.makeInvite({ uses: 1, until: 0 }));
+    valueOf(await membership.revokeInvite({ inviteKey: earlier.key }));
+    await until(() => expect(lookUp(key.publicKey)).toBeNull());
   });
 
   test('a member who had tapped “leave” leaves', async () => {

@@ -19,12 +19,13 @@ import { blobs, FILE_SERVERS, relayAt, RELAYS } from '../year/services.ts';
 export const NO_DHT: DhtUse = { announcements: 0, lookups: 0, keys: 0 };
 
 const computers = new WeakMap<TestApp, string>();
+const received = new WeakMap<TestApp, readonly Uint8Array[]>();
 
 /** They start in the office. Call it once in a story, after `startServices`. */
 export function openLaptops(...names: readonly string[]): Promise<TestApp[]> {
   return Promise.all(
     names.map(async (name, at) => {
-      const self = { host: `192.0.2.${at + 1}`, isKilled: () => false };
+      const self = { host: `192.0.2.${at + 1}`, isKilled: () => false, received: [] };
       moveTo(self.host, OFFICE);
       const fileServers = { allowed: [], candidates: FILE_SERVERS };
       const app = await TestApp.openUnasked(name, {
@@ -37,6 +38,7 @@ export function openLaptops(...names: readonly string[]): Promise<TestApp[]> {
         createTransport: (dht) => memoryTransport(self, () => null, dht),
       });
       computers.set(app, self.host);
+      received.set(app, self.received);
       return app;
     }),
   );
@@ -57,6 +59,11 @@ export function goHome(apps: readonly TestApp[], router: Partial<Lan> = {}): voi
 
 export function dhtUseAt(app: TestApp): DhtUse {
   return { ...dhtUseOf(computerOf(app)) };
+}
+
+/** All that has arrived on its connections to peers, which have no encryption here. */
+export function bytesReceivedBy(app: TestApp): Buffer {
+  return Buffer.concat(must(received.get(app), 'it is a laptop'));
 }
 
 /** A count that grows whenever any app dials or writes to a relay, or stores a file on a server. */

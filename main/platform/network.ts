@@ -18,7 +18,11 @@ export const network: Network = {
   createTransport: (dht) =>
     dht === undefined
       ? new TlsTransport()
-      : combineTransports(new TlsTransport(), () => new DhtTransport(dht, dhtNodes), dht),
+      : combineTransports(
+          new TlsTransport(),
+          (keys) => new DhtTransport(dht, keys, dhtNodes),
+          dht.dhtSwitch,
+        ),
   createTunnelOpener,
   machineHosts,
   machineNames,

@@ -97,11 +97,23 @@ export function hasDhtAddress(addressList: string): boolean {
   return parseAddressList(addressList).some((address) => dhtKeyOf(address) !== null);
 }
 
-/** The address list `known`, with the DHT address of the list `newer` if it lacks one. */
+/** The first DHT key in an address list; null if it has none. */
+export function dhtKeyIn(addressList: string): string | null {
+  return parseAddressList(addressList).flatMap((address) => dhtKeyOf(address) ?? [])[0] ?? null;
+}
+
+/** The address list with these DHT keys in place of its own. It may be too long to advertise. */
+export function withDhtKeys(addressList: string, keys: readonly string[]): string {
+  const hosts = parseAddressList(addressList).filter((address) => dhtKeyOf(address) === null);
+  return [...hosts, ...keys.map(dhtAddress)].map(formatAddress).join();
+}
+
+/** The address list `known`, with the DHT address of the list `newer` if that has one. */
 export function withDhtAddressOf(known: string, newer: string): string {
-  const dht = parseAddressList(newer).find((address) => dhtKeyOf(address) !== null);
-  if (dht === undefined || hasDhtAddress(known)) return known;
-  return known === '' ? formatAddress(dht) : joinAddresses(known, formatAddress(dht));
+  const key = dhtKeyIn(newer);
+  if (key === null) return known;
+  const [hosts, dht] = [withDhtKeys(known, []), formatAddress(dhtAddress(key))];
+  return hosts === '' ? dht : joinAddresses(hosts, dht);
 }
 
 /** Concatenates two address lists. If the result is too long, the last addresses of `first` are dropped. */

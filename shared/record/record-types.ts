@@ -173,6 +173,8 @@ export const ADMIN_SCHEDULE = define(100, 'admin');
 export const SEAT_NOTICE = define(101, 'custom', ['bookkeeping']);
 /** The author's next record, a removal, ends the earlier membership of the person with this key. It grants nothing: the removal reads differently, and closes direct chats. */
 export const REPLACEMENT = define(102, 'admin');
+/** The secret from which the members' DHT keys are derived once a device is out (roster/dht-secret.ts). */
+export const DHT_SECRET = define(112, 'custom', ['bookkeeping']);
 /** Links the author's device to its keys in other groups (device-proof.ts). */
 export const DEVICE_PROOF = define(103, 'member', ['bookkeeping']);
 /** The author says that they are the person with this key, who has lost their devices. Alone it has no effect (roster/inheritances.ts). */

@@ -44,6 +44,7 @@ import type { PeerEvent } from '../peer-event.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
 import { LazyPushSender } from '../push/lazy-push-sender.ts';
 import { OwnSubscription } from '../push/own-subscription.ts';
+import { DhtKeyring } from '../reach/dht-keyring.ts';
 import { Reach } from '../reach/reach.ts';
 import { Repeater } from '../repeats/repeater.ts';
 import { CoreRunner } from '../runtime/core-runner.ts';
@@ -198,6 +199,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       delayCatchUp && ((progress) => delayCatchUp(progress) ?? recentExchange.headStart()),
     events: () => incoming,
     isSparing: (addresses) => reach.isSparing(addresses),
+    addressesInDht: (member) => keyring.addressesOf(member),
   });
   const directories = new Directories(group);
   const onlinePeers = new OnlinePeers(network);
@@ -305,7 +307,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onFreshLetter: () => reach.wake(),
     onDebts: (mail) => debts.onMail(mail),
   });
-  const reach: Reach = new Reach({ ...services, mailbox });
+  const keyring: DhtKeyring = new DhtKeyring(groupParts);
+  const reach: Reach = new Reach({ ...services, keyring, mailbox });
   const stance: StanceKeeper = new StanceKeeper({
     ...services,
     hasForkFailed,

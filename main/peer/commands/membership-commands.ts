@@ -41,17 +41,24 @@ import {
 } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { hasDhtAddress, isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
+import {
+  hasDhtAddress,
+  isLoopbackHost,
+  parseAddressList,
+  withDhtKeys,
+} from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import {
   createInvite,
   formatInvite,
+  type SeedCandidate,
   seedsFor,
   type BearerInvite,
   bearerInviteOf,
 } from '../keys/invite.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
+import { linkKeyOf } from '../keys/link-keys.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { humansOf, isServerMember, SERVER_NAME } from '../../../shared/mailbox/server-member.ts';
@@ -303,7 +310,7 @@ export class MembershipCommands {
     // The device that opens a link to public servers takes it for the user's yes.
     const isLocal = bearerInvite.invite.device !== undefined && status.awaitsConsent === true;
     const relays = isLocal ? [] : this.#deps.directories.mail.relays(roster);
-    const seeds = usefulSeeds(seedsFor(own, others, relays.length > 0), relays);
+    const seeds = usefulSeeds(this.#seedsOf(bearerInvite, own, others, relays.length > 0), relays);
     const people =
       roster.direct || isAnonymous ? null : peopleIn(status, this.#deps.group.selfPerson);
     return formatInvite({
@@ -317,6 +324,28 @@ export class MembershipCommands {
       relays,
       seeds: isLocal ? seeds.filter((seed) => !hasDhtAddress(seed)) : seeds,
     });
+  }
+
+  /**
+   * A link names its own DHT key, and no member's. A recovery link must work without its maker: by mail, or else by the members' keys,
+   * until those change.
+   */
+  #seedsOf(
+    { invite }: BearerInvite,
+    own: SeedCandidate,
+    others: readonly SeedCandidate[],
+    hasRelays: boolean,
+  ): readonly string[] {
+    const { identity, network } = this.#deps;
+    const isRecovery = invite.device === 'recovery';
+    if (isRecovery && !hasRelays) return seedsFor(own, others);
+    const hasKey = !isRecovery && network.dhtMode !== 'off' && !network.isLearner;
+    const keys = hasKey ? [linkKeyOf(identity, invite.key).publicKey] : [];
+    return seedsFor(
+      { ...own, address: withDhtKeys(own.address, keys) },
+      others.map((other) => ({ ...other, address: withDhtKeys(other.address, []) })),
+      hasRelays,
+    );
   }
 }
 

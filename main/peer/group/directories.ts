@@ -7,6 +7,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
 import { DeviceProofDirectory } from '../../../shared/record/device-proof.ts';
+import { DhtSecretDirectory } from '../../../shared/record/roster/dht-secret.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
@@ -35,6 +36,7 @@ export class Directories {
   readonly blobPointers: BlobDirectory;
   readonly push: PushDirectory;
   readonly reach: ReachDirectory;
+  readonly dhtSecrets: DhtSecretDirectory;
   readonly handovers: HandoverDirectory;
   readonly voters: VoterDirectory;
   readonly replacements: ReplacementDirectory;
@@ -52,6 +54,7 @@ export class Directories {
     this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
     this.reach = new ReachDirectory(hasValidSignature);
+    this.dhtSecrets = new DhtSecretDirectory(hasValidSignature);
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
     this.voters = new VoterDirectory(hasValidSignature);
     this.replacements = new ReplacementDirectory(hasValidSignature);
@@ -65,6 +68,7 @@ export class Directories {
       aliases,
       blobPointers,
       this.deviceProofs,
+      this.dhtSecrets,
       group.learners,
       handovers,
       mail,
@@ -100,6 +104,7 @@ export class Directories {
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
       this.voters.trackVoters(entry);
+      this.dhtSecrets.trackVoters(entry);
       this.profiles.trackVoters(entry.seq, votersIn(entry));
       return true;
     }

@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
-import { type DhtMode, DhtSwitch } from '../network/combined-transport.ts';
+import { type DhtKeys, type DhtMode, DhtSwitch } from '../network/combined-transport.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
 import type { ListenAddress, Transport } from '../network/transport.ts';
@@ -52,6 +52,8 @@ export interface PeerNetworkDeps extends Pick<
   readonly delayCatchUp: PeerOptions['delayCatchUp'];
   readonly events: () => NetworkEvents;
   readonly isSparing: (addresses: readonly Address[]) => boolean;
+  /** See `DhtKeyring.addressesOf`. */
+  readonly addressesInDht: (member: PeerInfo) => string;
 }
 
 export class PeerNetwork {
@@ -62,6 +64,8 @@ export class PeerNetwork {
   #connections: ConnectionManager | null = null;
   #listening: ListenAddress | null = null;
   #natTraversal: NatTraversalState = 'off';
+  /** The peers that the core wants dialled. */
+  #toDial: readonly PeerInfo[] = [];
   #stopDiscovery = (): void => undefined;
 
   constructor(deps: PeerNetworkDeps) {
@@ -102,10 +106,33 @@ export class PeerNetwork {
     if (mode === this.#dhtSwitch.mode) return;
     this.#natTraversal = mode === 'off' ? 'off' : 'seeking';
     this.#dhtSwitch.set(mode);
+    this.#updateDialling();
     if (this.#connections !== null) this.#deps.events().onStatusChange();
   }
 
-  /** This peer as it appears in a voter set. */
+  /** Call while the DHT is not off. */
+  setDhtKeys(keys: DhtKeys): void {
+    const before = this.#dhtSwitch.keys;
+    const isSameMember = before?.member === keys.member;
+    const { links } = keys;
+    const hasSameLinks =
+      before?.links.length === links.length && before.links.every((key, at) => key === links[at]);
+    if (isSameMember && hasSameLinks) return;
+    this.#dhtSwitch.setKeys(keys);
+    // The other members' keys change together with this peer's.
+    if (!isSameMember) this.#updateDialling();
+  }
+
+  #updateDialling(): void {
+    const { addressesInDht } = this.#deps;
+    const members =
+      this.#dhtSwitch.mode === 'on'
+        ? this.#toDial.map((member) => ({ ...member, address: addressesInDht(member) }))
+        : this.#toDial;
+    this.#connections?.setAddresses(members);
+  }
+
+  /** This peer as others know it. */
   get member(): PeerInfo {
     const { identity, metadata } = this.#deps;
     const { name, selfId } = metadata.current;
@@ -126,7 +153,9 @@ export class PeerNetwork {
       const message = `refused by peer ${this.#deps.metadata.current.selfId}`;
       connections.disconnect(peer, { code: reason, message });
     }
-    if (addresses !== null) connections.setAddresses(addresses);
+    if (addresses === null) return;
+    this.#toDial = addresses;
+    this.#updateDialling();
   }
 
   /** Whether this peer tells others that it is a learner. */
@@ -195,6 +224,7 @@ export class PeerNetwork {
         mayReach: (member, to) => runner.replica?.mayHear(member, to) !== false,
         leader: () => runner.replica?.leader ?? null,
         isSparing: this.#deps.isSparing,
+        addressOf: (key) => runner.knownPeers.get(key)?.member.address,
         patienceMs: (id) => runner.replica?.patienceMs(id) ?? 0,
         excusedSilenceMs: (id) => runner.replica?.excusedSilenceMs(id) ?? 0,
         host,
@@ -220,10 +250,9 @@ export class PeerNetwork {
   }
 
   #createTransport(): Transport {
-    const { group, identity, options } = this.#deps;
+    const { group, options } = this.#deps;
     const { bootstrap = null, createTransport, webRtc = null } = options;
-    const { privateKey } = identity;
-    const dht = { privateKey, bootstrap, groupId: () => group.id, dhtSwitch: this.#dhtSwitch };
+    const dht = { bootstrap, groupId: () => group.id, dhtSwitch: this.#dhtSwitch };
     if (createTransport !== undefined) return createTransport(dht);
     const createOwn = (): Transport => network.createTransport(dht);
     return webRtc === null ? createOwn() : withWebRtc(createOwn, webRtc, this.#signalling);

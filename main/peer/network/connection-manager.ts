@@ -13,13 +13,7 @@ import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import type { IndirectConnection, Whereabouts } from '../../../shared/status/peer.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import {
-  type Address,
-  bareHost,
-  dhtKeyOf,
-  formatAddress,
-  parseAddressList,
-} from '../../util/addresses.ts';
+import { type Address, bareHost, dhtKeyOf, formatAddress } from '../../util/addresses.ts';
 import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
 import type { SystemError } from './byte-stream.ts';
 import { CircuitRelay } from './circuit-relay.ts';
@@ -275,7 +269,7 @@ export class ConnectionManager {
     const hasRelayKey = (address: Address): boolean => dhtKeyOf(address) === route.key;
     const connections = [...this.#established.values()];
     return (
-      connections.find(({ peer }) => parseAddressList(peer.address).some(hasRelayKey))?.peer.id ??
+      connections.find(({ peer }) => this.#outbound.addressesOf(peer).some(hasRelayKey))?.peer.id ??
       null
     );
   }

@@ -163,6 +163,8 @@ export type SubprotocolFrameHandler = (from: PeerId, content: Uint8Array, key: P
 export interface ConnectionManagerDeps {
   /** See `DiallerOwner.isSparing`; never by default. */
   readonly isSparing?: (addresses: readonly Address[]) => boolean;
+  /** A peer's newest addresses, which may have changed since its HELLO. */
+  readonly addressOf?: (key: PeerKey) => string | undefined;
   readonly guard: Guard;
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
   /** Identifies this process; a 32-bit number that differs at every start. */

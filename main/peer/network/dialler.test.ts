@@ -12,6 +12,8 @@ import {
   REDIAL_FIRST_MS,
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
+  RANDOM_PUNCH_MS,
+  REDIALS_WHILE_BUSY,
 } from './limits.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { PeerInfo } from '../../../shared/model.ts';
@@ -146,6 +148,31 @@ describe('a peer that does not answer', () => {
       REDIAL_INDIRECT_FIRST_MS,
       REDIAL_INDIRECT_MAX_MS,
     ]);
+  });
+
+  test('but waits for a hole punch is dialled again soon at the same key, though not for ever', () => {
+    isSparing = true;
+    const made = dialler(new Map(), { random: () => 0.5 });
+    const [first, second] = [2, 3].map((id) => formatAddress(dhtAddress(keyOf(id))));
+    made.setPeers([member(2, `${first},${second}`)]);
+    vi.advanceTimersByTime(REDIAL_INDIRECT_FIRST_MS);
+    for (let n = 0; n <= REDIALS_WHILE_BUSY; n++) {
+      made.onBusy(dialled.at(-1).target);
+      vi.advanceTimersByTime(RANDOM_PUNCH_MS);
+    }
+    expect(places()).toEqual([...Array(1 + REDIALS_WHILE_BUSY).fill(first), second]);
+  });
+
+  test('is not looked up under its link’s key once it has been connected', () => {
+    const made = dialler();
+    made.addSeed({ ...dhtAddress(keyOf(9)), id: 2 });
+    failUntil(made, 1_000);
+    made.setPeers([member(2)]);
+    made.onConnected(2, null);
+    dialled = [];
+    made.onDisconnected(2, { good: true, refused: false });
+    vi.advanceTimersByTime(REDIAL_INDIRECT_MAX_MS);
+    expect(places()).toEqual(['h2:1']);
   });
 
   test('but refuses with a reason gets the long delay', () => {

@@ -17,6 +17,7 @@ import { monotonicNow } from '../../util/clock.ts';
 import {
   DIAL_TURN_MS,
   DIALS_AT_ONCE,
+  RANDOM_PUNCH_MS,
   REDIAL_APPROVAL_MAX_MS,
   REDIAL_APPROVAL_SHARE,
   REDIAL_FIRST_MS,
@@ -30,6 +31,7 @@ import {
   REDIAL_SPARING_AFTER_MS,
   REDIAL_SPARING_EACH_MS,
   REDIAL_SPARING_TRIED_MS,
+  REDIALS_WHILE_BUSY,
 } from './limits.ts';
 import type { PeerInfo } from '../../../shared/model.ts';
 
@@ -43,9 +45,13 @@ export interface DialTarget {
 interface DialState {
   id: PeerId | null;
   readonly seed: boolean;
+  /** For a link's DHT key: the peer that has made the link. The key ends, so it is not dialled once that peer has been reached. */
+  readonly maker?: PeerId | null;
   addresses: readonly Address[];
   /** Attempts since the last stable connection. */
   attempts: number;
+  /** The attempts that were repeated by {@link Dialler.onBusy} since the last connection, or change of network. */
+  repeats: number;
   /** How long the peer counts as offline, milliseconds: the sum of the redial delays since the backoff was last reset. */
   awayMs: number;
   /** When the first of these attempts began; null before it. */
@@ -154,7 +160,10 @@ export class Dialler {
 
   /** {@link resetBackoff} for all peers and seeds. */
   resetAllBackoffs(): void {
-    for (const state of this.#states()) this.#resetBackoff(state);
+    for (const state of this.#states()) {
+      state.repeats = 0;
+      this.#resetBackoff(state);
+    }
   }
 
   #resetBackoff(state: DialState): void {
@@ -172,7 +181,12 @@ export class Dialler {
       return;
     }
     const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);
-    const state = { ...newDialState(null), addresses, seed: true };
+    const state = {
+      ...newDialState(null),
+      addresses,
+      seed: true,
+      maker: isDhtAddress(seed) ? seed.id : null,
+    };
     this.#seeds.set(name, state);
     this.#schedule(state);
   }
@@ -204,6 +218,17 @@ export class Dialler {
     this.#schedule(state, ceilingMs * (0.5 + this.#owner.random() / 2));
   }
 
+  /** The peer is online, but a DHT node had no turn for the attempt. It is repeated at the same address, without backoff. */
+  onBusy(target: DialTarget): void {
+    const state = target as DialState;
+    if (state.repeats >= REDIALS_WHILE_BUSY) return this.onDialFailed(target, false);
+    state.busy = false;
+    state.repeats++;
+    markPresent(state);
+    this.#endTurn(state);
+    this.#schedule(state, RANDOM_PUNCH_MS * (0.5 + this.#owner.random()));
+  }
+
   /** An attempt that was reported as failed went on, and was refused: the retry that is waiting waits longer. */
   onRefusedLate(target: DialTarget): void {
     const state = target as DialState;
@@ -213,6 +238,7 @@ export class Dialler {
 
   /** A connection to this peer is up. `target`: the attempt that made it, if this side dialled. */
   onConnected(id: PeerId, target: DialTarget | null): void {
+    for (const state of this.#seeds.values()) if (state.maker === id) state.id ??= id;
     for (const state of this.#states()) if (state.id === id) cancelTimer(state);
     if (target === null) return;
     const state = target as DialState;
@@ -226,6 +252,7 @@ export class Dialler {
     for (const state of this.#states()) {
       if (state.id !== id) continue;
       markPresent(state);
+      state.repeats = 0;
       if (state.isInLongBackoff) cancelTimer(state);
       if (state.busy) continue;
       state.attempts = how.good ? 0 : state.attempts + 1;
@@ -234,9 +261,8 @@ export class Dialler {
   }
 
   /**
-   * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the DHT attempts count,
-   * until they have become rare.
-   * False for a seed.
+   * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the attempts at its
+   * first and likeliest key count, until they have become rare. False for a seed.
    */
   isLastAddress(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
@@ -244,8 +270,8 @@ export class Dialler {
     const hasDhtAddress = this.#statesOf(id).some(
       (state) => state.addresses.some(isDhtAddress) && !isRare(state),
     );
-    const isLastRoute = addresses.some(isDhtAddress) || !hasDhtAddress;
-    return isLastRoute && (attempts + 1) % addresses.length === 0;
+    if (addresses.some(isDhtAddress)) return attempts % addresses.length === 0;
+    return !hasDhtAddress && (attempts + 1) % addresses.length === 0;
   }
 
   /** The first override address of a peer; null if it has none. */
@@ -373,6 +399,7 @@ function newDialState(id: PeerId | null): DialState {
     seed: false,
     addresses: [],
     attempts: 0,
+    repeats: 0,
     awayMs: 0,
     triedSince: null,
     isInLongBackoff: false,

@@ -329,6 +329,12 @@ export const REDIAL_SPARING_EACH_MS = 10 * 60_000;
 export const REDIAL_APPROVAL_SHARE = 1 / 30;
 export const REDIAL_APPROVAL_MAX_MS = 30_000;
 
+/**
+ * How often in a row a `busy` dial is repeated, about {@link RANDOM_PUNCH_MS} apart. All groups of both computers take turns, but a punch
+ * that can never succeed is aborted in the same way.
+ */
+export const REDIALS_WHILE_BUSY = 40;
+
 /** The delay after a refusal that only a user can resolve. */
 export const REDIAL_REFUSED_MS = 10_000;
 

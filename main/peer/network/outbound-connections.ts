@@ -52,6 +52,7 @@ const REDIAL_OUTCOMES: Readonly<Record<DialFailure['kind'], RedialOutcome>> = {
   foreign: 'unknown',
   silent: 'unknown',
   'kept-away': 'unknown',
+  busy: 'unknown',
 };
 
 const JOIN_FAILURES: Readonly<Partial<Record<DialFailure['kind'], JoinFailureCause>>> = {
@@ -197,6 +198,11 @@ export class OutboundConnections {
     return listening !== null && isOwnAddress(seed, listening, network.machineHosts());
   }
 
+  /** The addresses that a connected peer advertises now. */
+  addressesOf({ address, key }: ConnectedPeer): readonly Address[] {
+    return parseAddressList(this.#owner.deps.addressOf?.(key) ?? address);
+  }
+
   /** Connected, and not through a member's relay. */
   isConnectedWithoutRelay(id: PeerId): boolean {
     return this.#owner.established.get(id)?.connection.isCircuit === false;
@@ -212,7 +218,7 @@ export class OutboundConnections {
       return;
     }
     const connectedAddresses = [...established.values()].flatMap(({ peer }) =>
-      parseAddressList(peer.address),
+      this.addressesOf(peer),
     );
     const channel = await transport.dial(address, connectedAddresses, deps.patienceMs(null), () =>
       this.#letGoOn(attempt, () => this.#onDialFailed(attempt, NO_ANSWER)),
@@ -306,7 +312,8 @@ export class OutboundConnections {
     const { id } = target;
     if (id !== null && this.#dialler.isLastAddress(target))
       this.#owner.deps.handlers.onDialFailed(id);
-    this.#dialler.onDialFailed(target, false);
+    if (kind === 'busy') this.#dialler.onBusy(target);
+    else this.#dialler.onDialFailed(target, false);
   }
 
   /** Whether a joining peer's silent seed is this machine with this peer's port, at an address on which it does not listen. */
@@ -389,13 +396,13 @@ export class OutboundConnections {
   #redialAddress(peer: ConnectedPeer, connection: Connection): Address | null {
     const override = this.#dialler.overrideOf(peer.id);
     if (override !== null) return override;
+    // The peer is in another network: here its private address belongs to another machine. The key that was dialled may have ended.
+    if (connection.route().kind !== 'direct') {
+      return this.addressesOf(peer).find((address) => dhtKeyOf(address) !== null) ?? null;
+    }
     const advertised = parseAddressList(
       connection.side === 'dialler' ? connection.address : peer.address,
     );
-    // The peer is in another network: here its private address belongs to another machine.
-    if (connection.route().kind !== 'direct') {
-      return advertised.find((address) => dhtKeyOf(address) !== null) ?? null;
-    }
     const from = parseAddressList(connection.address)[0]?.host;
     return advertised.find((address) => address.host === from) ?? advertised[0] ?? null;
   }

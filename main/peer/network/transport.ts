@@ -48,9 +48,10 @@ export interface DialFailure {
   /**
    * `refused`: nothing listens there. `cut`: the remote end accepted, and closed before the channel was encrypted. `foreign`: another
    * kind of program listens there. `silent`: a timeout, or no route. `kept-away`: no route into an own subnet on macOS, which
-   * also reports a missing local network permission that way.
+   * also reports a missing local network permission that way. `busy`: the peer is online, but a DHT node at either end has aborted the hole
+   * punch, as it does during another one.
    */
-  readonly kind: 'refused' | 'cut' | 'foreign' | 'silent' | 'kept-away';
+  readonly kind: 'refused' | 'cut' | 'foreign' | 'silent' | 'kept-away' | 'busy';
   /** The system's error, for logs. */
   readonly why: string;
 }

@@ -11,8 +11,6 @@ import type { InviteRequestFailure } from '../../../shared/invites/invite-reques
 
 /** What a peer needs to be found through the DHT. */
 export interface DhtOptions {
-  /** The private key of the peer's identity; its DHT key is derived from it. */
-  readonly privateKey: Uint8Array;
   /** `host:port` of the bootstrap nodes; null for those of the public DHT. */
   readonly bootstrap: readonly string[] | null;
   /** The group's id; null until this peer knows it. */

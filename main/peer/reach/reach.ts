@@ -2,6 +2,7 @@
  * Where the group works, and what this device does about it: it decides when the peer is in the DHT, and has the commands and the status
  * for that. See README.md.
  */
+import { network as platformNetwork } from '#platform/network';
 import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 import {
   isCurrentMember,
@@ -16,17 +17,20 @@ import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { PeerStatus, ReachStatus } from '../../../shared/status/peer.ts';
 import { type Address, dhtKeyOf, hasDhtAddress, parseAddressList } from '../../util/addresses.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
+import { isIPv4 } from '../../util/ip.ts';
 import { onlyAdminsCan } from '../command-errors.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import { consentOf } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { FolderMetadata } from '../storage/log-store.ts';
+import type { DhtKeyring } from './dht-keyring.ts';
 
 /** A direct chat stays in the DHT for this long after it was shown, or anything has happened in it. */
 const AWAKE_MS = 10 * 60_000;
 
 export interface ReachDeps extends ServiceParts {
+  readonly keyring: DhtKeyring;
   readonly mailbox: Mailbox;
 }
 
@@ -104,10 +108,12 @@ export class Reach implements StatusExtension {
     if (this.#mayFollow || (mailbox.isOn && needsSettings)) await mailbox.loadSettings();
     if (this.#awaitsConsent) options.onStoredUse?.();
     this.refresh();
+    await this.#deps.keyring.refresh();
   }
 
-  afterTurn({ events }: Ready, hasStatusChanged: boolean): void {
-    if (this.#deps.group.roster.direct !== null && events.some(isNewContent)) this.wake();
+  afterTurn(ready: Ready, hasStatusChanged: boolean): void {
+    this.#deps.keyring.afterTurn(ready);
+    if (this.#deps.group.roster.direct !== null && ready.events.some(isNewContent)) this.wake();
     if (!hasStatusChanged) return;
     const { guard, mailbox, status } = this.#deps;
     // An earlier opt-out is in the mailbox's settings, which are not loaded while the mailbox is off.
@@ -129,12 +135,14 @@ export class Reach implements StatusExtension {
       isOn ? (this.#isResting ? 'resting' : 'on') : 'off',
     ] as const;
     network.setDhtMode(mode);
+    guard(() => this.#deps.keyring.refresh());
     if (before === 'resting' && mode === 'on') network.connections?.resetBackoff(this.#otherIds);
     if (isOn && monotonicNow() < this.#awakeUntil) this.#restAlarm.set(this.#awakeUntil);
   }
 
   close(): void {
     this.#restAlarm.clear();
+    this.#deps.keyring.close();
   }
 
   extend(status: PeerStatus): PeerStatus {
@@ -153,6 +161,7 @@ export class Reach implements StatusExtension {
       ...(isOut && { staysOut: true }),
       ...(awaitsConsent && { awaitsConsent }),
       ...(whereabouts && { whereabouts }),
+      ...(network.natTraversal === 'blocked' && hasOnlyIpv6() && { lacksIpv4: true }),
     };
   }
 
@@ -218,6 +227,11 @@ export class Reach implements StatusExtension {
   get #otherIds(): readonly PeerId[] {
     return [...this.#deps.runner.knownPeers.values()].map(({ member }) => member.id);
   }
+}
+
+function hasOnlyIpv6(): boolean {
+  const hosts = platformNetwork.machineHosts();
+  return hosts.length > 0 && !hosts.some(isIPv4);
 }
 
 function otherDevicesOf({ key: self, members }: PeerStatus): readonly MemberDevice[] {

@@ -1,18 +1,18 @@
 /** The DHT's native addons are missing, or the system blocks them. */
 import { expect, test, vi } from 'vitest';
-import { createIdentity } from '../../peer/keys/identity.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
 import { DhtNodes } from './dht-nodes.ts';
 import { DhtTransport } from './dht-transport.ts';
+import { newDhtKeys } from './testing/dht-keys.ts';
 
 vi.mock('hyperdht', () => {
   throw new Error('blocked by a rule');
 });
 
 test("a transport that can't load the DHT reports why, and fails its dials", async () => {
-  const { privateKey } = createIdentity();
   const carrier = new DhtTransport(
-    { privateKey, bootstrap: [], groupId: () => null },
+    { bootstrap: [], groupId: () => null },
+    newDhtKeys(),
     new DhtNodes(),
   );
   const found = vi.fn<TransportOwner['onDhtReachability']>();

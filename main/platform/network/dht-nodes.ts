@@ -1,5 +1,6 @@
 /** The DHT node that all peers of a process share. It exists while one of them uses it, and the library is loaded lazily. */
 import type HyperDHT from 'hyperdht';
+import type { Server } from 'hyperdht';
 import { DHT_KEEP_ALIVE_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 import { formatAddress } from '../../util/addresses.ts';
 
@@ -14,6 +15,8 @@ export interface DhtLease {
 export class DhtNodes {
   /** By the list of bootstrap nodes. */
   readonly #nodes = new Map<string, { readonly node: Promise<HyperDHT>; users: number }>();
+  /** By public key. */
+  readonly #withdrawals = new Map<string, Promise<unknown>>();
 
   /** `bootstrap`: see `DhtOptions`. */
   lease(bootstrap: readonly string[] | null): DhtLease {
@@ -24,9 +27,24 @@ export class DhtNodes {
     const release = async (): Promise<void> => {
       if (--shared.users > 0) return;
       this.#nodes.delete(name);
+      // A destroyed node may never finish its withdrawals.
+      this.#withdrawals.clear();
       await (await shared.node.catch(() => null))?.destroy({ force: true });
     };
     return { node: shared.node, release };
+  }
+
+  /** Closes the server of this key, which takes as long as an announcement that is under way. */
+  async withdraw(key: string, server: Server): Promise<void> {
+    const withdrawal = Promise.all([this.#withdrawals.get(key), server.close()]);
+    this.#withdrawals.set(key, withdrawal);
+    await withdrawal;
+    if (this.#withdrawals.get(key) === withdrawal) this.#withdrawals.delete(key);
+  }
+
+  /** A node has one server for a key, and the old one's withdrawal would also end the new one's announcement. */
+  async whenWithdrawn(key: string): Promise<void> {
+    await this.#withdrawals.get(key);
   }
 }
 
@@ -41,6 +59,8 @@ async function createNode(bootstrap: readonly string[] | null): Promise<HyperDHT
     randomPunchInterval: RANDOM_PUNCH_MS,
   });
   slowDownPings(dht);
+  // The library tests only at its start whether its address is open. Hole punching works in every network.
+  dht.on('network-change', () => (dht.firewalled = dht.io.firewalled = true));
   return dht;
 }
 

@@ -8,12 +8,14 @@ import { type Address, dhtAddress, dhtKeyOf } from '../../util/addresses.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
+import type { KeyedTransport } from '../../peer/network/combined-transport.ts';
 import type { Transport, TransportOwner } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { DhtNodes } from './dht-nodes.ts';
 import { DhtTransport, relayKeys } from './dht-transport.ts';
 import { describeConnectionsContract } from '../../peer/network/connections.acceptance.ts';
 import { ConnectionManager } from '../../peer/network/connection-manager.ts';
+import { newDhtKeys } from './testing/dht-keys.ts';
 import { openLocalDht, type LocalDht } from './testing/local-dht.ts';
 
 let network: LocalDht;
@@ -24,9 +26,9 @@ afterAll(() => network.close());
 
 test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
-  const { privateKey } = createIdentity();
   const carrier = new DhtTransport(
-    { privateKey, bootstrap, groupId: () => group.id },
+    { bootstrap, groupId: () => group.id },
+    newDhtKeys(),
     new DhtNodes(),
   );
   let [found, at] = [(): void => undefined, dhtAddress('')];
@@ -79,11 +81,8 @@ test('the cached route of a destroyed stream is dropped', async () => {
   const [called, caller] = [0, 1].map(
     () =>
       new DhtTransport(
-        {
-          privateKey: createIdentity().privateKey,
-          bootstrap: network.bootstrap,
-          groupId: () => null,
-        },
+        { bootstrap: network.bootstrap, groupId: () => null },
+        newDhtKeys(),
         new DhtNodes(),
       ),
   ) as [Transport, Transport];
@@ -117,7 +116,7 @@ test('two groups share a node, each with its own relay keys, and one outlives th
   onTestFinished(() => void vi.restoreAllMocks());
   const shared = new DhtNodes();
   async function start(group: Uint8Array, nodes?: DhtNodes) {
-    const transport = announced(createIdentity().privateKey, group, nodes);
+    const transport = announced(group, nodes);
     const accepted = vi.fn<TransportOwner['accepted']>(({ stream }) => {
       stream.on('data', (bytes) => stream.write(bytes));
       stream.once('end', () => stream.destroy());
@@ -167,15 +166,77 @@ test('two groups share a node, each with its own relay keys, and one outlives th
   await Promise.all([choir, club].flatMap(({ far, relay }) => [far.close(), relay.close()]));
 });
 
+const QUIET_OWNER = {
+  enter: () => ({ release: () => undefined }),
+  accepted: ({ stream }) => stream.on('data', (bytes) => stream.write(bytes)),
+  onAddressChanged: () => undefined,
+  onDhtReachability: () => undefined,
+  failed: () => undefined,
+};
+
+test('keys are added and withdrawn while a channel stays open', async () => {
+  const [first, second, link] = [newDhtKeys(), newDhtKeys(), createIdentity()];
+  const called = announced(null, new DhtNodes(), { ...first, links: [link] });
+  const caller = announced(null);
+  await called.listen(dhtAddress(''), QUIET_OWNER);
+  const isFound = async ({ publicKey }) => {
+    const dialled = await caller.dial(dhtAddress(publicKey));
+    if (dialled.ok) dialled.value.stream.destroy();
+    return dialled.ok;
+  };
+  const found = () => Promise.all([first.member, link, second.member].map(isFound));
+  await expect.poll(found).toEqual([true, true, false]);
+  const { stream } = valueOf(await caller.dial(dhtAddress(link.publicKey)));
+  let echoed = '';
+  stream.on('data', (bytes) => (echoed += String(bytes)));
+  stream.write(Buffer.from('here'));
+  await expect.poll(() => echoed).toBe('here');
+  called.setKeys(second);
+  await expect.poll(found).toEqual([false, false, true]);
+  stream.write(Buffer.from(', and still here'));
+  await expect.poll(() => echoed).toBe('here, and still here');
+  stream.destroy();
+  await Promise.all([called.close(), caller.close()]);
+});
+
+test('a group that reopens during its first announcement is announced', async () => {
+  const [shared, keys] = [new DhtNodes(), newDhtKeys()];
+  const other = announced(null, shared);
+  await other.listen(dhtAddress(''), QUIET_OWNER);
+  // The DHT is slow to answer the first announcement.
+  const [asked, answered] = [Promise.withResolvers(), Promise.withResolvers()];
+  const findPeer = vi.spyOn(HyperDHT.prototype, 'findPeer').mockImplementationOnce(() => {
+    asked.resolve();
+    return { finished: () => answered.promise, closestReplies: [] };
+  });
+  onTestFinished(() => findPeer.mockRestore());
+  const open = () => new DhtTransport({ ...network, groupId: () => null }, keys, shared);
+  const [before, after] = [open(), open()];
+  await before.listen(dhtAddress(''), QUIET_OWNER);
+  await asked.promise;
+  await before.close();
+  const onDhtReachability = vi.fn();
+  const createServer = vi.spyOn(HyperDHT.prototype, 'createServer');
+  onTestFinished(() => createServer.mockRestore());
+  const at = valueOf(await after.listen(dhtAddress(''), { ...QUIET_OWNER, onDhtReachability }));
+  await expect.poll(() => createServer).toHaveBeenCalled();
+  answered.resolve();
+  await expect.poll(() => onDhtReachability).toHaveBeenCalledWith(true);
+  const caller = announced(null);
+  valueOf(await caller.dial(at)).stream.destroy();
+  await Promise.all([other, after, caller].map((transport) => transport.close()));
+});
+
 /** Its `listen` resolves only once the peer is announced in the DHT; no test is about the time before. */
 function announced(
-  privateKey: Uint8Array,
   group: Uint8Array | null,
   nodes = new DhtNodes(),
-): Transport {
+  keys = newDhtKeys(),
+): KeyedTransport {
   const { bootstrap } = network;
-  const transport = new DhtTransport({ privateKey, bootstrap, groupId: () => group }, nodes);
+  const transport = new DhtTransport({ bootstrap, groupId: () => group }, keys, nodes);
   return {
+    setKeys: (next) => transport.setKeys(next),
     dial: (to, linked) => transport.dial(to, linked),
     close: () => transport.close(),
     listen: (at, owner) =>
@@ -190,7 +251,7 @@ function announced(
 }
 
 describe('the DHT transport', () => {
-  describeTransportContract(() => announced(createIdentity().privateKey, null));
+  describeTransportContract(() => announced(null));
 });
 
 describe('connections through the DHT', () => {
@@ -198,7 +259,7 @@ describe('connections through the DHT', () => {
     (options) =>
       new ConnectionManager(
         options,
-        announced(options.self.identity.privateKey, options.group?.id ?? null),
+        announced(options.group?.id ?? null, new DhtNodes(), newDhtKeys(options.self.identity)),
       ),
     { isRefused: false },
   );

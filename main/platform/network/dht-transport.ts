@@ -1,6 +1,6 @@
 /**
  * The transport over HyperDHT, for peers behind NATs that TCP can't reach: both ends hole-punch, or a member relays the
- * encrypted bytes. Each peer is found by its own DHT key, which reveals nothing about its group. Streams are encrypted
+ * encrypted bytes. A peer is found by its DHT keys, which reveal nothing about its group. Streams are encrypted
  * with the Noise protocol, and the channel binding is derived from its handshake hash.
  */
 import type { Server as RelayServer } from 'blind-relay';
@@ -8,12 +8,13 @@ import type HyperDHT from 'hyperdht';
 import type { KeyPair, Server, Stream } from 'hyperdht';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { dhtIdentityOf } from '../../peer/network/combined-transport.ts';
+import type { TweakedKeyPair } from '../../peer/keys/member-keys.ts';
+import type { DhtKeys, KeyedTransport } from '../../peer/network/combined-transport.ts';
 import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../util/addresses.ts';
 import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {
-  Transport,
   TransportOwner,
   Channel,
   DialFailure,
@@ -30,16 +31,21 @@ import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS } from '../../peer/network/limits.ts';
 interface Node {
   readonly dht: HyperDHT;
   readonly relay: RelayServer;
+  /** Needs the native library, which is loaded with the node. */
+  readonly tweakedKeyPairOf: (keys: TweakedKeyPair) => KeyPair;
 }
+
+/** A node punches through a port-randomising NAT for one stream at a time, and aborts the others with these codes. */
+const ABORTS: ReadonlySet<string | undefined> = new Set(['HOLEPUNCH_ABORTED', 'REMOTE_ABORTED']);
 
 const CLOSING: DialFailure = { kind: 'silent', why: 'this peer closes' };
 
 /** Loads and opens nothing before `listen` or `dial`. */
-export class DhtTransport implements Transport {
+export class DhtTransport implements KeyedTransport {
   readonly #options: Omit<DhtOptions, 'dhtSwitch'>;
   readonly #nodes: DhtNodes;
-  /** The DHT key pair, under whose public key this peer is announced. */
-  readonly #dhtIdentity: Identity;
+  /** By public key. */
+  readonly #servers = new Map<string, Server>();
   readonly #dialling = new Set<Stream>();
   readonly #open = new Set<Stream>();
   /** Open streams to relays, with each relay's key. */
@@ -48,14 +54,16 @@ export class DhtTransport implements Transport {
   readonly #relayed = new Set<Stream>();
   #lease: DhtLease | null = null;
   #node: Promise<Node> | null = null;
-  #server: Server | null = null;
+  #keys: DhtKeys;
+  /** Null until `listen` has loaded the node. */
+  #listener: { readonly node: Node; readonly owner: TransportOwner } | null = null;
   #pollTimer: NodeJS.Timeout | undefined;
   #isClosing = false;
 
-  constructor(options: Omit<DhtOptions, 'dhtSwitch'>, nodes: DhtNodes) {
+  constructor(options: Omit<DhtOptions, 'dhtSwitch'>, keys: DhtKeys, nodes: DhtNodes) {
     this.#options = options;
     this.#nodes = nodes;
-    this.#dhtIdentity = dhtIdentityOf(options.privateKey);
+    this.#keys = keys;
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
@@ -64,16 +72,40 @@ export class DhtTransport implements Transport {
     owner: TransportOwner,
   ): Promise<Result<ListenAddress, NodeJS.ErrnoException>> {
     void this.#loadOnce().then(
-      (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
+      (node) => {
+        this.#listener = { node, owner };
+        this.setKeys(this.#keys);
+      },
       (error: Error) => owner.onDhtReachability(false, error.message),
     );
-    const at = dhtAddress(this.#dhtIdentity.publicKey);
+    const at = dhtAddress(this.#keys.member.publicKey);
     return Promise.resolve(ok({ ...at, address: formatAddress(at) }));
   }
 
-  async #announce({ dht, relay }: Node, owner: TransportOwner): Promise<void> {
-    if (this.#isClosing) return;
-    this.#server = dht.createServer({ reusableSocket: true }, (stream) => {
+  setKeys(keys: DhtKeys): void {
+    this.#keys = keys;
+    if (this.#listener === null || this.#isClosing) return;
+    const { node, owner } = this.#listener;
+    const wanted = new Map<string, KeyPair>([
+      [keys.member.publicKey, node.tweakedKeyPairOf(keys.member)],
+      ...keys.links.map((link) => [link.publicKey, keyPairOf(link)] as const),
+    ]);
+    for (const key of this.#servers.keys()) if (!wanted.has(key)) void this.#withdraw(key);
+    for (const [key, keyPair] of wanted) {
+      if (this.#servers.has(key)) continue;
+      this.#announce(key, keyPair, node, owner).catch((error: Error) =>
+        owner.failed(error.message),
+      );
+    }
+  }
+
+  async #announce(
+    key: string,
+    keyPair: KeyPair,
+    { dht, relay }: Node,
+    owner: TransportOwner,
+  ): Promise<void> {
+    const server = dht.createServer({ reusableSocket: true }, (stream) => {
       stream.on('error', () => undefined);
       if (this.#isRelayRequest(stream)) {
         this.#relayed.add(stream);
@@ -85,19 +117,30 @@ export class DhtTransport implements Transport {
         this.#accept(stream, owner);
       }
     });
-    await this.#server.listen(keyPairOf(this.#dhtIdentity));
-    this.#watch(this.#server, dht, owner);
+    this.#servers.set(key, server);
+    await this.#nodes.whenWithdrawn(key);
+    if (this.#servers.get(key) !== server) return;
+    await server.listen(keyPair);
+    if (key === this.#keys.member.publicKey) this.#watch(server, dht, owner);
   }
 
-  /** Reports whether this peer is announced, and announces it again while it is not. */
+  #withdraw(key: string): Promise<void> {
+    const server = must(this.#servers.get(key), 'the key is announced');
+    this.#servers.delete(key);
+    return this.#nodes.withdraw(key, server);
+  }
+
+  /** Reports whether the member key's `server` is announced, and announces each key again while it is not. */
   #watch(server: Server, dht: HyperDHT, owner: TransportOwner): void {
+    clearTimeout(this.#pollTimer);
     let wasReachable: boolean | null = null;
     const poll = (): void => {
-      if (this.#isClosing) return;
+      if (this.#servers.get(this.#keys.member.publicKey) !== server) return;
       const isReachable = server.relayAddresses.length > 0 && dht.online;
       if (isReachable !== wasReachable) owner.onDhtReachability(isReachable);
       wasReachable = isReachable;
-      if (!isReachable) server.refresh();
+      for (const each of this.#servers.values())
+        if (each.relayAddresses.length === 0 || !dht.online) each.refresh();
       this.#pollTimer = setTimeout(poll, DHT_POLL_MS);
     };
     poll();
@@ -132,7 +175,7 @@ export class DhtTransport implements Transport {
     if (this.#isClosing) return err(CLOSING);
     const { dht } = node;
     const stream = dht.connect(Buffer.from(key, 'hex'), {
-      keyPair: keyPairOf(this.#dhtIdentity),
+      keyPair: node.tweakedKeyPairOf(this.#keys.member),
       relayThrough: relays.length === 0 ? null : relays,
     });
     forgetLostRoute(dht, stream, Buffer.from(key, 'hex'));
@@ -147,7 +190,7 @@ export class DhtTransport implements Transport {
       stream.once('open', () => settle(ok(this.#channelOf(stream, formatAddress(to)))));
       stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
         const why = code === 'PEER_NOT_FOUND' ? 'not online' : (code ?? message);
-        settle(err({ kind: 'silent', why }));
+        settle(err({ kind: ABORTS.has(code) ? 'busy' : 'silent', why }));
       });
       stream.once('close', () => settle(err({ kind: 'silent', why: 'no answer' })));
     });
@@ -185,14 +228,14 @@ export class DhtTransport implements Transport {
     if (this.#isClosing) return;
     this.#isClosing = true;
     clearTimeout(this.#pollTimer);
+    const withdrawals = [...this.#servers.keys()].map((key) => this.#withdraw(key));
     const node = await this.#node?.catch(() => undefined);
     if (node === undefined) return this.#lease?.release();
     for (const stream of this.#dialling) stream.destroy();
     const streamsClosed = [...this.#open].map(
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
-    // Closing the server withdraws the announcement, if there is time.
-    await waitAtMost(Promise.all([this.#server?.close(), ...streamsClosed]), CLOSE_MS);
+    await waitAtMost(Promise.all([...withdrawals, ...streamsClosed]), CLOSE_MS);
     for (const stream of [...this.#open, ...this.#relays.keys(), ...this.#relayed])
       stream.destroy();
     await this.#lease?.release();
@@ -206,11 +249,24 @@ export class DhtTransport implements Transport {
 
   async #load(): Promise<Node> {
     this.#lease = this.#nodes.lease(this.#options.bootstrap);
-    const [shared, { Server }] = await Promise.all([this.#lease.node, import('blind-relay')]);
+    const [shared, { Server }, { default: sodium }] = await Promise.all([
+      this.#lease.node,
+      import('blind-relay'),
+      import('sodium-native'),
+    ]);
+    const tweakedKeyPairOf = ({ publicKey, scalar }: TweakedKeyPair): KeyPair => {
+      const key = Buffer.from(publicKey, 'hex');
+      const sign = (message: Uint8Array): Uint8Array => {
+        const signature = Buffer.alloc(SIGNATURE_BYTES);
+        sodium.extension_tweak_ed25519_sign_detached(signature, message, scalar, key);
+        return signature;
+      };
+      return { publicKey: key, scalar, sign };
+    };
     // The library dials relays itself, without options. Those dials need the group's relay keys, by which a relay
     // recognises a member, and should reuse a route that is already punched.
     const connect: HyperDHT['connect'] = (key, options) => {
-      const keyPair = this.#groupRelayKeys() ?? keyPairOf(this.#dhtIdentity);
+      const keyPair = this.#groupRelayKeys() ?? tweakedKeyPairOf(this.#keys.member);
       const reusableSocket = canReuseRoute(dht, key);
       const stream = shared.connect.call(dht, key, { reusableSocket, keyPair, ...options });
       if (options === undefined) {
@@ -225,7 +281,7 @@ export class DhtTransport implements Transport {
     });
     const createStream = (options: object): unknown =>
       dht.createRawStream({ ...options, framed: true });
-    return { dht, relay: new Server({ createStream }) };
+    return { dht, relay: new Server({ createStream }), tweakedKeyPairOf };
   }
 
   /** Whether an inbound stream asks this peer to relay to another member, which it does by connecting with the group's relay keys. */

@@ -1,4 +1,4 @@
-/** Types for the parts of HyperDHT and blind-relay that the transport uses; the packages have none. */
+/** Types for the parts of HyperDHT, blind-relay and sodium-native that the transport uses; the packages have none. */
 
 /** The unencrypted UDP stream between two sockets. */
 interface RawStream {
@@ -26,10 +26,11 @@ interface DhtStream {
 }
 
 declare module 'hyperdht' {
-  export interface KeyPair {
-    readonly publicKey: Uint8Array;
-    readonly secretKey: Uint8Array;
-  }
+  export type KeyPair = { readonly publicKey: Uint8Array } & (
+    | { readonly secretKey: Uint8Array }
+    /** A tweaked key: the handshake uses `scalar`, and an announcement `sign`. */
+    | { readonly scalar: Uint8Array; readonly sign: (message: Uint8Array) => Uint8Array }
+  );
 
   export type Stream = DhtStream;
 
@@ -62,6 +63,10 @@ declare module 'hyperdht' {
     });
     /** Whether any node has answered recently. */
     readonly online: boolean;
+    /** False once the node has found that anybody can reach it; `io` has a copy. */
+    firewalled: boolean;
+    readonly io: { firewalled: boolean };
+    on(event: 'network-change', listener: () => void): void;
     /** The cached routes by remote key, and the sockets that punched them. */
     readonly _socketPool: {
       readonly routes: {
@@ -85,6 +90,18 @@ declare module 'hyperdht' {
     createRawStream(options: object): RawStream;
     destroy(options?: { readonly force: boolean }): Promise<void>;
   }
+}
+
+declare module 'sodium-native' {
+  const sodium: {
+    readonly extension_tweak_ed25519_sign_detached: (
+      signature: Uint8Array,
+      message: Uint8Array,
+      scalar: Uint8Array,
+      publicKey: Uint8Array,
+    ) => void;
+  };
+  export default sodium;
 }
 
 declare module 'blind-relay' {

@@ -233,10 +233,11 @@ export function InviteOptions(props: {
   );
 }
 
-/** Names the members whose addresses are in the link: one of them must be online for it to work. Any of them can create another link. */
+/** Names the members whom the link reaches from anywhere: one of them must be online for it to work. Any of them can create another link. */
 function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
   const status = useChat((state) => state.status);
-  const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
+  const far = seedsIn(link).filter((seed) => addressScopeOf([seed]) === 'everywhere');
+  const ids = new Set(far.map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
   return others.length === 0 ? t.invite.onlyYou : t.invite.hosts(others);
 }

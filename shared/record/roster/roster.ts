@@ -74,6 +74,7 @@ export class Roster {
   readonly #departures: { readonly final: Departures; readonly current: Departures };
   /** The record with which each person's last device has left, in arrival order. */
   readonly #lastDepartures = new Map<PersonKey, Message>();
+  #lastFinalExit: Message | null = null;
   readonly #inheritances = new Inheritances();
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
@@ -126,7 +127,10 @@ export class Roster {
   applyFinal(message: Message & { readonly seq: Seq }): boolean {
     this.#hasHistory = true;
     if (needsAdmin(message.body)) this.#applyAdminRecord(message);
-    if (this.#departures.final.apply(message) === 'left') this.#trackDeviceOnlyDeparture(message);
+    if (this.#departures.final.apply(message) === 'left') {
+      this.#trackDeviceOnlyDeparture(message);
+      if (this.#final.isAuthorised(message.author)) this.#lastFinalExit = message;
+    }
     if (this.#applyDeparture(message)) return true;
     if (isInheritanceRecord(message.body) && this.#checks.hasValidSignature(message)) {
       this.#inheritances.apply(message, this.#final);
@@ -158,6 +162,7 @@ export class Roster {
     if (admitted === undefined || effectiveRecord?.id !== id) return;
     const { person } = admitted;
     const from = admitted.seq ?? seq;
+    if (payload.kind !== 'admission') this.#lastFinalExit = message;
     if (payload.kind === 'retirement') this.#devices.set(device, { person, from, until: seq });
     else if (payload.kind === 'removal') {
       this.#membershipSpans.set(person, [this.#membershipSpans.get(person)?.[0] ?? from, seq]);
@@ -499,6 +504,16 @@ export class Roster {
   /** True if a final message has admitted this member, and none has removed it. */
   isAuthorisedByFinalLog(who: PeerKey): boolean {
     return this.#final.isAuthorised(who);
+  }
+
+  /** Like {@link isAuthorisedByFinalLog}, but false for a device that has left. */
+  isFinalMember(who: PeerKey): boolean {
+    return this.#final.isAuthorised(who) && !this.#departures.final.keys.has(who);
+  }
+
+  /** The last final record by which a device was removed or retired, or has left. */
+  get lastFinalExit(): Message | null {
+    return this.#lastFinalExit;
   }
 
   /** True if a final admission of this key was void, and no other has admitted it. */
