@@ -26,7 +26,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['record/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],
-    ['notifications.ts'],
+    ['notifications.ts', 'reminders.ts'],
     ['diagnostics/', 'push/', 'event-records.ts'],
     ['application.ts', 'mailbox/'],
     ['ipc/', 'sim/'],

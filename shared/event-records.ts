@@ -14,17 +14,17 @@ export function datedText(title: Text, schedule: Schedule | undefined): Text | n
   return encodeUtf8(text).length > TEXT_BYTES_MAX ? null : { ...title, text };
 }
 
-/** The reply that tells of a change. It mentions the people on the list who may come, so it also rings for those who hear only mentions. */
+/** The reply that tells of a change. It mentions the people on the `affected` lists who may come, so it also rings for those who hear only mentions. */
 export function changeNoticeOf(
   change: Omit<ScheduleChange, 'notice'>,
-  list: List,
+  { affected, event }: { readonly affected: readonly List[]; readonly event: Schedule },
   {
     members,
     selfPerson,
   }: { readonly members: readonly MemberDevice[]; readonly selfPerson: PersonKey },
 ): Text {
-  const guests = list.options.flatMap((option) =>
-    answerOf(list, option) === 'declined' ? [] : option.by,
+  const guests = affected.flatMap((list) =>
+    list.options.flatMap((option) => (answerOf(list, option) === 'declined' ? [] : option.by)),
   );
   const candidates = mentionCandidates(members);
   const named = candidates.filter(
@@ -34,6 +34,7 @@ export function changeNoticeOf(
   const canNameAll = named.length <= MENTIONS_MAX && names.size === named.length && !names.has('');
   const mentions = canNameAll ? named : candidates.filter(({ who }) => who === null);
   const addressees = mentions.map(({ name }) => `@${name}`).join(' ');
-  const text = describeScheduleChange(change, 'anywhere') + (addressees && `\n${addressees}`);
+  const text =
+    describeScheduleChange(change, event, 'anywhere') + (addressees && `\n${addressees}`);
   return { text, mentions, replyTo: change.message };
 }

@@ -20,7 +20,7 @@ const ON_DEMAND = {
   'WebP encoder': /@jsquash\/webp/,
   'HTML parser': /htmlparser2/,
   'code grammars': /node_modules\/highlight\.js/,
-  iCalendar: /ical-generator/,
+  iCalendar: /ical-generator|timezones-ical-library/,
   updater: /electron-updater/,
 };
 

@@ -293,6 +293,7 @@ export class HeadlessPeer {
       case 'read-by-mail':
       case 'erased':
       case 'restored':
+      case 'reminder':
       case 'stored-by':
       case 'reopen-due':
       case 'repair-due':

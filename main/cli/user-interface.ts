@@ -28,6 +28,7 @@ export type ShownEvent = Exclude<
       | 'read-by-mail'
       | 'erased'
       | 'restored'
+      | 'reminder'
       | 'reopen-due'
       | 'repair-due'
       | 'stored-by'

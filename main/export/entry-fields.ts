@@ -80,8 +80,10 @@ export function payloadFields(payload: Payload): {
       const { file, list, mentions, replyTo, text } = payload;
       return { text, re: replyTo, mentions, file: fileFields(file), list: listFields(list) };
     }
-    case 'pick':
-      return { picks: { message: payload.message, option: payload.option, on: payload.isOn } };
+    case 'pick': {
+      const { isOn: on, message, occurrence, option } = payload;
+      return { picks: { message, occurrence, option, on } };
+    }
     case 'option': {
       const { kind: _, ...addsOption } = payload;
       return { addsOption };
@@ -89,11 +91,13 @@ export function payloadFields(payload: Payload): {
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
     case 'schedule': {
-      const { asAdmin, isCancelled: cancelled, message, schedule } = payload;
-      return { schedules: { message, ...isoScheduleOf(schedule), cancelled, asAdmin } };
+      const { asAdmin, isCancelled: cancelled, message, occurrence, schedule } = payload;
+      return { schedules: { message, occurrence, ...isoScheduleOf(schedule), cancelled, asAdmin } };
     }
     case 'seat-notice':
-      return { movedUp: { message: payload.message, who: payload.who } };
+      return {
+        movedUp: { message: payload.message, occurrence: payload.occurrence, who: payload.who },
+      };
     case 'topic-assignment':
       return { nextTopic: payload.topic };
     case 'move':

@@ -4,7 +4,7 @@
  * summary. A *notice* is a notification that is about no unread message.
  */
 import { describeListNotification } from '../../shared/i18n/row-text.ts';
-import { t } from '../../shared/i18n/texts.ts';
+import { locale, t } from '../../shared/i18n/texts.ts';
 import type { GroupRef, ListNotice, Settings } from '../../shared/ipc/contract.ts';
 import type { PersonView } from '../../shared/ipc/people.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -16,7 +16,9 @@ import {
   tagOf,
   type UnreadMessages,
 } from '../../shared/notifications.ts';
+import { describeStart, type Reminder } from '../../shared/reminders.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
+import { ownZone } from '../../shared/util/zones.ts';
 import { Timeouts } from '../util/clock.ts';
 import { InvitationThrottle } from './invitation-throttle.ts';
 
@@ -161,6 +163,22 @@ export class Notifier {
     const body = notificationPreviews
       ? previewOf(describeListNotification(event, question))
       : t.notifications.some(1);
+    this.#ringNotice({ tag: tagOf(group, `list ${message}`), group, title, body, message });
+  }
+
+  /** Reminds of an event, also while its group is on screen: nothing there would tell. */
+  onReminder(
+    { group, notificationLevel, title }: NotifiedGroup,
+    reminder: Reminder & { readonly title: string },
+  ): void {
+    const { notificationPreviews, notifications } = this.#deps.settings();
+    if ((notificationLevel ?? notifications) === 'off') return;
+    const { message } = reminder;
+    const { notice } = t.events.reminder;
+    const start = describeStart(reminder, locale(), ownZone());
+    const body = notificationPreviews
+      ? `${notice} · ${start}: ${previewOf(reminder.title)}`
+      : notice;
     this.#ringNotice({ tag: tagOf(group, `list ${message}`), group, title, body, message });
   }
 

@@ -3,6 +3,7 @@ import type { MessageId, PeerError, PeerId, PeerKey, PersonKey, Seq } from '../.
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { DecodedMessage, Payload } from '../../shared/record/payload.ts';
+import { type Reminder } from '../../shared/reminders.ts';
 import type { Debt } from '../../shared/status/debt.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
@@ -44,6 +45,8 @@ export type PeerEvent =
     }
   /** A member's letter had a read receipt. `postedAt` is by that member's clock. */
   | { readonly kind: 'read-by-mail'; readonly from: PeerKey; readonly postedAt: number }
+  /** An event that the user goes to begins soon. A later run of the peer may repeat this. */
+  | (Reminder & { readonly title: string })
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */
   | {

@@ -24,6 +24,7 @@ import {
 import type { ReadReceipt } from '../../shared/protocol/ephemeral.ts';
 import { decodeUtf8, encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import type { PushTransport } from '../../shared/push/transport.ts';
+import { type LeadHours } from '../../shared/reminders.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { parseAddress } from '../util/addresses.ts';
@@ -157,6 +158,8 @@ export interface PeerOptions {
   readonly logger: Logger;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
+  /** How long before an event its user wants the event `reminder`. A headless peer reminds only the members' phones. */
+  readonly reminderLead?: () => LeadHours;
   /** Adds the labels by which the user mentions members (`MemberDevice.label`). A headless peer has none. */
   readonly labelled?: (status: PeerStatus) => PeerStatus;
   /** How far the user has read, for receipts and to avoid needless pushes. A headless peer reads nothing. */

@@ -4,6 +4,7 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
+import { titleOfOccurrence } from '../../shared/i18n/event-text.ts';
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
@@ -67,6 +68,7 @@ import {
 } from './view-file.ts';
 import type { ViewSearchQuery, UnreadQuery, UnreadRowList } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
+import { listAt, pickedListsOf } from '../../shared/view/series.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
@@ -373,11 +375,16 @@ export class ViewDatabase {
       const before = this.#read(stored, since);
       const now = this.#read(stored);
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
-      const event = listNotificationFor(selfPerson, now.author, {
-        before: before.list,
-        now: now.list,
+      const earlier = before.list;
+      return pickedListsOf(now.list).flatMap((list) => {
+        const occurrence = list.event?.occurrence;
+        const was = listAt(earlier, occurrence);
+        if (was === null || (occurrence !== undefined && !isCurrentList(list, wallNow())))
+          return [];
+        const event = listNotificationFor(selfPerson, now.author, { before: was, now: list });
+        const question = titleOfOccurrence(now.text, list);
+        return event === null ? [] : [{ message: now.id, seq: now.seq, question, event }];
       });
-      return event === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, event }];
     });
   }
 

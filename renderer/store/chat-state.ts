@@ -40,6 +40,12 @@ export type ScrollRequest =
 
 export type SettingsPage = 'general' | 'chats' | 'data' | 'advanced';
 
+/** A list, or one occurrence of a series. */
+interface ShownList {
+  readonly messageId: MessageId;
+  readonly occurrence?: number | undefined;
+}
+
 /** The open modal dialog. */
 export type DialogState =
   | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
@@ -53,8 +59,8 @@ export type DialogState =
   | { readonly kind: 'pins' | 'group-info' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
-  | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
-  | { readonly kind: 'move-event' | 'cancel-event'; readonly messageId: MessageId }
+  | ({ readonly kind: 'add-option' | 'close-list' | 'list-result' } & ShownList)
+  | ({ readonly kind: 'move-event' | 'cancel-event' } & ShownList)
   | { readonly kind: 'person' | 'only-admin'; readonly who: PersonKey }
   /** In a direct chat `who` may be null. */
   | { readonly kind: 'block'; readonly who: PersonKey | null }

@@ -3,6 +3,7 @@ import type { Text } from '../record/contents.ts';
 import type { List, ListOption, NewList } from '../record/list.ts';
 import type { Schedule, ScheduleChange } from '../record/schedule.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
+import { lastScheduleOf, regularSchedule } from '../view/series.ts';
 import { events as german } from './de/events.ts';
 import { events as english } from './en/events.ts';
 import { locale, t } from './texts.ts';
@@ -55,21 +56,48 @@ export function placeLineOf({ place }: Schedule): string {
   return sanitizeLine(place.replaceAll(/\n+/g, ', '));
 }
 
-/** Time and place, in one line. */
-export function describeSchedule(schedule: Schedule, where: ReadWhere): string {
-  const time = describeEventTime(schedule, where);
-  const place = placeLineOf(schedule);
-  return place === '' ? time : `${time} · ${place}`;
+/** “Tue, 9 Feb 2027”. */
+export function describeEventDay({ isAllDay, start }: Schedule): string {
+  const day = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
+  return new Intl.DateTimeFormat(locale(), { ...day, ...(isAllDay && { timeZone: 'UTC' }) }).format(
+    start,
+  );
 }
 
-/** “Moved to Sun, 28 Mar 2027, 18:00 · Boathouse”. */
+/** “Weekly until Tue, 29 Jun 2027”; empty for an event that doesn't repeat. */
+export function describeRule(schedule: Schedule): string {
+  if (schedule.rule === undefined) return '';
+  const { every, until } = t.events.series;
+  const last = lastScheduleOf(schedule);
+  const interval = every[schedule.rule.every];
+  return last === null ? interval : until(interval, describeEventDay(last));
+}
+
+/** Time, rule and place, in one line. */
+export function describeSchedule(schedule: Schedule, where: ReadWhere): string {
+  const parts = [describeEventTime(schedule, where), describeRule(schedule), placeLineOf(schedule)];
+  return parts.filter((part) => part !== '').join(' · ');
+}
+
+/** A list's title, followed by its day if it is an occurrence of a series. */
+export function titleOfOccurrence(title: string, { event }: List): string {
+  return event?.occurrence === undefined ? title : `${title} · ${describeEventDay(event)}`;
+}
+
+/** “Moved to Sun, 28 Mar 2027, 18:00 · Boathouse”. `event` is the one that is changed. */
 export function describeScheduleChange(
-  { isCancelled, schedule }: Pick<ScheduleChange, 'isCancelled' | 'schedule'>,
+  { isCancelled, occurrence, schedule }: Omit<ScheduleChange, 'message' | 'notice'>,
+  event: Schedule,
   where: ReadWhere,
 ): string {
-  return isCancelled
-    ? t.events.notices.cancelled(describeEventTime(schedule, where))
-    : t.events.notices.moved(describeSchedule(schedule, where));
+  const { cancelled, ends, moved, movedOne } = t.events.notices;
+  if (isCancelled)
+    return cancelled(schedule.rule ? t.events.series.all : describeEventTime(schedule, where));
+  const last = lastScheduleOf(schedule);
+  if (last !== null) return ends(describeEventDay(last));
+  const regular = occurrence === undefined ? null : regularSchedule(event, occurrence);
+  const target = describeSchedule(schedule, where);
+  return regular === null ? moved(target) : movedOne(describeEventDay(regular), target);
 }
 
 /** A message's text where it stands without its card: an event's title is followed by its time and place, or by its cancellation. */

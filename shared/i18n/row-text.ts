@@ -10,6 +10,7 @@ import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
+import { listAt } from '../view/series.ts';
 import { describeSchedule, optionLabelOf } from './event-text.ts';
 import { t } from './texts.ts';
 
@@ -30,8 +31,17 @@ export function describeCount({ style }: List, option: ListOption): string {
   return people === 0 ? '' : t.lists.people(people);
 }
 
-/** A list's result as text, one line per option, below an event's time and place. `nameOf` returns a person's display name. */
+/** A list's result as text, one line per option, below an event's time and place. A series has that for each occurrence with a pick or a change. `nameOf` returns a person's display name. */
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
+  if (list.event?.rule !== undefined) {
+    const numbers = Object.keys({ ...list.occurrences, ...list.event.exceptions });
+    const occurrences = numbers.flatMap((number) => listAt(list, Number(number)) ?? []);
+    return [
+      describeSchedule(list.event, 'anywhere'),
+      ...occurrences.flatMap((occurrence) => resultLines(occurrence, nameOf)),
+      ...(list.event.isCancelled && occurrences.length === 0 ? [t.events.cancelled] : []),
+    ];
+  }
   const lines = list.options.map((option) => {
     const count = describeCount(list, option) || t.lists.nobody;
     const seated = seatedIn(option).map(nameOf);

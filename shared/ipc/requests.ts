@@ -71,6 +71,7 @@ import {
   listOf,
   message,
   newOption,
+  occurrence,
   option,
   positiveInteger,
   schedule,
@@ -397,14 +398,20 @@ export const MESSAGE_REQUESTS = {
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
-  pick: groupRequest({ message, option, isOn: v.boolean(), tap }, orError<MessageId>),
+  pick: groupRequest({ message, occurrence, option, isOn: v.boolean(), tap }, orError<MessageId>),
   /** Adds an option to one of the user's lists. */
   addOption: groupRequest({ message, ...newOption }, orError<MessageId>),
   /** Closes a list. Its author or an admin only. */
   closeList: groupRequest({ message }, orError<MessageId>),
   /** These two tell the group in a reply to the event. Its author or an admin only. */
-  moveEvent: groupRequest({ message, schedule, topic: v.optional(topic) }, orError<MessageId>),
-  cancelEvent: groupRequest({ message, topic: v.optional(topic) }, orError<MessageId>),
+  moveEvent: groupRequest(
+    { message, occurrence, schedule, topic: v.optional(topic) },
+    orError<MessageId>,
+  ),
+  cancelEvent: groupRequest(
+    { message, occurrence, endsSeries: v.optional(v.boolean()), topic: v.optional(topic) },
+    orError<MessageId>,
+  ),
 };
 
 /** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */

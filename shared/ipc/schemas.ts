@@ -7,7 +7,8 @@ import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
 import { parseSite } from '../invites/site.ts';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
-import { EVENT_TIME_MAX } from '../record/schedule.ts';
+import { EVENT_TIME_MAX, INTERVALS, OCCURRENCES_MAX, ZONE_NAME } from '../record/schedule.ts';
+import { LEAD_HOURS } from '../reminders.ts';
 import { TAP_ID } from '../taps.ts';
 import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
 import * as v from 'valibot';
@@ -81,11 +82,21 @@ export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
 export const option = integer(1, OPTIONS_MAX);
 
 export const newOption = { label: shortString, seats: integer(0, SEATS_MAX) };
+/** The number of an occurrence of a series. */
+export const occurrence = v.optional(integer(1, OCCURRENCES_MAX));
+
 export const schedule = v.strictObject({
   isAllDay: v.boolean(),
   start: integer(0, EVENT_TIME_MAX),
   end: v.nullable(integer(0, EVENT_TIME_MAX)),
   place: text,
+  rule: v.exactOptional(
+    v.strictObject({
+      every: v.picklist(INTERVALS),
+      zone: v.pipe(v.string(), v.regex(ZONE_NAME)),
+      last: v.nullable(integer(1, OCCURRENCES_MAX)),
+    }),
+  ),
 });
 
 /** The public key of a member or an invite. */
@@ -135,6 +146,8 @@ export const settings = v.strictObject({
   notifications: notificationLevel,
   /** Notifications show the author and the text. */
   notificationPreviews: v.boolean(),
+  /** How many hours before an event the user is reminded; missing for the default. */
+  reminderLead: v.optional(v.picklist(LEAD_HOURS)),
   /** Sends and shows typing indicators. */
   typingIndicators: v.boolean(),
   /** Sends and shows read receipts. */

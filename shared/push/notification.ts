@@ -9,6 +9,7 @@ import { sanitizeLine } from '../util/sanitize-line.ts';
 import { type DirectNews, type DuePush, isMention, type TextAlert } from './push-scheduler.ts';
 import type { Subscription } from './subscription.ts';
 import { t } from '../i18n/texts.ts';
+import { describeStart } from '../reminders.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;
@@ -50,13 +51,20 @@ export function payloadOfPush(push: DuePush, names: Omit<PushedMessage, 'text'>)
       { ...subscription, notice: admitted ?? notice, previews: false },
       { ...names, text: '' },
     );
-  if (shown.personal?.kind === 'approval-request') return guestPush(subscription, names.groupName);
-  if (shown.personal !== undefined) {
-    const words = (subscription.personal ?? t.rows.personal)[shown.personal.kind];
+  const { personal } = shown;
+  if (personal?.kind === 'approval-request') return guestPush(subscription, names.groupName);
+  if (personal !== undefined) {
+    const { locale = '', notice: reminder = '', zone = '' } = subscription.reminder ?? {};
+    const words =
+      personal.kind === 'reminder'
+        ? `${reminder} · ${describeStart(personal, locale, zone)}`
+        : (subscription.personal ?? t.rows.personal)[personal.kind];
+    const unread = personal.kind === 'reminder' ? reminder : notice;
     return declarativePush(
       {
         ...subscription,
-        notice: previews ? words : notice,
+        ...('message' in personal && { navigate: `${navigate}&message=${personal.message}` }),
+        notice: previews ? words : unread,
         previews: previews && shown.text !== '',
       },
       { groupName: names.groupName, author: words, text: shown.text },

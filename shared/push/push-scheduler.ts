@@ -9,6 +9,7 @@ import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
 import type { ApprovalRequest } from '../record/roster/approvals.ts';
+import { type Reminder } from '../reminders.ts';
 import { shortKeyOf } from '../short-key.ts';
 import type { Now } from '../util/durations.ts';
 import { ClaimLedger, type ClaimState, TEXTS_MAX } from './claim-ledger.ts';
@@ -76,7 +77,7 @@ export type PushAlert = {
       /** The record is an edit of this message, and news only for the persons whom it adds to `mentioned`. */
       readonly edits?: MessageId;
       /** The record is no message, but news for the mentioned persons alone. `text` is then the question of the list that it is about. */
-      readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'> | ApprovalRequest;
+      readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'> | ApprovalRequest | Reminder;
     }
   | { readonly kind: 'direct'; readonly news: DirectNews }
   | { readonly kind: 'admission' }
@@ -154,6 +155,12 @@ function wantedBy(
   if (isMutedForNow(subscription, wall)) return [];
   return alerts.filter((alert) => {
     if (subscriber.blocks?.(alert) === true) return false;
+    const personal = alert.kind === 'text' ? alert.personal : undefined;
+    if (
+      personal?.kind === 'reminder' &&
+      (personal.device !== subscriber.key || !subscription.reminder)
+    )
+      return false;
     const needsMention =
       alert.kind === 'text' &&
       ((alert.personal ?? alert.edits) !== undefined || subscription.muted.includes(alert.topic));

@@ -4,6 +4,7 @@
  */
 import type { PeerKey } from '../model.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { LEAD_HOURS } from '../reminders.ts';
 import * as v from 'valibot';
 
 /** The most muted topics in a subscription, so that it fits an envelope. */
@@ -49,6 +50,15 @@ const subscription = v.object({
   waiting: v.optional(text(64)),
   /** The localised texts for an invitation to a direct chat, and for its acceptance. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
+  /** When and how the device is reminded of events. Missing if it wants no reminders. */
+  reminder: v.optional(
+    v.object({
+      leadHours: v.picklist(LEAD_HOURS),
+      zone: text(64),
+      locale: text(35),
+      notice: text(64),
+    }),
+  ),
   /** The localised “You are an admin now” and “The seat is yours now”. */
   personal: v.optional(v.object({ appointment: text(64), 'seat-notice': text(64) })),
 });

@@ -5,15 +5,15 @@
  *     a list             style 1 · single choice? 1 · count 1 · options · mentions · text
  *     an option          seats 2 · length 1 · label
  *     an added option    list 16 · number 1 · option
- *     a pick             list 16 · number of the option 1 · is on 1
+ *     a pick             list 16 · number of the option 1 · is on 1 · (occurrence 2)
  *     a closing          list 16
- *     a seat notice      list 16 · person 32
+ *     a seat notice      list 16 · person 32 · (occurrence 2)
  */
 import type { MessageId, PersonKey } from '../model.ts';
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import type { CalendarEvent } from './schedule.ts';
+import { type CalendarEvent, readOccurrence } from './schedule.ts';
 
 /** How a list is displayed. All styles follow the same rules. */
 export const LIST_STYLES = ['poll', 'task', 'list', 'queue'] as const;
@@ -62,11 +62,18 @@ export interface List extends NewList {
   readonly options: readonly ListOption[];
   readonly isClosed: boolean;
   readonly event?: CalendarEvent;
+  /** The options of each occurrence of a series that has had a pick, by its number. */
+  readonly occurrences?: Readonly<Record<number, readonly ListOption[]>>;
+}
+
+/** A list, or one occurrence of a series. */
+export interface ListRef {
+  readonly message: MessageId;
+  readonly occurrence?: number | undefined;
 }
 
 /** A member picks an option. */
-export interface OptionPick {
-  readonly message: MessageId;
+export interface OptionPick extends ListRef {
   readonly option: number;
   /** False withdraws the pick. */
   readonly isOn: boolean;
@@ -84,8 +91,7 @@ export interface Closing {
 }
 
 /** Says that a person has moved up from a waiting list to a seat. */
-export interface SeatNotice {
-  readonly message: MessageId;
+export interface SeatNotice extends ListRef {
   readonly who: PersonKey;
 }
 
@@ -147,13 +153,18 @@ function readOptionNumber(r: ByteReader): number {
   return option;
 }
 
+function occurrenceAtEnd(r: ByteReader): Pick<ListRef, 'occurrence'> {
+  return r.remaining > 0 ? { occurrence: readOccurrence(r) } : {};
+}
+
 const writer = new ByteWriter();
 
-export function encodePick({ isOn, message, option }: OptionPick): Uint8Array {
+export function encodePick({ isOn, message, occurrence, option }: OptionPick): Uint8Array {
   writer.reset();
   writer.uuid(message);
   writer.u8(option);
   writer.u8(isOn ? 1 : 0);
+  if (occurrence !== undefined) writer.u16(occurrence);
   return writer.take();
 }
 
@@ -163,6 +174,7 @@ export function decodePick(content: Uint8Array): OptionPick | null {
     message: r.uuid(),
     option: readOptionNumber(r),
     isOn: r.flag(),
+    ...occurrenceAtEnd(r),
   }));
 }
 
@@ -194,14 +206,15 @@ export function decodeClosing(content: Uint8Array): Closing | null {
   return decodeWhole(content, (r) => ({ message: r.uuid() }));
 }
 
-export function encodeSeatNotice({ message, who }: SeatNotice): Uint8Array {
+export function encodeSeatNotice({ message, occurrence, who }: SeatNotice): Uint8Array {
   writer.reset();
   writer.uuid(message);
   writer.key(who);
+  if (occurrence !== undefined) writer.u16(occurrence);
   return writer.take();
 }
 
 /** Null if malformed. */
 export function decodeSeatNotice(content: Uint8Array): SeatNotice | null {
-  return decodeWhole(content, (r) => ({ message: r.uuid(), who: r.key() }));
+  return decodeWhole(content, (r) => ({ message: r.uuid(), who: r.key(), ...occurrenceAtEnd(r) }));
 }

@@ -187,3 +187,5 @@ export const REACH = define(106, 'admin', ['welcome']);
 export const APPROVAL_INVITE = define(107, 'custom', ['membership']);
 export const APPROVAL_REQUEST = define(108, 'custom', ['membership']);
 export const APPROVAL_ANSWER = define(109, 'custom', ['membership']);
+/** A phone is reminded of an event (../reminders.ts). */
+export const REMINDER = define(119, 'member', ['bookkeeping']);

@@ -2,45 +2,64 @@
 import type { PersonKey } from '../model.ts';
 import type { List } from '../record/list.ts';
 import type { CalendarEvent } from '../record/schedule.ts';
-import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import type { ListEvent } from './seats.ts';
+import { comingOccurrences, isOver } from './series.ts';
 
 /** The notices of older changes show as their authors worded them. */
 const CHANGES_KEPT = 20;
-/** How long an event without an end is taken to last. */
-const OPEN_END_MS = 6 * HOUR_MS;
-/** The offset from UTC of the zone in which a day ends last. */
-const LAST_ZONE_MS = -12 * HOUR_MS;
+
+type Change = CalendarEvent['changes'][number];
 
 /**
  * Applies the schedules among a list's steps, in order. Only the list's `owner` makes it an event. The owner or an admin moves or cancels
- * it, even if the list is closed. A cancelled event stays cancelled: a later change only repeats that.
+ * it, even if the list is closed. What is cancelled stays cancelled: a later change only repeats that. The first schedule decides whether
+ * the event is a series. Of a series, a later one changes one occurrence, or brings the end forward.
  */
 export function listWithSchedules(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
   let { event } = list;
   for (const step of steps) {
     if (step.kind !== 'schedule') continue;
-    const { asAdmin, author, notice } = step;
+    const { asAdmin, author, isCancelled, notice, occurrence, schedule } = step;
     if (author !== owner && !(asAdmin && event !== undefined)) continue;
-    const cancellation = event?.isCancelled === true ? event.changes.at(-1) : undefined;
-    const { isCancelled, schedule } = cancellation ?? step;
-    const changes = [...(event?.changes ?? []), { author, isCancelled, notice, schedule }];
-    const sequence = event === undefined ? 0 : event.sequence + 1;
-    event = { ...schedule, isCancelled, sequence, changes: changes.slice(-CHANGES_KEPT) };
+    if (occurrence !== undefined && event?.rule === undefined) continue;
+    const change = { author, isCancelled, notice, schedule, ...(occurrence && { occurrence }) };
+    event =
+      event === undefined
+        ? { ...schedule, isCancelled, sequence: 0, changes: [change] }
+        : eventAfter(event, effectOf(change, event));
   }
   return event === undefined || event === list.event ? list : { ...list, event };
 }
 
-/** `zoneMs` is the reader's offset from UTC. Without it, an all-day event is over once it is over in every zone. */
-export function isOver(
-  { end, isAllDay, start }: CalendarEvent,
-  now: number,
-  zoneMs = LAST_ZONE_MS,
-): boolean {
-  return now >= (isAllDay ? (end ?? start) + DAY_MS - zoneMs : (end ?? start + OPEN_END_MS));
+/** The change as far as the rules allow it. */
+function effectOf({ occurrence, ...change }: Change, event: CalendarEvent): Change {
+  const { end, isAllDay, place, rule, start } = event;
+  const own = { end, isAllDay, place, start, ...(rule && { rule }) };
+  if (event.isCancelled) return { ...change, isCancelled: true, schedule: own };
+  const { rule: wanted, ...schedule } = change.schedule;
+  if (rule === undefined) return { ...change, schedule };
+  if (occurrence !== undefined) {
+    const earlier = event.exceptions?.[occurrence];
+    return { ...change, occurrence, ...(earlier?.isCancelled === true ? earlier : { schedule }) };
+  }
+  const ends = [rule.last, wanted?.last].flatMap((last) => last ?? []);
+  const last = ends.length === 0 ? null : Math.min(...ends);
+  return { ...change, schedule: { ...own, rule: { ...rule, last } } };
+}
+
+function eventAfter(event: CalendarEvent, change: Change): CalendarEvent {
+  const { isCancelled, occurrence, schedule } = change;
+  const changed =
+    occurrence === undefined
+      ? { ...schedule, isCancelled }
+      : { exceptions: { ...event.exceptions, [occurrence]: { isCancelled, schedule } } };
+  const changes = [...event.changes, change].slice(-CHANGES_KEPT);
+  return { ...event, ...changed, sequence: event.sequence + 1, changes };
 }
 
 /** Whether a list belongs in an overview: an event until it is cancelled or over, any other list until it is closed. */
 export function isCurrentList({ event, isClosed }: List, now: number, zoneMs?: number): boolean {
-  return event === undefined ? !isClosed : !event.isCancelled && !isOver(event, now, zoneMs);
+  if (event === undefined) return !isClosed;
+  if (event.rule === undefined) return !event.isCancelled && !isOver(event, now, zoneMs);
+  return comingOccurrences(event, now, zoneMs).some(({ isCancelled }) => !isCancelled);
 }

@@ -31,8 +31,38 @@ export type ListEvent = ListChange | MemberLeftEvent;
  * - An heir takes the member's places. Of two places on one option the better one stays. In a single-choice list, the heir's own pick of
  *   another option stands.
  * - The owner or an admin closes the list. Nothing changes it after that.
+ * - Each occurrence of a series is a list of its own for the picks that name it.
  */
 export function listAfter(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
+  if (list.isClosed || steps.length === 0) return list;
+  const general: ListEvent[] = [];
+  const byOccurrence = new Map(
+    Object.keys(list.occurrences ?? {}).map((number): [number, ListEvent[]] => [
+      Number(number),
+      [],
+    ]),
+  );
+  const undated: ListEvent[] = [];
+  for (const step of steps) {
+    if (step.kind === 'schedule') continue;
+    if (step.kind !== 'pick')
+      for (const each of [general, undated, ...byOccurrence.values()]) each.push(step);
+    else if (step.occurrence === undefined) undated.push(step);
+    else if (byOccurrence.has(step.occurrence)) byOccurrence.get(step.occurrence)?.push(step);
+    else byOccurrence.set(step.occurrence, [...general, step]);
+  }
+  const after = singleListAfter(list, owner, undated);
+  if (byOccurrence.size === 0) return after;
+  const blank = list.options.map((option) => ({ ...option, by: [] }));
+  const occurrences = Array.from(byOccurrence, ([number, own]) => {
+    const options = list.occurrences?.[number] ?? blank;
+    return [number, singleListAfter({ ...list, options }, owner, own).options] as const;
+  });
+  return { ...after, occurrences: Object.fromEntries(occurrences) };
+}
+
+/** Takes every pick as one on `list.options`. */
+function singleListAfter(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
   if (list.isClosed || steps.length === 0) return list;
   // A set keeps insertion order and needs no copy per step: a thousand people may be on one list.
   const options = new Map(
@@ -81,7 +111,7 @@ export function waitingListOf({ by, seats }: ListOption): readonly PersonKey[] {
   return seats === 0 ? [] : by.slice(seats);
 }
 
-/** The people who have moved up to a seat that they still hold, and whom no notice among the steps has told since. */
+/** The people who have moved up to a seat that they still hold, and whom no notice among the steps has told since. `before` may be an occurrence. */
 export function owedSeatNotices(
   before: List,
   owner: PersonKey,
@@ -90,6 +120,8 @@ export function owedSeatNotices(
   let list = before;
   let owed: readonly { readonly who: PersonKey; readonly index: number }[] = [];
   for (const step of steps) {
+    const isForOne = step.kind === 'pick' || step.kind === 'seat-notice';
+    if (isForOne && step.occurrence !== before.event?.occurrence) continue;
     if (step.kind === 'seat-notice') {
       owed = owed.filter(({ who }) => who !== step.who);
       continue;
@@ -100,7 +132,7 @@ export function owedSeatNotices(
         .slice(0, 1)
         .map((who) => ({ who, index })),
     );
-    list = listAfter(list, owner, [step]);
+    list = singleListAfter(list, owner, [step]);
     const seated = list.options.map(seatedIn);
     owed = [...owed, ...firstInLine].filter(
       ({ index, who }) => seated[index]?.includes(who) === true,

@@ -101,7 +101,8 @@ export class EntryFormatter {
   #listRecordText(
     payload: PayloadOfKind<'pick' | 'option' | 'closing' | 'schedule' | 'seat-notice'>,
   ): string {
-    const list = this.#referenceTo(payload.message);
+    const date = 'occurrence' in payload ? `date ${payload.occurrence} of ` : '';
+    const list = date + this.#referenceTo(payload.message);
     switch (payload.kind) {
       case 'pick':
         return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${list}`;

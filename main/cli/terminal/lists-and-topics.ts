@@ -1,27 +1,31 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
-import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import { describeRule, eventListOf } from '../../../shared/i18n/event-text.ts';
 import type { PeerError, PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
 import {
   type List,
+  type ListRef,
   type ListStyle,
   type NewOption,
   LIST_PRESETS,
 } from '../../../shared/record/list.ts';
-import type { Schedule } from '../../../shared/record/schedule.ts';
+import type { Rule, Schedule } from '../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseIsoSchedule } from '../../export/iso-schedule.ts';
-import { NO_LIST } from '../../peer/commands/list-commands.ts';
+import { NO_LIST, targetIn } from '../../peer/commands/list-commands.ts';
 import { badCommand } from '../../peer/command-errors.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
+import { onList } from '../list-target.ts';
 import { errorLine, type Lines, parseTarget, report, usageError } from './command.ts';
 import { printable } from './status-lines.ts';
 
 export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
   /task QUESTION     something that one person takes; /queue is a line of raised hands
   /event TITLE | START[/END] [| PLACE]   START is like 2027-03-27 18:00[-20:00], or a day; "TITLE =8" has eight seats
+  /weekly, /fortnightly, /monthly   like /event, for a series; "START until 2027-06-30" gives it an end
+  /end-series #SEQ   cancels its next date and all later ones; "#SEQ on 2027-03-30" names a date, also in the commands below
   /move-event #SEQ START[/END] [| PLACE]   gives it another time and place; /cancel-event #SEQ cancels it
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
   /result #SEQ       who is on that list
@@ -41,7 +45,14 @@ const MESSAGE_COMMANDS = [
   '/move',
   '/move-event',
   '/cancel-event',
+  '/end-series',
 ];
+const EVENT_COMMANDS: ReadonlyMap<string, Rule['every'] | undefined> = new Map([
+  ['/event', undefined],
+  ['/weekly', 'week'],
+  ['/fortnightly', 'fortnight'],
+  ['/monthly', 'month'],
+]);
 const TOPIC_COMMANDS = [
   '/topic',
   '/topics',
@@ -71,7 +82,8 @@ export class TerminalListsAndTopics {
     const style = name.slice(1);
     if (Object.hasOwn(LIST_PRESETS, style))
       return report(this.#sendList(peer, style as ListStyle, argument));
-    if (name === '/event') return report(this.#sendEvent(peer, argument));
+    if (EVENT_COMMANDS.has(name))
+      return report(this.#sendEvent(peer, argument, EVENT_COMMANDS.get(name)));
     if (MESSAGE_COMMANDS.includes(name)) return this.#runMessageCommand(peer, name, argument);
     return TOPIC_COMMANDS.includes(name) ? this.#runTopicCommand(peer, name, argument) : null;
   }
@@ -95,10 +107,14 @@ export class TerminalListsAndTopics {
     return messages.sendList({ text, style, isSingle, options, topic: this.#topic });
   }
 
-  async #sendEvent({ messages }: Peer, argument: string): Promise<SendOutcome> {
+  async #sendEvent(
+    { messages }: Peer,
+    argument: string,
+    every: Rule['every'] | undefined,
+  ): Promise<SendOutcome> {
     const [title = '', ...rest] = argument.split('|');
     const { label: text, seats } = parseOption(title.trim(), 0);
-    const schedule = parseSchedule(rest.join('|'));
+    const schedule = parseSchedule(rest.join('|'), every);
     if (!schedule.ok) return schedule;
     return messages.sendList({
       ...eventListOf(seats),
@@ -110,27 +126,47 @@ export class TerminalListsAndTopics {
 
   async #runMessageCommand(peer: Peer, name: string, argument: string): Promise<Lines> {
     const { lists, topics } = peer;
-    const [entry, rest] = await parseTarget(peer, argument);
+    const [entry, words] = await parseTarget(peer, argument);
     if (entry === null) return usageError(`${name} takes the number of a message`);
     const message = entry.id;
+    const [, date, afterDate = ''] = /^on\s+(\d\S*)\s*(.*)$/su.exec(words) ?? [];
+    const rest = date === undefined || name === '/move' || name === '/option' ? words : afterDate;
+    const topic = this.#topic;
+    const run = (command: (list: ListRef) => Promise<SendOutcome>): Promise<Lines> =>
+      report(onList(peer, { message, date }, command));
     if (name === '/close') return report(lists.closeList({ message }));
-    if (name === '/cancel-event') return report(lists.cancelEvent({ message, topic: this.#topic }));
+    if (name === '/cancel-event' || name === '/end-series') {
+      // A mistyped date must not cancel the next one.
+      if (rest !== '') return usageError(`${name} takes #SEQ, and for a series "on 2027-03-30"`);
+      return run((list) =>
+        lists.cancelEvent({ ...list, topic, endsSeries: name === '/end-series' }),
+      );
+    }
     if (name === '/move-event') {
       const schedule = parseSchedule(rest);
       return schedule.ok
-        ? report(lists.moveEvent({ message, schedule: schedule.value, topic: this.#topic }))
+        ? run((list) => lists.moveEvent({ ...list, schedule: schedule.value, topic }))
         : [errorLine(schedule.error)];
     }
     if (name === '/move')
       return report(topics.moveMessage({ message, topic: rest === '' ? null : { name: rest } }));
     if (name === '/pick' || name === '/unpick') {
       if (!/^\d*$/.test(rest)) return usageError(`${name} takes the number of an option`);
-      const pick = { message, option: rest === '' ? 1 : Number(rest), isOn: name === '/pick' };
-      return report(lists.checkedPick(pick));
+      const pick = { option: rest === '' ? 1 : Number(rest), isOn: name === '/pick' };
+      return run((list) => lists.checkedPick({ ...list, ...pick }));
     }
     const result = await lists.resultOf(message);
     if (result === null) return [errorLine(NO_LIST.error)];
-    if (name === '/result') return [`-- ${printable(result.text)}`, ...this.linesOf(result.list)];
+    if (name === '/result') {
+      const found = await onList(peer, { message, date }, ({ occurrence }) =>
+        Promise.resolve(ok(targetIn(result.list, occurrence) ?? result.list)),
+      );
+      if (!found.ok) return [errorLine(found.error)];
+      const title = [result.text, result.list.event && describeRule(result.list.event)].filter(
+        Boolean,
+      );
+      return [`-- ${printable(title.join(' · '))}`, ...this.linesOf(found.value)];
+    }
     if (rest === '') return usageError('/option takes the words of the option');
     return report(
       lists.addOption({ message, ...parseOption(rest, result.list.options.at(-1)?.seats ?? 0) }),
@@ -170,9 +206,10 @@ function parseOption(typed: string, defaultSeats: number): NewOption {
   return { label, seats: Number(seats) };
 }
 
-/** Parses `START[/END] [| PLACE]`, or `DAY 18:00-20:00 [| PLACE]`. A dash after a time is never an offset from UTC. */
-export function parseSchedule(typed: string): Result<Schedule, PeerError> {
-  const [times = '', ...place] = typed.split('|');
+/** Parses `START[/END] [| PLACE]`, or `DAY 18:00-20:00 [| PLACE]`. A dash after a time is never an offset from UTC. The times of a series may end with `until DAY`. */
+export function parseSchedule(typed: string, every?: Rule['every']): Result<Schedule, PeerError> {
+  const [when = '', ...place] = typed.split('|');
+  const [times = '', lastDay] = every === undefined ? [when] : when.trim().split(/\s+until\s+/i);
   const [, day, from = '', to = ''] =
     /^(\S+) (\d\d:\d\d) *[-–/] *(\d\d:\d\d)$/.exec(times.trim()) ?? [];
   const until = to === '00:00' ? '24:00' : to;
@@ -189,7 +226,13 @@ export function parseSchedule(typed: string): Result<Schedule, PeerError> {
   if (skipped !== undefined)
     return badCommand('invalid-argument', `there is no ${skipped}: the clocks go forward`);
   const [start = '', ...end] = moments;
-  return parseIsoSchedule({ start, end: end.join('/') || null, place: place.join('|').trim() });
+  return parseIsoSchedule({
+    start,
+    end: end.join('/') || null,
+    place: place.join('|').trim(),
+    every,
+    until: lastDay,
+  });
 }
 
 function isSkippedByClocks(moment: string): boolean {

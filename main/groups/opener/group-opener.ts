@@ -14,6 +14,7 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
+import { DEFAULT_LEAD_HOURS } from '../../../shared/reminders.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
@@ -298,6 +299,7 @@ export class GroupOpener implements OpenerState {
         writer: settingsStore.writer,
         readMark,
         labelled: amendStatus,
+        reminderLead: () => settingsStore.settings().reminderLead ?? DEFAULT_LEAD_HOURS,
         linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         isLeaving: () => this.#context.isLeaving,
         followsReach: true,

@@ -78,7 +78,7 @@ export function createConversationListener(
   };
 }
 
-function notificationFieldsOf(settings: GroupSettings): NotifiedGroup {
+export function notificationFieldsOf(settings: GroupSettings): NotifiedGroup {
   const { ref, titleSuffix = '' } = settings;
   const title = settings.title + titleSuffix;
   const notificationLevel = notificationLevelAt(settings, wallNow());

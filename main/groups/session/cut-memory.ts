@@ -2,10 +2,14 @@
  * A repair, or following a fork, cuts the log, and its messages come back under other numbers. This remembers by message id what the user
  * had before: what they had read, and their seats.
  */
+import { titleOfOccurrence } from '../../../shared/i18n/event-text.ts';
 import type { ListNotice } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { isCurrentList } from '../../../shared/view/events.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
+import { listAt, pickedListsOf } from '../../../shared/view/series.ts';
+import { wallNow } from '../../util/clock.ts';
 import { highest } from '../reading/read-state.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
@@ -39,13 +43,19 @@ export async function rememberBeforeCut(
 
 /** The options with a limit that the user has picked. */
 function placesIn(row: Row, selfPerson: PersonKey): readonly Place[] {
-  return (row.kind === 'text' ? (row.list?.options ?? []) : [])
-    .filter(({ by, seats }) => seats > 0 && by.includes(selfPerson))
-    .map((option) => ({
-      message: row.id,
-      option: option.number,
-      isSeated: seatedIn(option).includes(selfPerson),
-    }));
+  const lists = row.kind === 'text' && row.list ? pickedListsOf(row.list) : [];
+  return lists
+    .filter((list) => isCurrentList(list, wallNow()))
+    .flatMap(({ event, options }) =>
+      options
+        .filter(({ by, seats }) => seats > 0 && by.includes(selfPerson))
+        .map((option) => ({
+          message: row.id,
+          ...(event?.occurrence && { occurrence: event.occurrence }),
+          option: option.number,
+          isSeated: seatedIn(option).includes(selfPerson),
+        })),
+    );
 }
 
 /** Once nothing about the remembered lists is pending, returns the news of the user's seats, and forgets the old ones. */
@@ -65,16 +75,17 @@ export async function takeSeatNews(
   if (isOpen) return [];
   context.updateSettingsLater({ placesBeforeCut: undefined });
   const rows = await conversation.query({ kind: 'find', ids: [...ids] });
-  const changes = places.flatMap(({ isSeated, message, option: number }) => {
+  const changes = places.flatMap(({ isSeated, message, occurrence, option: number }) => {
     const row = rows.find(({ id }) => id === message);
-    const list = row?.kind === 'text' ? row.list : undefined;
+    const list = (row?.kind === 'text' && row.list && listAt(row.list, occurrence)) || undefined;
     const option = list?.options.find((one) => one.number === number);
     if (row?.kind !== 'text' || list === undefined || option === undefined) return [];
     // If an open list lacks the user altogether, the user has withdrawn.
     const hasWithdrawn = !list.isClosed && !option.by.includes(selfPerson);
     if (hasWithdrawn || seatedIn(option).includes(selfPerson) === isSeated) return [];
     const label = list.event === undefined ? option.label : '';
-    return [{ message, seq: row.seq, question: row.text, label, isLost: isSeated }];
+    const question = titleOfOccurrence(row.text, list);
+    return [{ message, seq: row.seq, question, label, isLost: isSeated }];
   });
   // The window shows only the last notice, so that is the one about all lost seats.
   const lost = changes.filter(({ isLost }) => isLost);

@@ -10,6 +10,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import { announcementScopeOf } from '../../../shared/announcements.ts';
+import { reminderKeyOf } from '../../../shared/reminders.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opener/group-opener.ts';
@@ -18,10 +19,14 @@ import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from './trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
+import { notificationFieldsOf } from './conversation-listener.ts';
 import type { DirectChatState } from './direct-chat-state.ts';
 import type { GroupListPreferences } from './group-list-preferences.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TurnedAwayList } from './turned-away.ts';
+
+/** More events than this don't begin within one day. */
+const REMINDED_MAX = 32;
 
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {
@@ -37,13 +42,16 @@ export interface SessionParts {
 export class PeerEventHandler implements GroupOpenerListener {
   readonly #context: SessionContext;
   readonly #parts: SessionParts;
-  readonly #notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest'>;
+  readonly #notifier: Pick<
+    Notifier,
+    'onAdmitted' | 'onAppointed' | 'onInviteRequest' | 'onReminder'
+  >;
   readonly #pollThrottle = new StatusPollThrottle();
 
   constructor(
     context: SessionContext,
     parts: SessionParts,
-    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest'>,
+    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest' | 'onReminder'>,
   ) {
     this.#context = context;
     this.#parts = parts;
@@ -137,12 +145,24 @@ export class PeerEventHandler implements GroupOpenerListener {
         const { kind: _, ...state } = event;
         return this.#context.emit({ kind: 'file-changed', payload: state });
       }
+      case 'reminder':
+        return this.#onReminder(event);
       case 'debt':
         return this.#context.onCardChanged();
       case 'progress':
         // Progress reaches the renderer through the polled status.
         return;
     }
+  }
+
+  #onReminder(reminder: Extract<PeerEvent, { kind: 'reminder' }>): void {
+    const { groupSettings: settings } = this.#context;
+    const key = reminderKeyOf(reminder);
+    if (settings === null || settings.reminded?.includes(key) === true) return;
+    this.#context.updateSettingsNow({
+      reminded: [...(settings.reminded ?? []), key].slice(-REMINDED_MAX),
+    });
+    this.#notifier.onReminder(notificationFieldsOf(settings), reminder);
   }
 
   #onEphemeral(from: PeerKey, frame: EphemeralFrame): void {

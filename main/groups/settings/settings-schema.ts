@@ -108,10 +108,19 @@ export const groupSchema = v.object({
   readBeforeCut: v.optional(v.record(v.string(), v.string())),
   /** The user's places on lists before the log was cut; until they are final again. */
   placesBeforeCut: v.optional(
-    v.array(v.object({ message: v.string(), option: number, isSeated: v.boolean() })),
+    v.array(
+      v.object({
+        message: v.string(),
+        occurrence: v.optional(number),
+        option: number,
+        isSeated: v.boolean(),
+      }),
+    ),
   ),
   /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
   answer: v.optional(v.object({ seq: number, sentAt: number })),
+  /** The keys of the newest reminders of events, so that a restart repeats none. */
+  reminded: v.optional(v.array(v.string())),
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
   /** See `GroupCard.replacement`. Stored because the chat may open before the group whose log says so. */

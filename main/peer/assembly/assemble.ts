@@ -79,6 +79,7 @@ import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
 import { StateWriter } from '../../util/state-writer.ts';
 import { Approvals } from '../commands/approvals.ts';
+import { Reminders } from '../push/reminders.ts';
 
 export interface PeerInputs {
   readonly options: PeerOptions;
@@ -325,6 +326,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   status.register(reach);
   status.register(stance);
   status.register(succession);
+  const ownSubscription = new OwnSubscription({ ...services, mailbox, transport });
   const parts: TopLayerParts = {
     ...services,
     approvals,
@@ -357,7 +359,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     }),
     notes: new Notes(services),
     seatNotices: new SeatNotices({ ...services, listIndex }),
-    ownSubscription: new OwnSubscription({ ...services, mailbox, transport }),
+    ownSubscription,
+    reminders: new Reminders({ ...services, listIndex, ownSubscription, pushSender }),
   };
 
   // assembly/

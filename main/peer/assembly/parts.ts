@@ -19,6 +19,7 @@ import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { LazyPushSender } from '../push/lazy-push-sender.ts';
 import type { OwnSubscription } from '../push/own-subscription.ts';
+import { type Reminders } from '../push/reminders.ts';
 import type { Reach } from '../reach/reach.ts';
 import type { Repeater } from '../repeats/repeater.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -38,6 +39,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly info: InfoCommands;
   readonly infoIndex: InfoIndex;
   readonly listIndex: ListIndex;
+  readonly reminders: Reminders;
   readonly seatNotices: SeatNotices;
   readonly lists: ListCommands;
   readonly mailbox: Mailbox;

@@ -39,6 +39,7 @@ export class RecordApplier {
       deps.infoIndex,
       deps.listIndex,
       deps.seatNotices,
+      deps.reminders,
       deps.repeater,
       files,
       deps.deviceDeletions,
@@ -91,6 +92,7 @@ export class RecordApplier {
     this.#deps.reach.afterTurn(ready, hasStatusChanged);
     this.#deps.stance.afterTurn(ready, hasStatusChanged);
     this.#deps.seatNotices.afterTurn(ready);
+    this.#deps.reminders.afterTurn();
     this.#deps.repeater.afterTurn();
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);

@@ -1,12 +1,14 @@
 /** Commands on existing lists (polls, tasks, queues, events). */
 import { changeNoticeOf } from '../../../shared/event-records.ts';
-import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
 import { encodeText } from '../../../shared/record/contents.ts';
 import {
   type Closing,
   encodeClosing,
   encodeOption,
   encodePick,
+  type List,
+  type ListRef,
   type NewOption,
   type OptionPick,
   OPTIONS_MAX,
@@ -24,12 +26,24 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
+  type CalendarEvent,
   encodeScheduleChange,
   isSameSchedule,
   type Schedule,
+  type ScheduleChange,
   scheduleProblem,
 } from '../../../shared/record/schedule.ts';
 import type { Tapped } from '../../../shared/taps.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { isCurrentList } from '../../../shared/view/events.ts';
+import {
+  listAt,
+  neighbourOf,
+  occurrenceOnDay,
+  pickedListsOf,
+  presentListOf,
+} from '../../../shared/view/series.ts';
+import { wallNow } from '../../util/clock.ts';
 import { badCommand } from '../command-errors.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -48,14 +62,19 @@ export interface ListCommandsDeps extends Pick<
   readonly topics: Pick<TopicCommands, 'enqueueTopicAssignment' | 'rewordingError'>;
 }
 
-interface EventTarget {
-  readonly message: MessageId;
+/** Of a series, the next occurrence unless one is named. */
+interface EventTarget extends ListRef {
   /** The topic of the notice. */
   readonly topic?: TopicRef | undefined;
 }
 
+/** Where to move an event, or how to cancel it. */
+type Wish = Schedule | 'cancel' | 'end';
+
 export const NO_LIST = badCommand('wrong-kind', 'that message is no list');
 const NO_EVENT = badCommand('wrong-kind', 'that message is no event');
+export const NO_OCCURRENCE = badCommand('invalid-argument', 'that event has no such date');
+const CANCELLED = badCommand('list-closed', 'that event is cancelled');
 export const CLOSED_REJECTION = badCommand('list-closed', 'that list is closed');
 
 export class ListCommands {
@@ -73,14 +92,19 @@ export class ListCommands {
     return outbox.once(tap, () => outbox.send(LIST_PICK, encodePick(pick), tap));
   }
 
-  /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. */
+  /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
   async checkedPick(pick: OptionPick): Promise<SendOutcome> {
-    const list = (await this.#deps.listIndex.listStateOf(pick.message))?.list;
-    if (list === undefined) return NO_LIST;
-    if (list.isClosed) return CLOSED_REJECTION;
+    const whole = (await this.#deps.listIndex.listStateOf(pick.message))?.list;
+    if (whole === undefined) return NO_LIST;
+    if (whole.isClosed) return CLOSED_REJECTION;
+    const list = targetIn(whole, pick.occurrence);
+    if (list === null) return NO_OCCURRENCE;
+    const occurrence = list.event?.occurrence;
+    if (occurrence !== undefined && !isCurrentList(list, wallNow()))
+      return badCommand('list-closed', 'that date is cancelled or over');
     const hasOption = list.options.some(({ number }) => number === pick.option);
     return hasOption
-      ? this.pick(pick)
+      ? this.pick({ ...pick, occurrence })
       : badCommand('invalid-argument', `that list has no option ${pick.option}`);
   }
 
@@ -120,21 +144,24 @@ export class ListCommands {
     schedule,
     ...target
   }: EventTarget & { readonly schedule: Schedule }): Promise<SendOutcome> {
-    const problem = scheduleProblem(schedule);
+    const problem = schedule.rule ? 'only a new event can repeat' : scheduleProblem(schedule);
     return problem === null
       ? this.#changeEvent(target, schedule)
       : badCommand('invalid-argument', problem);
   }
 
-  /** Cancels an event for good, and closes its list. */
-  cancelEvent(target: EventTarget): Promise<SendOutcome> {
-    return this.#changeEvent(target, null);
+  /** Cancels an event for good, and closes its list. Of a series it cancels one occurrence, or with `endsSeries` also all later ones. */
+  cancelEvent({
+    endsSeries,
+    ...target
+  }: EventTarget & { readonly endsSeries?: boolean | undefined }): Promise<SendOutcome> {
+    return this.#changeEvent(target, endsSeries === true ? 'end' : 'cancel');
   }
 
   /** Only the event's author and admins may change it. Resolves with the id of the notice. */
   async #changeEvent(
-    { message, topic }: EventTarget,
-    movedTo: Schedule | null,
+    { message, occurrence, topic }: EventTarget,
+    wish: Wish,
   ): Promise<SendOutcome> {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
     const barred = await this.#deps.topics.rewordingError(message);
@@ -146,11 +173,18 @@ export class ListCommands {
     const isOwn = group.isSelfPerson(result.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can change an event');
-    if (event.isCancelled) return badCommand('list-closed', 'that event is cancelled');
-    if (movedTo !== null && isSameSchedule(movedTo, event))
+    const list = targetIn(result.list, occurrence);
+    if (list?.event === undefined) return NO_OCCURRENCE;
+    if (event.isCancelled || (list.event.isCancelled && wish !== 'end')) return CANCELLED;
+    if (typeof wish !== 'string' && isSameSchedule(wish, list.event))
       return badCommand('no-change', 'the event has that time and place');
     const { members } = status.current();
-    const change = { message, schedule: movedTo ?? event, isCancelled: movedTo === null };
+    const change = { message, ...changeFor(wish, event, list.event) };
+    const from = list.event.occurrence ?? 0;
+    const affected =
+      wish === 'end'
+        ? pickedListsOf(result.list).filter((one) => (one.event?.occurrence ?? 0) >= from)
+        : [list];
     const closing = {
       type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
       content: encodeClosing({ message }),
@@ -161,10 +195,10 @@ export class ListCommands {
         content: encodeScheduleChange({ ...change, notice }),
       },
       // A schedule never affects who is on the list: only a closing ends the picks.
-      ...(change.isCancelled ? [closing] : []),
+      ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
     const content = encodeText(
-      changeNoticeOf(change, result.list, { members, selfPerson: group.selfPerson }),
+      changeNoticeOf(change, { affected, event }, { members, selfPerson: group.selfPerson }),
     );
     // If the topic is closed, the notice has none.
     this.#deps.topics.enqueueTopicAssignment(topic);
@@ -176,4 +210,33 @@ export class ListCommands {
   resultOf(messageId: MessageId): Promise<ListResult | null> {
     return this.#deps.listIndex.resultOf(messageId);
   }
+
+  /** The number of a series' occurrence on a day, which is given as its midnight in UTC. */
+  async occurrenceOn(message: MessageId, day: number): Promise<Result<number, PeerError>> {
+    const event = (await this.#deps.listIndex.listStateOf(message))?.list.event;
+    if (event?.rule === undefined) return badCommand('wrong-kind', 'that message is no series');
+    const occurrence = occurrenceOnDay(event, day)?.occurrence;
+    return occurrence === undefined ? NO_OCCURRENCE : ok(occurrence);
+  }
+}
+
+/** The list that a command is for: of a series the named occurrence, or else the next one. */
+export function targetIn(list: List, occurrence: number | undefined): List | null {
+  return occurrence === undefined ? presentListOf(list, wallNow()) : listAt(list, occurrence);
+}
+
+/** `target` is `event` itself, or one of its occurrences. */
+function changeFor(
+  wish: Wish,
+  event: CalendarEvent,
+  target: CalendarEvent,
+): Omit<ScheduleChange, 'message' | 'notice'> {
+  const { occurrence } = target;
+  if (wish === 'end' && event.rule !== undefined) {
+    const last = neighbourOf(event, occurrence ?? 1, -1);
+    const schedule = last === null ? event : { ...event, rule: { ...event.rule, last } };
+    return { schedule, isCancelled: last === null };
+  }
+  const isCancelled = typeof wish === 'string';
+  return { schedule: isCancelled ? target : wish, isCancelled, ...(occurrence && { occurrence }) };
 }

@@ -1,11 +1,12 @@
 /** Computes the state of a list (poll, task, queue) from the log, for commands and for a headless peer, which has no view. */
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import type { List } from '../../../shared/record/list.ts';
+import type { List, SeatNotice } from '../../../shared/record/list.ts';
 import { type Payload, payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_DELETION,
   ADMIN_LIST_CLOSING,
+  ADMIN_SCHEDULE,
   DELETION,
   DEPARTURE,
   DEVICE_DELETION,
@@ -14,6 +15,7 @@ import {
   LIST_CLOSING,
   LIST_OPTION,
   REMOVAL,
+  SCHEDULE,
   SEAT_NOTICE,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -28,6 +30,7 @@ import { isCurrentList } from '../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { memberLeftIn } from '../../../shared/view/row.ts';
 import { type MemberLeftEvent, owedSeatNotices } from '../../../shared/view/seats.ts';
+import { listAt, pickedListsOf } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -45,10 +48,13 @@ export interface ListResult {
 
 type IndexedListChange = MessageChange | MemberLeftEvent;
 
-const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([
+/** Record types that change a list other than by a pick. */
+const STRUCTURAL: ReadonlySet<unknown> = new Set([
   LIST_OPTION,
   LIST_CLOSING,
   ADMIN_LIST_CLOSING,
+  SCHEDULE,
+  ADMIN_SCHEDULE,
 ]);
 /**
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
@@ -68,12 +74,12 @@ export class ListIndex implements MessageListener {
   readonly wantsPlainTexts = false;
   readonly #deps: ListIndexDeps;
   /**
-   * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, by list id and record id. They are kept so that
+   * The {@link STRUCTURAL} and {@link DELETION_OR_HIDING} records of each list, by list id and record id. They are kept so that
    * validating a pick need not read earlier picks from the log. Committed records are stored as `Entry`.
    */
   readonly #records = new Map<MessageId, Map<MessageId, Entry | Message>>();
   /**
-   * Lists whose added options have been loaded from the log. The replay at startup covers closings, but not options.
+   * Lists whose added options and schedules have been loaded from the log. The replay at startup covers only control records.
    */
   readonly #listsWithLoadedOptions = new Set<MessageId>();
 
@@ -86,7 +92,7 @@ export class ListIndex implements MessageListener {
     if (target === null) return;
     const records = this.#recordsOf(target);
     if (entry === null) records.set(message.id, records.get(message.id) ?? messageOf(message));
-    else if (OPTION_OR_CLOSING.has(recordTypeOf(entry.body))) records.set(entry.id, copyOf(entry));
+    else if (STRUCTURAL.has(recordTypeOf(entry.body))) records.set(entry.id, copyOf(entry));
     else records.delete(entry.id);
     if (records.size === 0) this.#records.delete(target);
   }
@@ -127,7 +133,7 @@ export class ListIndex implements MessageListener {
   }
 
   /** The people who have lately moved up on a current list by its committed steps, and whom no seat notice names yet, not even a pending one. */
-  async untoldOn(messageId: MessageId): Promise<readonly PersonKey[]> {
+  async untoldOn(messageId: MessageId): Promise<readonly SeatNotice[]> {
     const { history, status } = this.#deps;
     const list = await this.#find(messageId);
     if (list === null || !isFinal(list)) return [];
@@ -147,7 +153,7 @@ export class ListIndex implements MessageListener {
     );
     if (before === null) return [];
     const noticeIn = (payload: Payload) => (payload.kind === 'seat-notice' ? [payload] : []);
-    return owedSeatNotices(before.list, before.author, [
+    const steps = [
       ...entries
         .slice(firstRecent)
         .flatMap((entry) => [
@@ -155,10 +161,19 @@ export class ListIndex implements MessageListener {
           ...this.#changesIn([entry], list).filter(isListEvent),
         ]),
       ...pending.flatMap(({ payload }) => noticeIn(payload)),
-    ]);
+    ];
+    // The first schedule may be among the steps.
+    const earlier = { ...before.list, ...(result.list.event && { event: result.list.event }) };
+    return pickedListsOf(result.list)
+      .filter((current) => isCurrentList(current, wallNow()))
+      .flatMap(({ event }) => {
+        const occurrence = event?.occurrence;
+        const owed = owedSeatNotices(listAt(earlier, occurrence) ?? earlier, before.author, steps);
+        return owed.map((who) => ({ message: messageId, occurrence, who }));
+      });
   }
 
-  /** A list's options and closed state, pending records included, without picks, edits and schedules. Null for an unknown, deleted or hidden list. */
+  /** A list's options, schedule and closed state, pending records included, without picks and edits. Null for an unknown, deleted or hidden list. */
   async listStateOf(messageId: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
     const list = await this.#find(messageId);
@@ -248,10 +263,10 @@ function isFinal(message: Entry | Message): message is Entry {
   return 'seq' in message;
 }
 
-/** The message that a record of {@link OPTION_OR_CLOSING} or {@link DELETION_OR_HIDING} is about; null for other records. */
+/** The message that a record of {@link STRUCTURAL} or {@link DELETION_OR_HIDING} is about; null for other records. */
 function targetOf({ body }: Message): MessageId | null {
   const type = recordTypeOf(body);
-  if (!OPTION_OR_CLOSING.has(type) && !DELETION_OR_HIDING.has(type)) return null;
+  if (!STRUCTURAL.has(type) && !DELETION_OR_HIDING.has(type)) return null;
   const payload = payloadOf(body);
   return 'message' in payload ? payload.message : null;
 }

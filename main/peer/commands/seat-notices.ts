@@ -87,9 +87,7 @@ export class SeatNotices implements MessageListener {
     if (!this.#leads) this.#unchecked.add(message);
     else
       await Promise.all(
-        untold.map((who) =>
-          outbox.sendWithoutEvent(SEAT_NOTICE, encodeSeatNotice({ message, who })),
-        ),
+        untold.map((notice) => outbox.sendWithoutEvent(SEAT_NOTICE, encodeSeatNotice(notice))),
       );
   }
 }

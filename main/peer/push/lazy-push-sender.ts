@@ -1,6 +1,7 @@
 /** Loads the `PushSender`, with its cryptography, once the mailbox starts. Until then this peer sends no pushes. */
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
+import { type PushSubscriber } from '../../../shared/push/push-scheduler.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { MailPushSenderOwner } from '../mailbox/mail-push-sender.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
@@ -8,6 +9,7 @@ import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 export class LazyPushSender {
   readonly #deps: PushSenderDeps;
   #sender: Promise<PushSender> | null = null;
+  #loaded: PushSender | null = null;
   /** The newest push for each device and chat that was asked for before the mailbox had started. */
   readonly #early = new Map<string, readonly [PeerKey, DirectPush]>();
 
@@ -20,8 +22,12 @@ export class LazyPushSender {
       const sender = new PushSender(this.#deps, owner);
       for (const [device, push] of this.#early.values()) sender.notifyDirect(device, push);
       this.#early.clear();
-      return sender;
+      return (this.#loaded = sender);
     }));
+
+  subscribers(): readonly PushSubscriber[] {
+    return this.#loaded?.subscribers() ?? [];
+  }
 
   /** Notifies a member's closed tab of a direct chat with this user. Repeat it while it is due: it rings once, also across restarts. */
   notifyDirect(device: PeerKey, push: DirectPush): void {

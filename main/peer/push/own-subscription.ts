@@ -13,6 +13,8 @@ export type OwnSubscriptionDeps = PushRecordPublisherDeps & {
 };
 
 export class OwnSubscription {
+  /** Other members may send pushes to this device. */
+  isPublished = false;
   readonly #deps: OwnSubscriptionDeps;
   #publisher: Promise<PushRecordPublisher> | null = null;
 
@@ -22,6 +24,7 @@ export class OwnSubscription {
 
   /** Gives this device's subscription to the other members, or, while joining, to the admitting member. Null withdraws it. */
   async publish(subscription: Subscription | null): Promise<void> {
+    this.isPublished = subscription !== null;
     this.#deps.mailbox.setSubscription(subscription);
     this.#publisher ??= import('./record-publisher.ts').then(
       ({ PushRecordPublisher }) => new PushRecordPublisher(this.#deps),

@@ -1,6 +1,6 @@
 /** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
 import { isLive, type PeerKey } from '../../../shared/model.ts';
-import type { PushSubscriber } from '../../../shared/push/push-scheduler.ts';
+import type { PushAlert, PushSubscriber } from '../../../shared/push/push-scheduler.ts';
 import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
 import { ringsWhileOpen } from '../../../shared/push/services.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
@@ -105,16 +105,12 @@ export class PushRecipients {
       isOnlineElsewhere: siblings.some(
         (sibling) => sibling === group.self || this.#isOnline(sibling),
       ),
-      // The leader writes a seat notice, whoever has freed the seat.
       blocks: (alert) =>
         subscription.blocked?.includes(shortKeyOf(group.personOf(alert.author))) === true &&
-        !(alert.kind === 'text' && alert.personal?.kind === 'seat-notice'),
+        !isUnasked(alert),
       knows: (alert) => {
         const { author, id } = alert;
-        // A peer writes a seat notice or a request for approval unasked, so it is news to its own user too.
-        const personal = alert.kind === 'text' ? alert.personal?.kind : undefined;
-        const isUnasked = personal === 'seat-notice' || personal === 'approval-request';
-        const isOwn = !isUnasked && group.personOf(author) === person;
+        const isOwn = !isUnasked(alert) && group.personOf(author) === person;
         const ackRange = ackRanges.find((range) => range.author === author);
         const isDelivered = (): boolean =>
           mail.own.some((own) => own.id === id && own.deliveredTo.includes(shortKeyOf(key)));
@@ -146,4 +142,11 @@ export class PushRecipients {
       members.some((member) => member.key === key && member.isHeardOnlyByOthers === true)
     );
   }
+}
+
+/** A peer writes these by itself. They are news to its own user too, and to those who have blocked that user. */
+function isUnasked(alert: PushAlert): boolean {
+  return (
+    alert.kind === 'text' && alert.personal !== undefined && alert.personal.kind !== 'appointment'
+  );
 }

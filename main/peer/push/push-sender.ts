@@ -10,6 +10,7 @@ import {
   type DuePush,
   type ClaimUrgency,
   PushScheduler,
+  type PushSubscriber,
 } from '../../../shared/push/push-scheduler.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
@@ -90,7 +91,7 @@ export class PushSender implements MailPushSender {
   #isPolling = false;
 
   constructor(deps: PushSenderDeps, owner: MailPushSenderOwner) {
-    const { isActive, mail, topology } = owner;
+    const { mail, topology } = owner;
     const { identity, logger, transport } = deps;
     this.#deps = deps;
     this.#owner = owner;
@@ -110,9 +111,12 @@ export class PushSender implements MailPushSender {
       mail,
       subscribers: this.#subscribers,
     });
-    this.#scheduler = new PushScheduler(mail.claims, () =>
-      this.canPush && isActive() ? this.#subscribers.all() : [],
-    );
+    this.#scheduler = new PushScheduler(mail.claims, () => this.subscribers());
+  }
+
+  /** The devices to which this peer can send pushes now. */
+  subscribers(): readonly PushSubscriber[] {
+    return this.canPush && this.#owner.isActive() ? this.#subscribers.all() : [];
   }
 
   get canPush(): boolean {

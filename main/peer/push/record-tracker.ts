@@ -1,5 +1,5 @@
 /**
- * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice and request for approval among them into an alert (a reason for a push
+ * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice, reminder and request for approval among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it. An edit that adds a mention is an alert too.
  */
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
@@ -10,6 +10,9 @@ import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
 import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
 import { withoutDateLine } from '../../../shared/record/schedule.ts';
+import { reminderIn } from '../../../shared/reminders.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { GroupState } from '../group/group-state.ts';
 import type { History } from '../group/history.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -130,6 +133,9 @@ export class PushRecordTracker {
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
     if (payload.kind === 'seat-notice' || (payload.kind === 'appointment' && payload.isAdmin))
       tracked.alert = this.#personalAlertOf(record, payload);
+    const reminder = reminderIn(record.body);
+    if (reminder !== null && reminder.device !== record.author)
+      tracked.alert = this.#personalAlertOf(record, reminder);
     const approval = approvalRecordIn(record.body);
     if (approval?.kind === 'approval-request' && approval.rings)
       tracked.alert = this.#personalAlertOf(record, approval);
@@ -169,6 +175,9 @@ export class PushRecordTracker {
     const { group, status } = this.#deps;
     const isEntitled = (): boolean => {
       if (personal.kind === 'appointment') return group.roster.admins.has(record.author);
+      // A letter may be posted or read late.
+      if (personal.kind === 'reminder')
+        return wallNow() < personal.start + (personal.isAllDay ? DAY_MS : 0);
       if (personal.kind === 'approval-request')
         return (group.roster.approvals.get(approvalKeyOf(personal))?.answer ?? null) === null;
       const { members, voters } = status.current();
@@ -182,9 +191,9 @@ export class PushRecordTracker {
     const mentioned =
       personal.kind === 'approval-request'
         ? [...group.roster.answerersOf(personal.invite)]
-        : [group.personOf(personal.who)];
+        : [group.personOf(personal.kind === 'reminder' ? personal.device : personal.who)];
     const alert = { ...plain, personal, mentioned, isValid: () => isEntitled() && plain.isValid() };
-    if (personal.kind === 'seat-notice') this.#lookUpLater(alert, personal.message);
+    if ('message' in personal) this.#lookUpLater(alert, personal.message);
     return alert;
   }
 

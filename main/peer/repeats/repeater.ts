@@ -274,7 +274,7 @@ export class Repeater implements MessageListener {
     const { group, listIndex } = this.#deps;
     const list = (await listIndex.listStateOf(pick.message))?.list;
     if (list === undefined || list.isClosed) return false;
-    if (!list.isSingle) return subject !== choiceSubjectOf(pick.message, group.selfPerson);
+    if (!list.isSingle) return subject !== choiceSubjectOf(pick, group.selfPerson);
     return subjectsOf(pick, group.selfPerson).every(
       (each) => this.#controls.overruled.latestOn(each)?.value === value,
     );

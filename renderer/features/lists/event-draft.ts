@@ -1,8 +1,15 @@
 /** Converts between a schedule and the fields of the event form, which are in this device's zone. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { EVENT_TIME_MAX, type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
+import {
+  EVENT_TIME_MAX,
+  type Rule,
+  type Schedule,
+  scheduleProblem,
+} from '../../../shared/record/schedule.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { ownZone } from '../../../shared/util/zones.ts';
+import { repeated } from '../../../shared/view/series.ts';
 import { zoneMsAt } from '../../text/dates.ts';
 
 /** The values of a date input and a time input. Each may be empty. */
@@ -19,6 +26,13 @@ export interface ScheduleDraft {
   readonly place: string;
   /** The last complete start date. A date input passes through empty values and early years while the user types. */
   readonly lastStartDate?: string;
+}
+
+/** The fields of a new event for its rule. */
+export interface RuleDraft {
+  readonly every: Rule['every'] | 'never';
+  /** The value of a date input; empty for no end. */
+  readonly until: string;
 }
 
 type Validated<Value> = Result<Value, { readonly message: string }>;
@@ -74,6 +88,17 @@ export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Valid
   const place = draft.place.replaceAll(/[\s\p{Cc}\p{Surrogate}]+/gu, ' ').trim();
   const schedule = { isAllDay, start: start.value, end: end.value, place };
   return scheduleProblem(schedule) === null ? ok(schedule) : err({ message: form.longPlace });
+}
+
+/** A series keeps its time of day in this device's zone. */
+export function validateRule({ every, until }: RuleDraft, first: Schedule): Validated<Schedule> {
+  if (every === 'never') return ok(first);
+  const series = repeated(
+    first,
+    { every, zone: ownZone() },
+    until === '' ? null : Date.parse(until),
+  );
+  return series === null ? err({ message: t.events.form.untilEarly }) : ok(series);
 }
 
 /** Whether a complete start lies before `now`. A whole day counts until it is over. */

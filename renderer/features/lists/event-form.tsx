@@ -1,24 +1,28 @@
 /** The dialogs that create, move and cancel an event. Loaded on demand. */
 import { useState } from 'react';
-import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import { describeEventDay, eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
+import { type CalendarEvent, INTERVALS, isSameSchedule } from '../../../shared/record/schedule.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
+import { listAt } from '../../../shared/view/series.ts';
 import { isAdmin, isSelfPerson, latestHeirOf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
+import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTextMessage } from '../message-text/quote.tsx';
 import {
   BLANK_SCHEDULE,
   draftOf,
+  type RuleDraft,
   type ScheduleDraft,
   startsInPast,
+  validateRule,
   validateSchedule,
   withStartDate,
 } from './event-draft.ts';
@@ -26,7 +30,10 @@ import { validateOptions } from './list-draft.ts';
 import { Form, SeatsField } from './list-form.tsx';
 import { useListDraft } from './use-list-draft.ts';
 
-interface EventDraft extends ScheduleDraft {
+/** It also limits the year to four digits. */
+const LAST_DAY = '2999-12-31';
+
+interface EventDraft extends ScheduleDraft, RuleDraft {
   readonly title: string;
   readonly seats: string;
 }
@@ -39,6 +46,8 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
   const draft = useListDraft<EventDraft>('event', (saved) => ({
     ...BLANK_SCHEDULE,
     seats: '',
+    every: 'never',
+    until: '',
     ...saved,
     title: question || (saved?.title ?? ''),
   }));
@@ -47,7 +56,8 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
   async function send(element: HTMLFormElement) {
     const text = typed.title.trim();
     if (text === '') return err({ message: form.noTitle });
-    const schedule = scheduleIn(element, typed);
+    const first = scheduleIn(element, typed);
+    const schedule = first.ok ? validateRule(typed, first.value) : first;
     if (!schedule.ok) return schedule;
     const going = validateOptions([{ label: '', seats: typed.seats }], false);
     if (!going.ok) return going;
@@ -69,6 +79,7 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
     >
       <Field label={form.title} value={typed.title} onChange={(title) => change({ title })} />
       <ScheduleFields typed={typed} onChange={change} />
+      <RuleFields typed={typed} onChange={change} />
       <SeatsField value={typed.seats} onChange={(seats) => change({ seats })} />
     </Form>
   );
@@ -77,17 +88,20 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
 export function ChangeEventDialog(props: {
   readonly kind: 'move-event' | 'cancel-event';
   readonly messageId: MessageId;
+  readonly occurrence?: number | undefined;
   readonly onClose: () => void;
 }) {
-  const { kind, messageId, onClose } = props;
-  const { cancel } = t.events;
+  const { kind, messageId, occurrence, onClose } = props;
+  const { cancel, series } = t.events;
+  const [endsSeries, setEndsSeries] = useState(false);
   const { cancelEvent } = useActions();
   const message = useTextMessage(
     messageId,
-    ({ list }) => list?.event?.isCancelled === false,
+    ({ list }) => list !== undefined && listAt(list, occurrence)?.event?.isCancelled === false,
     onClose,
   );
-  const event = message?.content.list?.event;
+  const list = message?.content.list;
+  const event = list && listAt(list, occurrence)?.event;
   const needsAdmin = useChat(
     ({ status }) =>
       message !== null && isInheritedBySelf(status, message.author) && !isAdmin(status),
@@ -96,18 +110,22 @@ export function ChangeEventDialog(props: {
   if (needsAdmin) return <AskAdminDialog onClose={onClose} />;
   const target = {
     message: messageId,
+    ...(occurrence !== undefined && { occurrence }),
     ...(message?.topic !== undefined && { topic: message.topic }),
   };
   if (kind === 'move-event') return <MoveForm target={target} event={event} onClose={onClose} />;
   return (
     <ConfirmDialog
-      title={cancel.title}
-      label={cancel.confirm}
+      title={occurrence === undefined ? cancel.title : series.cancelTitle(describeEventDay(event))}
+      label={endsSeries ? series.end : occurrence === undefined ? cancel.confirm : series.cancelOne}
       cancelLabel={cancel.keep}
       isDestructive
-      onConfirm={() => cancelEvent(target)}
+      onConfirm={() => cancelEvent({ ...target, ...(endsSeries && { endsSeries }) })}
       onClose={onClose}
     >
+      {occurrence !== undefined && (
+        <ToggleField label={series.andLater} checked={endsSeries} onChange={setEndsSeries} />
+      )}
       <p>{cancel.words}</p>
     </ConfirmDialog>
   );
@@ -130,7 +148,7 @@ function AskAdminDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function MoveForm(props: {
-  readonly target: GroupArgs<'cancelEvent'>;
+  readonly target: Omit<GroupArgs<'moveEvent'>, 'schedule'>;
   readonly event: CalendarEvent;
   readonly onClose: () => void;
 }) {
@@ -139,7 +157,7 @@ function MoveForm(props: {
   const { moveEvent } = useActions();
   // A draft from before another member's change would undo that change.
   const draft = useListDraft<ScheduleDraft>(
-    `${target.message}/${event.sequence}`,
+    [target.message, event.sequence, ...(event.occurrence ? [event.occurrence] : [])].join('/'),
     (saved) => saved ?? draftOf(event),
   );
 
@@ -153,7 +171,9 @@ function MoveForm(props: {
   return (
     <Form title={form.move} action={t.lists.form.send} send={send} draft={draft} onClose={onClose}>
       <ScheduleFields typed={draft.typed} onChange={draft.change} />
-      <p className="field-hint">{form.moveHint}</p>
+      <p className="field-hint">
+        {event.occurrence === undefined ? form.moveHint : t.events.series.moveHint}
+      </p>
     </Form>
   );
 }
@@ -179,8 +199,7 @@ function ScheduleFields(props: {
     <input
       className="field-input"
       type={type}
-      // It also limits the year to four digits.
-      max={type === 'date' ? '2999-12-31' : undefined}
+      max={type === 'date' ? LAST_DAY : undefined}
       aria-label={form[moment][type]}
       value={typed[moment][type]}
       onChange={({ target }) =>
@@ -214,6 +233,46 @@ function ScheduleFields(props: {
         onChange={(isAllDay) => onChange({ isAllDay })}
       />
       <Field label={form.place} value={typed.place} onChange={(place) => onChange({ place })} />
+    </>
+  );
+}
+
+/** Every month has this many days. */
+const MONTH_DAYS_MIN = 28;
+
+function RuleFields(props: {
+  readonly typed: EventDraft;
+  readonly onChange: (part: Partial<RuleDraft>) => void;
+}) {
+  const { onChange, typed } = props;
+  const { form, series } = t.events;
+  const day = Number(typed.start.date.slice(-2));
+  return (
+    <>
+      <div className="event-rule">
+        <Select
+          label={form.repeats}
+          choices={['never', ...INTERVALS]}
+          describe={(every) => series.every[every]}
+          chosen={typed.every}
+          onChoose={(every) => onChange({ every })}
+        />
+      </div>
+      {typed.every === 'month' && day > MONTH_DAYS_MIN && (
+        <p className="field-hint">{form.skipsMonths(day)}</p>
+      )}
+      {typed.every !== 'never' && (
+        <label className="event-moment">
+          <span className="field-label">{form.until}</span>
+          <input
+            className="field-input"
+            type="date"
+            max={LAST_DAY}
+            value={typed.until}
+            onChange={({ target }) => onChange({ until: target.value })}
+          />
+        </label>
+      )}
     </>
   );
 }

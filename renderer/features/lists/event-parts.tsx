@@ -1,6 +1,6 @@
 /** An event in the conversation: the head and the actions of its card, and the replies that tell of its changes. */
 import { CalendarDays, MapPin } from 'lucide-react';
-import { type ComponentProps, useState } from 'react';
+import { type ComponentProps, type ReactNode, useState } from 'react';
 import {
   describeEventTime,
   describeSchedule,
@@ -25,7 +25,11 @@ interface EventProps {
   readonly hasEnded: boolean;
 }
 
-export function EventHead({ event, hasEnded }: EventProps) {
+export function EventHead({
+  children,
+  event,
+  hasEnded,
+}: EventProps & { readonly children: ReactNode }) {
   const time = describeEventTime(event, 'here');
   return (
     <div className="event-head" data-ended={hasEnded}>
@@ -42,6 +46,7 @@ export function EventHead({ event, hasEnded }: EventProps) {
           </bdi>
         </>
       )}
+      {children}
     </div>
   );
 }
@@ -52,6 +57,9 @@ export function EventActions(
 ) {
   const { event, hasEnded } = props;
   const { author, content, id } = props.message;
+  // A calendar gets the whole series.
+  const whole = content.list?.event ?? event;
+  const target = { messageId: id, occurrence: event.occurrence };
   const { copyText, openDialog, saveCalendarFile, showWarning } = useActions();
   // An heir looks for these buttons on an earlier event too. Their dialog says whom to ask.
   const offersChange =
@@ -64,7 +72,7 @@ export function EventActions(
   async function save(): Promise<void> {
     const loaded = await import('./calendar-file.ts').catch(() => null);
     if (loaded === null) return showWarning(t.cards.notLoaded.body);
-    const saved = await saveCalendarFile(loaded.calendarFileOf(id, plainText(content.text), event));
+    const saved = await saveCalendarFile(loaded.calendarFileOf(id, plainText(content.text), whole));
     if (!saved.ok) showWarning(saved.error.message);
     // A share sheet may list no calendar, so a user who closes it needs the copy too.
     if (isBrowser || (saved.ok && saved.value)) setStep('offered');
@@ -85,11 +93,10 @@ export function EventActions(
       {!hasEnded && button(t.events.addToCalendar, () => void save())}
       {offersCopy && button(step === 'copied' ? t.events.copied : t.events.copy, () => void copy())}
       {event.isCancelled && button(t.events.updateCalendar, () => void save())}
-      {offersChange &&
-        button(t.events.move, () => openDialog({ kind: 'move-event', messageId: id }))}
+      {offersChange && button(t.events.move, () => openDialog({ kind: 'move-event', ...target }))}
       {offersChange &&
         !hasEnded &&
-        button(t.events.cancel.open, () => openDialog({ kind: 'cancel-event', messageId: id }))}
+        button(t.events.cancel.open, () => openDialog({ kind: 'cancel-event', ...target }))}
       {step !== 'none' && (event.isCancelled || event.sequence > 0) && (
         <span role="status">{t.events.deleteOld}</span>
       )}
@@ -111,12 +118,13 @@ export function ReplyText({
   const change = event?.changes.find(
     ({ author, notice }) => notice === reply.id && author === reply.author,
   );
-  if (change === undefined || reply.content.isEdited === true) return <MessageText {...written} />;
+  if (event === undefined || change === undefined || reply.content.isEdited === true)
+    return <MessageText {...written} />;
   // A place is no markup.
   return (
     <div className="text">
       <p>
-        <LinkedLine text={describeScheduleChange(change, 'here')} />
+        <LinkedLine text={describeScheduleChange(change, event, 'here')} />
       </p>
     </div>
   );

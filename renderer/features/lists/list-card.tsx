@@ -7,6 +7,7 @@ import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/
 import { optionLabelOf } from '../../../shared/i18n/event-text.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
+import { listAt } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
@@ -14,7 +15,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { EventActions, EventHead } from './event-parts.tsx';
-import { dependsOnOrder, isCurrentHere, summarisePick } from './list-summary.ts';
+import { dependsOnOrder, isCurrentHere, presentListHere, summarisePick } from './list-summary.ts';
+import { SeriesLine } from './series-line.tsx';
 import './list-card.css';
 
 /** Maximum number of avatars per option; further members are counted. */
@@ -30,7 +32,31 @@ interface ListCardProps {
   readonly isTabbable: boolean;
 }
 
+/** A series shows one occurrence: the next one, or the one to which the user has stepped. */
 export function ListCard(props: ListCardProps) {
+  const { list: whole, message } = props;
+  const now = useMinute();
+  const [chosen, setChosen] = useState<number | null>(null);
+  const series = whole.event;
+  if (series?.rule === undefined) return <SingleListCard {...props} />;
+  const list = (chosen !== null && listAt(whole, chosen)) || presentListHere(whole, now);
+  const occurrence = list.event?.occurrence ?? 1;
+  const final = message.finalList;
+  const finalList = final === whole ? list : final && (listAt(final, occurrence) ?? undefined);
+  return (
+    <SingleListCard {...props} list={list} message={{ ...message, finalList }}>
+      <SeriesLine
+        series={series}
+        occurrence={occurrence}
+        isTabbable={props.isTabbable}
+        onStep={setChosen}
+      />
+    </SingleListCard>
+  );
+}
+
+/** `children` go into an event's head. */
+function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }) {
   const { list, message, selfPerson } = props;
   const { pick, showWarning } = useActions();
   const { event } = list;
@@ -45,6 +71,7 @@ export function ListCard(props: ListCardProps) {
   async function toggle({ by, number }: ListOption): Promise<void> {
     const picked = await pick({
       message: message.id,
+      ...(event?.occurrence !== undefined && { occurrence: event.occurrence }),
       option: number,
       isOn: !by.includes(selfPerson),
     });
@@ -54,7 +81,11 @@ export function ListCard(props: ListCardProps) {
 
   return (
     <div className="seats" role="group" aria-label={kindOf(list)}>
-      {event && <EventHead event={event} hasEnded={hasEnded} />}
+      {event && (
+        <EventHead event={event} hasEnded={hasEnded}>
+          {props.children}
+        </EventHead>
+      )}
       <ul>
         {list.options.map((option) => (
           <li key={option.number}>
@@ -190,7 +221,7 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
     ({
       type: 'button',
       tabIndex: isTabbable ? 0 : -1,
-      onClick: () => openDialog({ kind, messageId: id }),
+      onClick: () => openDialog({ kind, messageId: id, occurrence: list.event?.occurrence }),
     }) as const;
   const isFinal = list === finalList;
   // An open list keeps the label's room: any member's pick shows it for a moment, and no button may move under a finger.

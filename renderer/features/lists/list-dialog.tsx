@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
+import { listAt } from '../../../shared/view/series.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
@@ -15,22 +16,24 @@ import { OptionForm } from './list-form.tsx';
 export function ListDialog(props: {
   readonly kind: 'add-option' | 'close-list' | 'list-result';
   readonly messageId: MessageId;
+  readonly occurrence?: number | undefined;
   readonly onClose: () => void;
 }) {
   const { kind, messageId, onClose } = props;
   const { closeList, showWarning } = useActions();
-  const list = useTextMessage(
+  const whole = useTextMessage(
     messageId,
     (content) => content.list !== undefined && (kind === 'list-result' || !content.list.isClosed),
     onClose,
   )?.content.list;
+  const list = whole && listAt(whole, props.occurrence);
 
   async function close(): Promise<void> {
     const closed = await closeList({ message: messageId });
     if (!closed.ok) showWarning(closed.error.message);
   }
 
-  if (list === undefined) return null;
+  if (!list) return null;
   if (kind === 'add-option') return <OptionForm {...props} list={list} />;
   if (kind === 'close-list') {
     return (

@@ -1,10 +1,11 @@
 /** Text summaries of a list's state and of the user's own pick. Pure. */
 import type { PersonKey } from '../../../shared/model.ts';
 import type { List, ListOption } from '../../../shared/record/list.ts';
-import { answerOf, describeEventTime } from '../../../shared/i18n/event-text.ts';
+import { answerOf, describeEventTime, describeRule } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
+import { presentListOf } from '../../../shared/view/series.ts';
 import { zoneMsAt } from '../../text/dates.ts';
 
 export interface PickSummary {
@@ -40,6 +41,11 @@ export function isCurrentHere(list: List, now: number): boolean {
   return isCurrentList(list, now, zoneMsAt(now));
 }
 
+/** {@link presentListOf} in this device's zone. */
+export function presentListHere(list: List, now: number): List {
+  return presentListOf(list, now, zoneMsAt(now));
+}
+
 /** Sorts events by their start in this device's zone, ahead of all other lists. */
 export function byStart(a: List, b: List): number {
   const startOf = ({ event }: List): number => {
@@ -67,6 +73,7 @@ export function describeList(list: List): string {
   if (event !== undefined) {
     const time = describeEventTime(event, 'here');
     if (event.isCancelled) return t.events.notices.cancelled(time);
+    if (event.rule !== undefined) return describeRule(event);
     const going = options.find((option) => answerOf(list, option) === 'going');
     return going === undefined ? time : `${time} · ${t.events.going(seatedIn(going).length)}`;
   }

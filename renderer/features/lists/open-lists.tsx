@@ -12,7 +12,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
-import { byStart, describeList, isCurrentHere } from './list-summary.ts';
+import { byStart, describeList, isCurrentHere, presentListHere } from './list-summary.ts';
 import './open-lists.css';
 
 /** Older lists can be found through search. */
@@ -30,7 +30,9 @@ export function useOpenLists() {
   const pending = foldedPending.rows.map((_, i) => rowAt(conversation, rowCount + i + 1)).reverse();
   const open = [...pending, ...(final ?? []).map((row) => withPendingChanges(conversation, row))]
     .filter(isText)
-    .flatMap((row) => (row.content.list ? [{ row, list: row.content.list }] : []))
+    .flatMap((row) =>
+      row.content.list ? [{ row, list: presentListHere(row.content.list, now) }] : [],
+    )
     .filter(({ list }) => isCurrentHere(list, now))
     .sort((a, b) => byStart(a.list, b.list));
   return { open, isLoaded: final !== null };

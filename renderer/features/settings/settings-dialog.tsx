@@ -4,6 +4,7 @@ import { HardDrive, MessageCircle, Settings as Gear, Wrench } from 'lucide-react
 import { use, useState } from 'react';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_LEAD_HOURS, LEAD_HOURS } from '../../../shared/reminders.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
@@ -234,6 +235,13 @@ function NotificationChoices() {
         disabled={settings.notifications === 'off'}
         onChange={(notificationPreviews) => choose({ notificationPreviews })}
         label={t.settings.previews}
+      />
+      <Select
+        label={t.events.reminder.label}
+        choices={LEAD_HOURS}
+        describe={(hours) => t.events.reminder.lead[hours]}
+        chosen={settings.reminderLead ?? DEFAULT_LEAD_HOURS}
+        onChoose={(reminderLead) => choose({ reminderLead })}
       />
       {hasFailed && settings.notifications !== 'off' && (
         <p className="field-hint">{t.settings.notificationFailed}</p>

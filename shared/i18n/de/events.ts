@@ -24,6 +24,29 @@ export const events = {
       confirm: 'Termin absagen',
       keep: 'Behalten',
     },
+    series: {
+      every: {
+        never: 'Nie',
+        week: 'Wöchentlich',
+        fortnight: 'Alle zwei Wochen',
+        month: 'Monatlich',
+      },
+      until: (interval: string, day: string) => `${interval} bis ${day}`,
+      all: 'alle Termine',
+      earlier: 'Früherer Termin',
+      later: 'Späterer Termin',
+      cancelTitle: (day: string) => `${day} absagen?`,
+      andLater: 'Und alle späteren Termine',
+      cancelOne: 'Diesen Termin absagen',
+      end: 'Serie beenden',
+      moveHint:
+        'Nur dieser Termin wird verlegt. Die Gruppe bekommt eine Nachricht, und alle Antworten bleiben.',
+    },
+    reminder: {
+      notice: 'Erinnerung',
+      label: 'An zugesagte Termine erinnern',
+      lead: { 0: 'Nie', 1: '1 Stunde vorher', 3: '3 Stunden vorher', 24: 'Einen Tag vorher' },
+    },
     inherited: {
       title: 'Nur Admins können diesen Termin ändern',
       words: (admins: readonly string[]) =>
@@ -38,6 +61,10 @@ export const events = {
       start: { label: 'Beginn', date: 'Beginn: Datum', time: 'Beginn: Uhrzeit' },
       end: { label: 'Ende (optional)', date: 'Ende: Datum', time: 'Ende: Uhrzeit' },
       place: 'Ort (optional)',
+      repeats: 'Wiederholung',
+      until: 'Letzter Tag (optional)',
+      skipsMonths: (day: number) => `Monate ohne einen ${day}. Tag fallen aus.`,
+      untilEarly: 'Der letzte Tag liegt vor dem Beginn.',
       noTitle: 'Schreib einen Titel.',
       inPast: 'Dieser Beginn liegt in der Vergangenheit.',
       noDate: 'Wähle den Tag.',
@@ -53,6 +80,8 @@ export const events = {
       unchanged: 'Ändere die Zeit oder den Ort.',
     },
     notices: {
+      movedOne: (day: string, timeAndPlace: string) => `${day} ist verlegt auf ${timeAndPlace}`,
+      ends: (day: string) => `Die Serie endet mit ${day}`,
       moved: (timeAndPlace: string) => `Verlegt auf ${timeAndPlace}`,
       cancelled: (time: string) => `Abgesagt: ${time}`,
     },

@@ -23,6 +23,23 @@ export const events = {
       confirm: 'Cancel event',
       keep: 'Keep it',
     },
+    series: {
+      every: { never: 'Never', week: 'Weekly', fortnight: 'Every second week', month: 'Monthly' },
+      until: (interval: string, day: string) => `${interval} until ${day}`,
+      all: 'all dates',
+      earlier: 'Earlier date',
+      later: 'Later date',
+      cancelTitle: (day: string) => `Cancel ${day}?`,
+      andLater: 'And all later dates',
+      cancelOne: 'Cancel this date',
+      end: 'End the series',
+      moveHint: 'Only this date moves. The group gets a message, and all answers stay.',
+    },
+    reminder: {
+      notice: 'Reminder',
+      label: 'Remind me of events that I go to',
+      lead: { 0: 'Never', 1: '1 hour before', 3: '3 hours before', 24: 'A day before' },
+    },
     inherited: {
       title: 'Only an admin can change this event',
       words: (admins: readonly string[]) =>
@@ -37,6 +54,10 @@ export const events = {
       start: { label: 'Start', date: 'Start date', time: 'Start time' },
       end: { label: 'End (optional)', date: 'End date', time: 'End time' },
       place: 'Place (optional)',
+      repeats: 'Repeats',
+      until: 'Last day (optional)',
+      skipsMonths: (day: number) => `Months without a day ${day} are left out.`,
+      untilEarly: 'The last day can’t be before the start.',
       noTitle: 'Write a title.',
       inPast: 'This start is in the past.',
       noDate: 'Choose the day.',
@@ -51,6 +72,8 @@ export const events = {
       unchanged: 'Change the time or the place.',
     },
     notices: {
+      movedOne: (day: string, timeAndPlace: string) => `${day} is moved to ${timeAndPlace}`,
+      ends: (day: string) => `The series ends with ${day}`,
       moved: (timeAndPlace: string) => `Moved to ${timeAndPlace}`,
       cancelled: (time: string) => `Cancelled: ${time}`,
     },

@@ -3,12 +3,14 @@ import type { GroupListener } from '../../../main/groups/group-manager.ts';
 import type { GroupSession } from '../../../main/groups/session/group-session.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { locale, t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
 import { BLOCKED_MAX, MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
+import { DEFAULT_LEAD_HOURS } from '../../../shared/reminders.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
+import { ownZone } from '../../../shared/util/zones.ts';
 import {
   groupFragment,
   type NotificationMessage,
@@ -70,7 +72,17 @@ export class PushSubscriptions implements GroupListener {
     this.#reportRemovals(closed.map(({ ref }) => `closed ${ref}`));
     if (this.#page === null) return;
     const { page, target } = this.#page;
-    const { notifications, notificationPreviews } = this.#store.settings();
+    const {
+      notifications,
+      notificationPreviews,
+      reminderLead: leadHours = DEFAULT_LEAD_HOURS,
+    } = this.#store.settings();
+    const reminder = {
+      leadHours,
+      zone: ownZone(),
+      locale: locale(),
+      notice: t.events.reminder.notice,
+    };
     for (const { ref } of [...this.#store.groups(), ...this.#store.joins()]) {
       const {
         blocked = [],
@@ -97,6 +109,7 @@ export class PushSubscriptions implements GroupListener {
               waiting: t.notifications.waiting,
               direct: t.direct.pushed,
               personal: t.rows.personal,
+              ...(leadHours > 0 && { reminder }),
             };
       const entry = this.#peers.get(this.#store.folderOf(ref));
       if (closed.some((group) => group.ref === ref)) continue;

@@ -2,15 +2,24 @@
 import * as v from 'valibot';
 import { eventListOf } from '../../../../shared/i18n/event-text.ts';
 import type { PeerError, SendOutcome, TopicId } from '../../../../shared/model.ts';
-import { LIST_PRESETS, LIST_STYLES, type NewList } from '../../../../shared/record/list.ts';
+import {
+  LIST_PRESETS,
+  LIST_STYLES,
+  type List,
+  type ListRef,
+  type NewList,
+} from '../../../../shared/record/list.ts';
+import { INTERVALS } from '../../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
-import { isoScheduleOf, parseIsoSchedule } from '../../../export/iso-schedule.ts';
+import { dayIn } from '../../../../shared/view/series.ts';
+import { isoDayOf, isoScheduleOf, parseIsoSchedule } from '../../../export/iso-schedule.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
-import { NO_LIST } from '../../../peer/commands/list-commands.ts';
+import { NO_LIST, NO_OCCURRENCE, targetIn } from '../../../peer/commands/list-commands.ts';
 import { NO_TOPIC } from '../../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
+import { onList } from '../../list-target.ts';
 import { blockingCommand, type JsonCommandTable, type JsonCommandContext } from './command.ts';
 import { message, MISSING, on, topicRefOf } from './fields.ts';
 
@@ -27,6 +36,9 @@ const newOption = v.union(
 
 const endAndPlace = { end: v.nullish(text), place: v.nullish(text) };
 
+/** A list, and for a series the day of one occurrence. */
+const target = { message, date: v.optional(text) };
+
 const newList = v.object(
   {
     text,
@@ -36,6 +48,9 @@ const newList = v.object(
     options: v.optional(v.array(newOption, 'is a list')),
     start: v.optional(text),
     ...endAndPlace,
+    every: v.optional(v.picklist(INTERVALS, `is one of ${INTERVALS.join(', ')}`)),
+    until: v.nullish(text),
+    zone: v.optional(text),
     seats: v.optional(integer),
   },
   MISSING,
@@ -45,8 +60,9 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
     pick: blockingCommand(
-      v.object({ message, option: v.optional(integer, 1), on }, MISSING),
-      ({ message, on, option }, { peer }) => peer.lists.checkedPick({ message, option, isOn: on }),
+      v.object({ ...target, option: v.optional(integer, 1), on }, MISSING),
+      ({ on, option, ...fields }, { peer }) =>
+        onList(peer, fields, (list) => peer.lists.checkedPick({ ...list, option, isOn: on })),
     ),
     'add-option': blockingCommand(
       v.object({ message, label: text, seats: v.optional(integer, 0) }, MISSING),
@@ -56,16 +72,24 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
       peer.lists.closeList(fields),
     ),
     'move-event': blockingCommand(
-      v.object({ message, start: text, ...endAndPlace }, MISSING),
-      async ({ message, ...fields }, { peer }) => {
-        const schedule = parseIsoSchedule(fields);
-        return schedule.ok ? peer.lists.moveEvent({ message, schedule: schedule.value }) : schedule;
-      },
+      v.object({ ...target, start: text, ...endAndPlace }, MISSING),
+      (fields, { peer }) =>
+        onList(peer, fields, async (list) => {
+          const schedule = parseIsoSchedule(fields);
+          return schedule.ok
+            ? peer.lists.moveEvent({ ...list, schedule: schedule.value })
+            : schedule;
+        }),
     ),
-    'cancel-event': blockingCommand(v.object({ message }, MISSING), (fields, { peer }) =>
-      peer.lists.cancelEvent(fields),
+    'cancel-event': blockingCommand(v.object(target, MISSING), (fields, { peer }) =>
+      onList(peer, fields, (list) => peer.lists.cancelEvent(list)),
     ),
-    result: blockingCommand(v.object({ message }, MISSING), replyWithResult),
+    'end-series': blockingCommand(v.object(target, MISSING), (fields, { peer }) =>
+      onList(peer, fields, (list) => peer.lists.cancelEvent({ ...list, endsSeries: true })),
+    ),
+    result: blockingCommand(v.object(target, MISSING), (fields, context) =>
+      onList(context.peer, fields, (list) => replyWithResult(list, context)),
+    ),
     move: blockingCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
       ({ message, topic }, { peer }) =>
@@ -100,10 +124,12 @@ async function sendList(
   fields: v.InferOutput<typeof newList>,
   { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
-  const { end, place, single, start, text, topic } = fields;
+  const { end, every, place, single, start, text, topic } = fields;
   if (start === undefined && typeof (end ?? place) === 'string')
     return badCommand('invalid-argument', '"end" and "place" need a "start"');
-  const schedule = start === undefined ? ok(undefined) : parseIsoSchedule({ start, end, place });
+  if (start === undefined && every !== undefined)
+    return badCommand('invalid-argument', '"every" needs a "start"');
+  const schedule = start === undefined ? ok(undefined) : parseIsoSchedule({ ...fields, start });
   if (!schedule.ok) return schedule;
   const list = listOf(fields);
   return peer.messages.sendList({
@@ -134,21 +160,30 @@ function knownTopic(peer: Peer, idOrName: string): TopicId | undefined {
 }
 
 async function replyWithResult(
-  { message }: { readonly message: string },
+  { message, occurrence }: ListRef,
   { events, peer, correlationId }: JsonCommandContext,
 ): Promise<Result<null, PeerError>> {
   const result = await peer.lists.resultOf(message);
   if (result === null) return NO_LIST;
-  const { list, seq, text } = result;
+  const { seq, text } = result;
+  const list = targetIn(result.list, occurrence);
+  if (list === null) return NO_OCCURRENCE;
   const options = list.options.map((option) => {
     const { label, number, seats } = option;
     return { number, label, seats, seated: seatedIn(option), line: waitingListOf(option) };
   });
   const event = list.event && { ...isoScheduleOf(list.event), cancelled: list.event.isCancelled };
+  const series = seriesFields(result.list, list);
   events.reply(
     'result',
-    { message, seq, text, closed: list.isClosed, options, ...event },
+    { message, seq, text, closed: list.isClosed, options, ...event, ...series },
     correlationId,
   );
   return ok(null);
+}
+
+function seriesFields({ event: series }: List, { event }: List): object {
+  if (series?.rule === undefined || event === undefined) return {};
+  const { every, until, zone } = isoScheduleOf(series);
+  return { every, until, zone, occurrence: event.occurrence, date: isoDayOf(dayIn(series, event)) };
 }

@@ -24,6 +24,7 @@ import { isCurrentList } from '../../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../../shared/view/fold.ts';
 import { memberLeftIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberLeftEvent } from '../../../../shared/view/seats.ts';
+import { listAt, pickedListsOf } from '../../../../shared/view/series.ts';
 import { wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
 
@@ -236,14 +237,16 @@ export class RecordIndex {
   }
 }
 
-/** The changes needed to reproduce a list's current state: its added options, the picks that still stand, and its closing. */
+/** The changes needed to reproduce a list's current state: its added options, the picks that still stand, and its closing. Of a series, only the coming occurrences. */
 function changesNeededFor(
   result: List,
   owner: PersonKey,
   changes: readonly RecordedChange[],
 ): readonly RecordedChange[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
-  const blank: List = { ...result, options, isClosed: false };
+  const blank: List = { ...result, options, occurrences: {}, isClosed: false };
+  const coming = pickedListsOf(result).filter((list) => isCurrentList(list, wallNow()));
+  const wanted = new Set([undefined, ...coming.map(({ event }) => event?.occurrence)]);
   const structural: RecordedChange[] = [];
   const picks = new Map<PersonKey, readonly Extract<RecordedChange, { kind: 'pick' }>[]>();
   for (const change of changes) {
@@ -253,18 +256,15 @@ function changesNeededFor(
     else if (change.kind === 'closing' && listAfter(blank, owner, [change]).isClosed) {
       structural.push(change);
       break;
-    } else if (change.kind === 'pick') {
+    } else if (change.kind === 'pick' && wanted.has(change.occurrence)) {
       // Of repeated picks the first is kept, since it holds the person's place in line.
-      const authorPicks = [...(picks.get(author) ?? []), change];
-      const pickedOptions = listAfter(blank, owner, authorPicks).options.filter(
-        ({ by }) => by.length > 0,
+      const all = [...(picks.get(author) ?? []), change];
+      const here = all.filter(({ occurrence }) => occurrence === change.occurrence);
+      const picked = listAt(listAfter(blank, owner, here), change.occurrence)?.options ?? [];
+      const standing = picked.flatMap(
+        ({ by, number }) => (by.length > 0 && here.find(({ option }) => option === number)) || [],
       );
-      picks.set(
-        author,
-        pickedOptions.flatMap(
-          ({ number }) => authorPicks.find(({ option }) => option === number) ?? [],
-        ),
-      );
+      picks.set(author, [...all.filter((pick) => !here.includes(pick)), ...standing]);
     }
   }
   return [...structural, ...[...picks.values()].flat()];

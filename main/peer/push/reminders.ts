@@ -1,0 +1,218 @@
+/** Reminds this device's user of events and, on a computer, the members' closed phones (shared/reminders.ts). */
+import type { MessageId, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import * as types from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
+import {
+  encodeReminder,
+  guestsOf,
+  type Reminder,
+  reminderIn,
+  reminderKeyOf,
+  reminderPeriodOf,
+  type ReminderTerms,
+} from '../../../shared/reminders.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { ownZone } from '../../../shared/util/zones.ts';
+import { isCurrentList } from '../../../shared/view/events.ts';
+import { pickedListsOf } from '../../../shared/view/series.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { ListIndex } from '../commands/list-index.ts';
+import type { MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { LazyPushSender } from './lazy-push-sender.ts';
+import type { OwnSubscription } from './own-subscription.ts';
+
+/** How long a device knows of a due reminder before it acts. After a start or a sleep, its mail may cancel the event, or have the reminder. */
+const OWN_WAIT_MS = 20_000;
+/** A computer leaves the first turn to the phone, and then to each computer with a lower key. */
+const TURN_MS = 20_000;
+const TURNS_MAX = 30;
+/** The delay before a changed list is read, so that a run of picks costs one read. */
+const READ_DELAY_MS = 10_000;
+/** Settings, subscriptions and the wall clock may change without notice. */
+const RECHECK_MS = 5 * 60_000;
+
+const LIST_CHANGES: ReadonlySet<unknown> = new Set([
+  types.LIST_PICK,
+  types.SCHEDULE,
+  types.ADMIN_SCHEDULE,
+]);
+
+export interface RemindersDeps extends Pick<
+  ServiceParts,
+  'group' | 'guard' | 'lifecycle' | 'options' | 'outbox' | 'status'
+> {
+  readonly listIndex: ListIndex;
+  readonly ownSubscription: Pick<OwnSubscription, 'isPublished'>;
+  readonly pushSender: Pick<LazyPushSender, 'subscribers'>;
+}
+
+interface Recipient extends ReminderTerms {
+  readonly device: PeerKey;
+  readonly person: PersonKey;
+  readonly waitMs: number;
+}
+
+interface Planned {
+  readonly reminder: Reminder;
+  readonly title: string;
+  readonly dueAt: number;
+}
+
+export class Reminders implements MessageListener {
+  readonly wantsPlainTexts = false;
+  readonly #deps: RemindersDeps;
+  /** For each list, when each person last picked on each of its occurrences. */
+  readonly #pickedAt = new Map<MessageId, Map<string, number>>();
+  readonly #unread = new Set<MessageId>();
+  /** The coming events and occurrences that have had a pick. */
+  readonly #coming = new Map<MessageId, { title: string; lists: readonly List[] }>();
+  /** The keys of the reminders that were given. */
+  readonly #given = new Set<string>();
+  /** When the last check found each reminder due for the first time. */
+  #dueSince = new Map<string, number>();
+  /** By the wall clock. */
+  #checkAt = Infinity;
+  #isChecking = false;
+
+  constructor(deps: RemindersDeps) {
+    this.#deps = deps;
+  }
+
+  apply({ author, body, sentAt }: Message): void {
+    const type = recordTypeOf(body);
+    const reminder = type === types.REMINDER ? reminderIn(body) : null;
+    if (reminder !== null && reminder.start > wallNow() - 2 * DAY_MS)
+      this.#given.add(reminderKeyOf(reminder));
+    const payload = LIST_CHANGES.has(type) ? payloadOf(body) : null;
+    if (payload?.kind === 'pick') {
+      const times = this.#pickedAt.get(payload.message) ?? new Map<string, number>();
+      times.set(`${this.#deps.group.personOf(author)} ${payload.occurrence}`, sentAt);
+      this.#pickedAt.set(payload.message, times);
+    } else if (payload?.kind !== 'schedule' || !this.#pickedAt.has(payload.message)) return;
+    this.#unread.add(payload.message);
+    this.#checkWithin(READ_DELAY_MS);
+  }
+
+  /** A timer is late after a sleep. */
+  afterTurn(): void {
+    if (this.#checkAt !== Infinity) this.#checkIfDue();
+  }
+
+  #checkWithin(ms: number): void {
+    if (wallNow() + ms >= this.#checkAt) return;
+    const at = (this.#checkAt = wallNow() + ms);
+    this.#deps.lifecycle.timeouts.after(ms, () => {
+      if (this.#checkAt !== at) return;
+      this.#checkAt = 0;
+      this.#checkIfDue();
+    });
+  }
+
+  #checkIfDue(): void {
+    if (this.#isChecking || wallNow() < this.#checkAt) return;
+    this.#checkAt = Infinity;
+    if (this.#deps.lifecycle.isClosingOrFailed) return;
+    this.#isChecking = true;
+    this.#deps.guard(async () => {
+      await this.#check();
+      this.#isChecking = false;
+      this.#checkIfDue();
+    });
+  }
+
+  async #check(): Promise<void> {
+    if (this.#recipients().length > 0 && !this.#deps.lifecycle.rejectsCommands) {
+      await this.#read();
+      // A deletion or a departure may have changed a list too.
+      for (const { dueAt, reminder } of this.#plan())
+        if (dueAt <= wallNow()) this.#unread.add(reminder.message);
+      await this.#read();
+    }
+    const planned = this.#deps.lifecycle.rejectsCommands ? [] : this.#plan();
+    for (const one of planned.filter(({ dueAt }) => dueAt <= wallNow())) this.#remind(one);
+    const waits = planned.map(({ dueAt }) => dueAt - wallNow()).filter((ms) => ms > 0);
+    if (this.#coming.size + this.#unread.size > 0)
+      this.#checkWithin(Math.min(RECHECK_MS, ...waits));
+  }
+
+  async #read(): Promise<void> {
+    const { lifecycle, listIndex } = this.#deps;
+    for (const message of [...this.#unread]) {
+      if (lifecycle.isClosingOrFailed) return;
+      this.#unread.delete(message);
+      this.#coming.delete(message);
+      // This reads no picks, and so rules out polls and past events quickly.
+      const outline = (await listIndex.listStateOf(message))?.list;
+      if (outline?.event === undefined || !isCurrentList(outline, wallNow())) continue;
+      const result = await listIndex.resultSoFar(message);
+      if (result !== null)
+        this.#coming.set(message, { title: result.text, lists: pickedListsOf(result.list) });
+    }
+  }
+
+  /** The reminders that are still to give. */
+  #plan(): readonly Planned[] {
+    const now = wallNow();
+    const recipients = this.#recipients();
+    const dueSince = new Map<string, number>();
+    const planned: Planned[] = [];
+    for (const [message, { lists: all, title }] of this.#coming) {
+      const lists = all.filter((list) => isCurrentList(list, now));
+      if (lists.length === 0) this.#coming.delete(message);
+      else this.#coming.set(message, { title, lists });
+      for (const list of lists) {
+        const { isAllDay = false, occurrence, start = 0 } = list.event ?? {};
+        const guests = guestsOf(list);
+        for (const { device, person, waitMs, ...terms } of recipients) {
+          const reminder = { kind: 'reminder', message, start, isAllDay, device } as const;
+          const key = reminderKeyOf(reminder);
+          if (!guests.includes(person) || this.#given.has(key)) continue;
+          const pickedAt = this.#pickedAt.get(message)?.get(`${person} ${occurrence}`) ?? 0;
+          const period = reminderPeriodOf(reminder, terms, pickedAt);
+          if (period === null || now >= period.until) continue;
+          if (now >= period.from) dueSince.set(key, this.#dueSince.get(key) ?? now);
+          planned.push({
+            reminder,
+            title,
+            dueAt: (dueSince.get(key) ?? period.from - waitMs) + waitMs,
+          });
+        }
+      }
+    }
+    this.#dueSince = dueSince;
+    return planned;
+  }
+
+  #recipients(): readonly Recipient[] {
+    const { group, options, pushSender, status } = this.#deps;
+    const leadHours = options.reminderLead?.() ?? 0;
+    const own = { device: group.self, person: group.selfPerson, waitMs: OWN_WAIT_MS };
+    const self = leadHours === 0 ? [] : [{ ...own, leadHours, zone: ownZone() }];
+    if (options.mayEndAbruptly === true) return self;
+    const ahead = status
+      .current()
+      .members.filter(({ key, learner }) => learner !== true && key < group.self)
+      .filter(({ key }) => group.roster.isCurrentMember(key));
+    const waitMs = OWN_WAIT_MS + (2 + Math.min(ahead.length, TURNS_MAX)) * TURN_MS;
+    const phones = pushSender
+      .subscribers()
+      .filter(({ isConnected, pushedBy }) => !isConnected && pushedBy !== 'another-computer')
+      .flatMap(({ key, person, subscription: { reminder } }) =>
+        reminder === undefined ? [] : { ...reminder, device: key, person, waitMs },
+      );
+    return [...self, ...phones];
+  }
+
+  #remind({ reminder, title }: Planned): void {
+    const { group, lifecycle, outbox, ownSubscription } = this.#deps;
+    this.#given.add(reminderKeyOf(reminder));
+    const isOwn = reminder.device === group.self;
+    if (isOwn) lifecycle.emit({ ...reminder, title });
+    if (!isOwn || ownSubscription.isPublished)
+      void outbox.sendWithoutEvent(types.REMINDER, encodeReminder(reminder));
+  }
+}

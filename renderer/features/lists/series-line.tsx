@@ -1,0 +1,56 @@
+/** The part of an event's head that a series adds: its rule, the buttons to other dates, and the cancelled dates before the next one. */
+import { ChevronLeft, ChevronRight, Repeat } from 'lucide-react';
+import { describeEventDay, describeRule } from '../../../shared/i18n/event-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { CalendarEvent } from '../../../shared/record/schedule.ts';
+import { comingOccurrences, neighbourOf } from '../../../shared/view/series.ts';
+import { useMinute } from '../../hooks/use-today.ts';
+import { zoneMsAt } from '../../text/dates.ts';
+import './series-line.css';
+
+/** Further ones are counted. */
+const CANCELLED_MAX = 3;
+
+export function SeriesLine(props: {
+  readonly series: CalendarEvent;
+  /** The one that is shown. */
+  readonly occurrence: number;
+  readonly isTabbable: boolean;
+  readonly onStep: (occurrence: number) => void;
+}) {
+  const { occurrence, series } = props;
+  const now = useMinute();
+  const coming = comingOccurrences(series, now, zoneMsAt(now));
+  const skipped = series.isCancelled ? [] : coming.slice(0, -1);
+  const days = skipped.slice(0, CANCELLED_MAX).map(describeEventDay);
+  if (skipped.length > CANCELLED_MAX) days.push(t.lists.more(skipped.length - CANCELLED_MAX));
+  const stepButton = (step: 1 | -1) => {
+    const to = neighbourOf(series, occurrence, step);
+    const Icon = step === 1 ? ChevronRight : ChevronLeft;
+    return (
+      <button
+        type="button"
+        aria-label={step === 1 ? t.events.series.later : t.events.series.earlier}
+        // A disabled button would lose the focus.
+        aria-disabled={to === null}
+        tabIndex={props.isTabbable ? 0 : -1}
+        onClick={() => to !== null && props.onStep(to)}
+      >
+        <Icon size={16} aria-hidden />
+      </button>
+    );
+  };
+  return (
+    <>
+      <Repeat size={16} aria-hidden />
+      <div className="series-line">
+        <p>
+          {describeRule(series)}
+          {days.length > 0 && <strong> {t.events.notices.cancelled(days.join('; '))}</strong>}
+        </p>
+        {stepButton(-1)}
+        {stepButton(1)}
+      </div>
+    </>
+  );
+}
