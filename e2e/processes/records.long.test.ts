@@ -188,6 +188,25 @@ test('an event changes only for its author and admins, and is erased whole', asy
   await expect.poll(resultAt(author)).toMatchObject({ cancelled: true, closed: true });
   await expect.poll(() => guest.texts().at(-1)).toMatch(/^Cancelled: /);
 
+  const rule = { every: 'fortnight', zone: 'Europe/Berlin', until: '2127-04-30' };
+  const first = { cmd: 'list', text: 'Training', start: '2127-03-18T18:00', seats: 6, ...rule };
+  const series = { message: await says(admin, first) };
+  await expect.poll(() => guest.ask({ cmd: 'result', ...series })).toMatchObject({ occurrence: 1 });
+  await says(guest, { cmd: 'pick', ...series, date: '2127-04-01' });
+  await says(admin, { cmd: 'cancel-event', ...series });
+  await says(admin, { cmd: 'end-series', ...series, date: '2127-04-29' });
+  await expect
+    .poll(() => author.ask({ cmd: 'result', ...series }))
+    .toMatchObject({
+      ...rule,
+      until: '2127-04-15',
+      occurrence: 2,
+      date: '2127-04-01',
+      start: '2127-04-01T16:00:00.000Z',
+      options: [{ seated: [key] }, {}, {}],
+    });
+  expect((await admin.ask({ ...first, zone: 'Berlin' })).message).toMatch(/IANA/);
+
   // The author finds its schedules again after a restart.
   await author.kill();
   author = await group.startPeer(2, []);

@@ -96,6 +96,8 @@ export type YearEvent =
       readonly who: string;
       readonly heir: string;
     }
+  /** The user of `device` makes a weekly event, and a year passes. */
+  | { readonly kind: 'train'; readonly device: DeviceName }
   | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
   /** Each home and hotel is a network of its own. A hotel blocks UDP, and its guests go home before the club settles. */
   | {

@@ -376,6 +376,21 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'leave', on: 'Cleo.phone', successor: 'Ben' },
     SETTLE,
   ],
+  'weekly-training': [
+    { kind: 'server', does: 'start' },
+    ...founding(
+      'Ada.phone',
+      'Ben.phone',
+      'Cleo.phone',
+      'Dan.phone',
+      'Eva.phone',
+      'Finn.phone',
+      'Gus.phone',
+      'Hana.phone',
+    ),
+    { kind: 'train', device: 'Ada.phone' },
+    SETTLE,
+  ],
   'old-pictures': [
     ...PHONES,
     { kind: 'set-picture', on: 'Ben.phone', of: 'self' },

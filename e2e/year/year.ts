@@ -18,6 +18,7 @@ import { isVoter } from './screen.ts';
 import { startServices } from './services.ts';
 import { closeAll, MEETING_SECONDS, open, stay, VISIT_SECONDS } from './visits.ts';
 import { failMove, moveClub } from './move.ts';
+import { trainForAYear } from './training.ts';
 
 const ROUNDS_MAX = 7;
 /** From this round on people stay longer, so that a slow step doesn't hide the faults behind it. */
@@ -94,6 +95,7 @@ async function apply(club: Club, event: YearEvent, random: Random): Promise<void
   if (event.kind === 'move-fails') return failMove(club, device, event.admin);
   if (event.kind === 'add') return addToCommittee(club, device, event.people);
   if (event.kind === 'bring-back') return bringBack(club, device, event);
+  if (event.kind === 'train') return trainForAYear(club, device);
   if (event.kind === 'carry') return carry(device, event.to);
   if (event.kind === 'lose') return giveUp(club, device, 'lost');
   if (event.kind === 'find') {

@@ -79,6 +79,19 @@ test('a user creates a list in a topic, picks an option, and finds the result in
     expect(printed.slice(0, 3).join('\n')).toMatch(
       /^-- Regatta\n.*28 Mar 2027 · Quay\n +1. Going \(0 of 2 seats\)$/,
     );
+    const weekly = '/weekly Training =6 | 2127-03-18 18:00-20:00 until 2127-04-30 | Hall';
+    const [series] = (await type(weekly, /Ann: Training/)).split(' ');
+    await type(`/cancel-event ${series}`, /cancelled date 1 of/);
+    await type(`/pick ${series}`, /picked option 1 of date 2 of/);
+    await type(`/move-event ${series} on 2127-04-01 2127-04-02 17:00`, /scheduled date 3 of/);
+    await type(`/pick ${series} on 2127-04-02 2`, /picked option 2 of date 3 of/);
+    expect(await type(`/pick ${series} on 2127-04-03`, /^!!/)).toMatch(/no such date/);
+    expect(await type(`/end-series ${series} 2127-04-08`, /^!!/)).toMatch(/takes #SEQ/);
+    await type(`/end-series ${series} on 2127-04-15`, /scheduled #\d+ .*Weekly until Tue,? 8 Apr/);
+    await type(`/result ${series}`, /Can’t/);
+    expect(printed.slice(0, 3).join('\n')).toMatch(
+      /^-- Training · Weekly until .*\n.*25 Mar 2127, 18:00.*Hall\n +1. Going \(1 of 6 seats\): Ann$/,
+    );
     await type('/rename-topic Lake', /renamed/);
     await type('/close-topic', /closed the topic Lake/);
     expect(await type('Too late', /^!!|Too late/)).toBe('!! that topic is closed [BAD_COMMAND]');

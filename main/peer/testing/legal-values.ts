@@ -4,6 +4,7 @@
  */
 import { PEER_ID_MAX, type PeerInfo, TIME_MAX } from '../../../shared/model.ts';
 import {
+  BLOCKED_MAX,
   decodeSubscription,
   encodeSubscription,
   MUTED_MAX,
@@ -92,6 +93,8 @@ export function longestSubscription(letter: string): Subscription {
     admitted: text,
     waiting: text,
     direct: { invited: text, accepted: text },
+    reminder: { leadHours: 24, zone: text, locale: 'l'.repeat(35), notice: text },
+    blocked: Array.from({ length: BLOCKED_MAX }, () => 2 ** 32 - 1),
     personal: { appointment: text, 'seat-notice': text },
   };
 }

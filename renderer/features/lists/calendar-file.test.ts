@@ -3,8 +3,10 @@ import ICAL from 'ical.js';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { calendarFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { occurrenceOf, regularSchedule } from '../../../shared/view/series.ts';
 import { calendarFileOf } from './calendar-file.ts';
-import { draftOf, validateSchedule } from './event-draft.ts';
+import { draftOf, validateRule, validateSchedule } from './event-draft.ts';
 
 const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
 const { form } = t.events;
@@ -123,4 +125,36 @@ test('an untouched time stays in the hour that occurs twice', () => {
     place: '',
   };
   expect(validateSchedule(draftOf(before), before).value).toEqual(before);
+});
+
+test.for([
+  ['week', '2027-03-16 18:00', '2027-03-16 20:00', '2027-11-30', 'Europe/Berlin'],
+  ['fortnight', '2027-02-01 00:30', '', '', 'America/New_York'],
+  ['month', '2027-01-31 23:00', '2027-02-01 01:00', '2028-03-31', 'Australia/Sydney'],
+  ['week', '2027-03-16', '2027-03-17', '2027-06-01', 'Asia/Calcutta'],
+])('a parser reads the dates of a series every %s from %s', ([every, start, end, until, zone]) => {
+  vi.stubEnv('TZ', zone);
+  const isAllDay = !start.includes(' ');
+  const series = validateRule({ every, until }, typed(start, end, { isAllDay }).value).value;
+  const [third, fifth] = [3, 5].map((number) => regularSchedule(series, number));
+  const moved = { ...fifth, start: fifth.start + DAY_MS, end: null };
+  const exceptions = {
+    3: { isCancelled: true, schedule: third },
+    5: { isCancelled: false, schedule: moved },
+  };
+  const event = { ...series, exceptions, isCancelled: false, sequence: 2 };
+  vi.stubEnv('TZ', 'Pacific/Honolulu');
+  const file = ICAL.Component.fromString(calendarFileOf(ID, 'Training', event).text);
+  const parsed = new ICAL.Event(file.getFirstSubcomponent('vevent'));
+  const timeOf = (time) => (time.isDate ? Date.parse(time.toString()) : time.toUnixTime() * 1_000);
+  const read = [];
+  for (const dates = parsed.iterator(); read.length < 40 && dates.next();) {
+    const { endDate, startDate } = parsed.getOccurrenceDetails(dates.last);
+    read.push([timeOf(startDate), timeOf(endDate) - (isAllDay ? DAY_MS : 0)]);
+  }
+  const own = Array.from({ length: 41 }, (_, index) => occurrenceOf(event, index + 1))
+    .filter((one) => one?.isCancelled === false)
+    .map((one) => [one.start, one.end ?? one.start]);
+  expect(own.length).toBeGreaterThan(7);
+  expect(read).toEqual(own);
 });

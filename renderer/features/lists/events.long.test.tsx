@@ -245,3 +245,21 @@ test('a copied or forwarded event keeps its time', () => {
   ])
     expect(text).toMatch(/2099.*(18|6):00.*GMT\+9/);
 });
+
+test('a series shows one date, and each tap names the date that is shown', async () => {
+  const rule = { every: 'week', zone: 'Asia/Tokyo', last: 3 };
+  show(eventRow(1, { rule, exceptions: { 1: { isCancelled: true, schedule: SCHEDULE } } }, ann));
+  await press(/Going/);
+  expect(textsOf('.event-head p')).toEqual([
+    expect.stringMatching(/Apr 3, 2099, 6:00/),
+    expect.stringMatching(/^Weekly until .*Apr 10, 2099 Cancelled: .*Mar 27, 2099$/),
+  ]);
+  await press(t.events.series.later);
+  await press(t.events.series.later);
+  await press(/Going/);
+  expect(asked('pick').map(({ occurrence }) => occurrence)).toEqual([2, 3]);
+  await press(t.events.cancel.open);
+  await press(t.events.series.andLater, 'checkbox');
+  await press(t.events.series.end);
+  expect(asked('cancelEvent')).toMatchObject([{ occurrence: 3, endsSeries: true }]);
+});

@@ -50,7 +50,8 @@ export async function startClub() {
       await until(() => expect(namesAt(peer)).toHaveLength(members));
       return peer;
     };
-    return { open, person, target, rings: () => ringsAt(service, target).slice(1) };
+    const subscription = subscriptionOf(target, choices);
+    return { open, person, subscription, target, rings: () => ringsAt(service, target).slice(1) };
   }
 
   return { addPhone, askToJoin, asPhone, forwarder, openLaptop, service, world };

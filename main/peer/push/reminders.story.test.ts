@@ -1,0 +1,57 @@
+/** Whoever goes to an event is reminded once, on their own terms, also on a closed phone. */
+import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import { HOUR_MS } from '../../../shared/util/durations.ts';
+import { advance } from '../../../e2e/host/clock.ts';
+import { quit } from '../mailbox/scenarios/testing/world.ts';
+import { until, valueOf } from '../testing/peers.ts';
+import { startClub } from './testing/club.ts';
+import { expect, test } from 'vitest';
+
+const terms = (leadHours, zone = 'UTC', locale = 'en-GB') => ({
+  level: 'calls',
+  reminder: { leadHours, zone, locale, notice: 'Reminder' },
+});
+
+test('a computer reminds the closed phones of those who have a seat, and an open one reminds itself', async () => {
+  const { addPhone, openLaptop } = await startClub();
+  const ben = await addPhone('Ben', terms(3, 'Asia/Tokyo', 'de'));
+  const cleo = await addPhone('Cleo', terms(1));
+  const never = await addPhone('Dan', { level: 'calls' });
+  const waiting = await addPhone('Eva', terms(3));
+  const start = Date.now() + 3.2 * HOUR_MS;
+  const rule = { every: 'week', zone: 'UTC', last: null };
+  const schedule = { isAllDay: false, start, end: null, place: '', rule };
+  let ada = await openLaptop();
+  const message = valueOf(
+    await ada.messages.sendList({ ...eventListOf(3), text: 'Training', schedule }),
+  );
+  for (const phone of [ben, cleo, never, waiting]) {
+    const peer = await phone.open();
+    await until(async () => expect((await peer.lists.resultOf(message))?.list.event).toBeDefined());
+    valueOf(await peer.lists.checkedPick({ message, option: 1, isOn: true }));
+    await quit(peer);
+  }
+  const rings = () => [ben, cleo, never, waiting].map((phone) => phone.rings());
+  await advance(0.3 * HOUR_MS);
+  const inTokyo = new Date(start + 9 * HOUR_MS).toISOString().slice(11, 16).replace(/^0/, '0?');
+  const bens = [
+    expect.stringMatching(new RegExp(`^Reminder · \\w\\w\\.?,? ${inTokyo}: Training$`)),
+  ];
+  expect(rings()).toEqual([bens, [], [], []]);
+
+  // Ben's page finds its reminder in the log. Cleo's has none yet, and tells the others that it has reminded her.
+  await quit(ada);
+  const remindersOn = async (phone, leadHours) => {
+    const peer = await phone.open({ reminderLead: () => leadHours });
+    await peer.ownSubscription.publish(phone.subscription);
+    await advance(60_000);
+    await quit(peer);
+    return phone.person.events.filter(({ kind }) => kind === 'reminder');
+  };
+  expect(await remindersOn(ben, 3)).toEqual([]);
+  await advance(2 * HOUR_MS);
+  expect(await remindersOn(cleo, 1)).toMatchObject([{ message, start, title: 'Training' }]);
+  ada = await openLaptop();
+  await advance(0.1 * HOUR_MS);
+  expect(rings()).toEqual([bens, [], [], []]);
+});
