@@ -6,10 +6,11 @@ import type { MessageId } from '../../shared/model.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
 import { instantOf, wallTimeOf } from '../../shared/util/zones.ts';
 import { seatedIn } from '../../shared/view/seats.ts';
+import { accepted, groupOf } from './actions.ts';
 import type { App } from './app.ts';
 import type { Club, Device } from './club.ts';
 import { textsOf } from './screen.ts';
-import { accepted, closeAll, groupOf, open, stay, VISIT_SECONDS } from './visits.ts';
+import { closeAll, open, stay, VISIT_SECONDS } from './visits.ts';
 
 const SEATS = 6;
 const ZONE = 'Europe/Berlin';
