@@ -27,6 +27,7 @@ const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   final: ['retired', 'reduces', 'movedUp', 'reach'],
   history: ['cut'],
   error: ['outcome'],
+  invite: ['asks'],
 };
 
 function read(file: string): string {

@@ -3,9 +3,11 @@ import { presentListHere } from '../../renderer/features/lists/list-summary.ts';
 import { authorName } from '../../renderer/store/selectors.ts';
 import { describeEventTime, eventListOf } from '../../shared/i18n/event-text.ts';
 import type { MessageId } from '../../shared/model.ts';
+import { DEFAULT_LEAD_HOURS } from '../../shared/reminders.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
 import { instantOf, wallTimeOf } from '../../shared/util/zones.ts';
 import { seatedIn } from '../../shared/view/seats.ts';
+import { advance } from '../host/clock.ts';
 import { accepted, groupOf } from './actions.ts';
 import type { App } from './app.ts';
 import type { Club, Device } from './club.ts';
@@ -18,6 +20,8 @@ const ZONE = 'Europe/Berlin';
 const OTHER_ZONE = 'Asia/Tokyo';
 /** The weeks in which people come. In the others nobody acts. */
 const BUSY_WEEKS = [2, 20, 50];
+
+const REMINDING_MS = 3 * 60_000;
 
 /** The club needs a server, and two members more than seats. `organiser` makes the series, and never comes. */
 export async function trainForAYear(club: Club, organiser: Device): Promise<void> {
@@ -87,7 +91,10 @@ export async function trainForAYear(club: Club, organiser: Device): Promise<void
         return Promise.resolve();
       });
     club.server?.pushed.splice(0);
-    await club.pass(start - Date.now());
+    for (const hours of [DEFAULT_LEAD_HOURS, 1]) {
+      await club.pass(start - hours * HOUR_MS - Date.now());
+      await advance(REMINDING_MS);
+    }
     const endpoints = expected.map(({ pushTarget }) => pushTarget?.endpoint);
     if (club.server?.pushed.toSorted().join() !== endpoints.toSorted().join())
       club.report(`series: in week ${week} the reminders went to ${club.server?.pushed.join()}`);

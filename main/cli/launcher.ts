@@ -4,6 +4,7 @@
  * addon crashes the process silently. In that case it relaunches on the newer Node that was installed with the package,
  * if there is one.
  */
+import { dropEmptyVariables } from '../platform/environment.ts';
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -78,7 +79,7 @@ function reportOldNode(): void {
 }
 
 if (isNewEnough()) {
-  (await import('../platform/environment.ts')).dropEmptyVariables(process.env);
+  dropEmptyVariables(process.env);
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   }

@@ -35,7 +35,7 @@ import {
   textRow,
   waitingMessage,
 } from './samples.ts';
-import { albumRows, eventRows, fileRows, pollRows, taskRows } from './sent-things.ts';
+import { albumRows, eventRows, fileRows, pollRows, seriesRows, taskRows } from './sent-things.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
@@ -406,6 +406,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   list: () => over({ kind: 'list' }),
   queue: () => over({ kind: 'queue' }),
   event: () => over({ kind: 'event' }),
+  'cancel-date': () =>
+    over({ kind: 'cancel-event', messageId: 'm1', occurrence: 2 }, showing(seriesRows())),
   'cancel-event': () => over({ kind: 'cancel-event', messageId: 'm2' }, showing(eventRows())),
   'add-option': () => over({ kind: 'add-option', messageId: 'm1' }, showing(pollRows())),
   'close-list': () => over({ kind: 'close-list', messageId: 'm1' }, showing(pollRows())),
@@ -457,6 +459,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   million: () => talk(1_000_000),
   short: () => talk(14),
   polls: () => showing(pollRows()),
+  series: () => showing(seriesRows()),
   events: () => showing(eventRows()),
   tasks: () => showing(taskRows()),
   files: () => showing(fileRows()),

@@ -1,6 +1,8 @@
 /** Fixture rows for the gallery: messages with lists and with files. */
 import type { Attachment } from '../../shared/files/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
+import { assert } from '../../shared/util/assert.ts';
+import { ownZone } from '../../shared/util/zones.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { keyOf, textRow } from './samples.ts';
 
@@ -81,6 +83,17 @@ export function eventRows(): readonly Row[] {
     { author: keyOf(1), text: 'Canoe tour', list: { ...list, event } },
     { kind: 'seat-notice', message: 'm2', who: keyOf(1) },
   ]);
+}
+
+/** The user's weekly training, whose first date is cancelled. */
+export function seriesRows(): readonly Row[] {
+  const [, row] = eventRows();
+  assert(row?.kind === 'text' && row.list?.event !== undefined, 'the second row is an event');
+  const { event, options } = row.list;
+  const rule = { every: 'week', zone: ownZone(), last: 20 } as const;
+  const exceptions = { 1: { isCancelled: true, schedule: event } };
+  const list = { ...row.list, event: { ...event, rule, exceptions }, occurrences: { 2: options } };
+  return rowsOf([{ author: keyOf(1), text: 'Training', list }]);
 }
 
 function fileOf(name: string, media: Attachment['media']): Attachment {

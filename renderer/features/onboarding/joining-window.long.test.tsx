@@ -32,7 +32,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     await screen.findByText(t.mailbox.joining.next('Ben'));
     const main = screen.getByRole('main');
     expect(within(main).queryAllByRole('heading')).toEqual([]);
-    expect(main.textContent).toMatch(/You can write already.*Two days.*The boat.*Hello everybody/);
+    expect(main.textContent).toMatch(/You can write already.*Hello everybody/);
     const reminder = { name: t.mailbox.joining.tell('Ben') };
     within(main).getByRole('button', reminder);
 

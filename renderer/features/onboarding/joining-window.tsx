@@ -120,7 +120,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   if (phase.invited?.asks === true)
     return (
       <p className="joining-step" role="status">
-        {(isPosted || phase.approval === 'recorded') && <strong>{t.nearby.asked}. </strong>}
+        {(isPosted || phase.approval === 'recorded') && <strong>{t.joining.asking.asked}</strong>}{' '}
         {t.joining.asking.next}
       </p>
     );

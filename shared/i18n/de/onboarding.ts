@@ -242,6 +242,7 @@ export const onboarding = {
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
     asking: {
+      asked: 'Deine Anfrage ist angekommen.',
       next: 'Jemand aus der Gruppe muss dich hereinlassen. Dort sieht man deinen Namen und deine erste Nachricht.',
       comeBack:
         'Deine Anfrage wartet, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',

@@ -234,6 +234,7 @@ export const onboarding = {
     /** Messages written before admission. */
     /** With an invitation that asks. */
     asking: {
+      asked: 'You have asked to join.',
       next: 'Somebody in the group has to let you in. They see your name and your first message.',
       comeBack:
         'Your request waits, also while you are offline. Open Lockstep again in the next days.',

@@ -33,7 +33,7 @@ test('another holder of the link can’t write one', () => {
 
 test('pushes that don’t fit are left out, and the size says nothing', () => {
   const bearerInvite = newTicket();
-  const joinPushes = Array(3).fill({ ...joinPush, body: 'A'.repeat(7_000) });
+  const joinPushes = Array.from({ length: 3 }, () => ({ ...joinPush, body: 'A'.repeat(7_000) }));
   const { content } = sealJoinPushes({ ...dated, joinPushes }, bearerInvite, ada);
   expect(content.length).toBe(sealJoinPushes(dated, bearerInvite, ada).content.length);
   expect(content.length).toBeLessThan(EVENT_BYTES_MAX);
