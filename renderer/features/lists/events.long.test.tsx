@@ -252,7 +252,8 @@ test('a series shows one date, and each tap names the date that is shown', async
   await press(/Going/);
   expect(textsOf('.event-head p')).toEqual([
     expect.stringMatching(/Apr 3, 2099, 6:00/),
-    expect.stringMatching(/^Weekly until .*Apr 10, 2099 Cancelled: .*Mar 27, 2099$/),
+    expect.stringMatching(/^Weekly until .*Apr 10, 2099$/),
+    expect.stringMatching(/^Cancelled: .*Mar 27, 2099$/),
   ]);
   await press(t.events.series.later);
   await press(t.events.series.later);

@@ -44,13 +44,13 @@ export function SeriesLine(props: {
     <>
       <Repeat size={16} aria-hidden />
       <div className="series-line">
-        <p>
-          {describeRule(series)}
-          {days.length > 0 && <strong> {t.events.notices.cancelled(days.join('; '))}</strong>}
-        </p>
+        <p>{describeRule(series)}</p>
         {stepButton(-1)}
         {stepButton(1)}
       </div>
+      {days.length > 0 && (
+        <p className="series-cancelled">{t.events.notices.cancelled(days.join('; '))}</p>
+      )}
     </>
   );
 }
