@@ -33,7 +33,7 @@ function tweakOf(device: PeerKey, secret: Uint8Array): bigint {
 export function memberKeyOf(device: PeerKey, secret: Uint8Array): string | null {
   const tweak = Point.BASE.multiply(tweakOf(device, secret));
   try {
-    return Point.fromHex(device).add(tweak).toHex();
+    return Point.fromBytes(bytesOfHex(device)).add(tweak).toHex();
   } catch {
     return null;
   }
