@@ -27,7 +27,7 @@ import { encodeDeletion } from '../../shared/record/record.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { MessageDetails, SearchResult } from '../../shared/view/query-results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
-import { says, story } from '../../shared/view/testing/log-builder.ts';
+import { answers, says, story } from '../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../shared/view/testing/search-cases.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
@@ -799,4 +799,52 @@ test('an entry that becomes final while a stored view is checked against the log
   follower.commitTo(final);
   follower.commitTo((final = 3));
   await vi.waitFor(() => expect(changes.at(-1)?.seq).toBe(3));
+});
+
+test('a thread has all direct and indirect replies in log order, the newest page first', async () => {
+  // Message 1 and message 6 reply to each other.
+  const log = story(
+    [1],
+    answers(1, 1, 6, 'root'),
+    answers(2, 1, 1, 'a'),
+    says(3, 1, 'other'),
+    answers(4, 1, 2, 'b'),
+    answers(5, 1, 3, 'elsewhere'),
+    answers(6, 1, 1, 'c'),
+  );
+  const reader = await readAll(newFolder(), log);
+  const page = (before: Seq) =>
+    reader.follower.answer({ kind: 'thread', message: idOf(1), before, limit: 2 });
+  expect(page(100)).toMatchObject([{ text: 'b', seq: 5 }, { text: 'c' }]);
+  expect(page(5)).toMatchObject([{ text: 'a', replyCount: 1 }]);
+  reader.follower.close();
+});
+
+test('a message is emitted with its new count when a reply is added, hidden, shown or deleted', async () => {
+  const ben = new Author();
+  const root = ben.says('root');
+  const [first, second] = [ben.answers(root, 'a'), ben.answers(root, 'b')];
+  const log = story(
+    [1],
+    root,
+    first,
+    second,
+    ben.hides(first),
+    ben.hides(first, false),
+    ben.deletes(first),
+  );
+  const rulings = { ...NO_RULINGS, adminRecordSeqs: new Set([5, 6]) };
+  let end = 0;
+  const reader = new Reader(newFolder(), () => log.slice(0, end), NO_CLOCKS, rulings);
+  const emitted = () => reader.changes.at(-1)?.rows.find(({ id }) => id === root.id);
+  const counts = [];
+  for (end = 2; end <= log.length; end += 1) {
+    await reader.read(end);
+    counts.push(emitted()?.replyCount);
+  }
+  expect(counts).toEqual([undefined, 1, 2, 1, 2, 1]);
+  reader.follower.erase([{ kind: 'deletion', author: ben.key, message: second.id }]);
+  expect(emitted()).toMatchObject({ text: 'root' });
+  expect(emitted()).not.toHaveProperty('replyCount');
+  reader.follower.close();
 });

@@ -335,6 +335,8 @@ export class Projector {
         return view.openLists(query.limit);
       case 'find':
         return view.find(query.ids);
+      case 'thread':
+        return view.thread(query.message, query.before, query.limit);
       case 'details':
         return view.details(query.id);
       case 'search': {
@@ -421,6 +423,7 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   show: null,
   lists: [],
   find: [],
+  thread: [],
   details: null,
   search: { hits: [], isComplete: false },
 };

@@ -12,6 +12,7 @@ import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
 import type { ProofsTable } from './proofs-table.ts';
+import type { RepliesIndex } from './replies-index.ts';
 import type { SearchIndex } from './search-index.ts';
 import {
   COLUMNS,
@@ -42,6 +43,7 @@ export interface Tables {
   readonly hidden: HiddenTable;
   readonly lists: ListsTable;
   readonly proofs: ProofsTable;
+  readonly replies: RepliesIndex;
   readonly topics: TopicsTable;
   readonly search: SearchIndex;
 }
@@ -74,8 +76,8 @@ export class RowWriter {
         for (const rowIndex of this.#add(update.row, entryAt(update.row.seq), timing))
           changed.add(rowIndex);
       } else {
-        const rowIndex = this.#applyChange(update, entryAt(update.seq));
-        if (rowIndex !== null) changed.add(rowIndex);
+        const apply = () => this.#applyChange(update, entryAt(update.seq));
+        for (const rowIndex of this.#rowsChangedBy(update, apply)) changed.add(rowIndex);
       }
     }
     return changed;
@@ -83,9 +85,23 @@ export class RowWriter {
 
   /** Returns the indexes of the modified rows. */
   erase(deletions: readonly Deletion[]): readonly RowIndex[] {
-    return deletions.flatMap(
-      ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
+    return deletions.flatMap((deletion) =>
+      this.#rowsChangedBy(deletion, () =>
+        this.#erase(idBytes(deletion.message), keyBytes(deletion.author)),
+      ),
     );
+  }
+
+  /** The row that `apply` modifies. Deleting or hiding a reply also changes the reply count of its parent. */
+  #rowsChangedBy(
+    { kind, message }: MessageChange,
+    apply: () => RowIndex | null,
+  ): readonly RowIndex[] {
+    const changesCount = kind === 'deletion' || kind === 'hiding';
+    const parent = changesCount ? this.#tables.replies.parentOf(idBytes(message)) : null;
+    const rowIndex = apply();
+    if (rowIndex === null) return NO_ROWS;
+    return parent === null ? [rowIndex] : [rowIndex, parent];
   }
 
   /** Inserts a row. Returns the indexes of older rows that it affects. */
@@ -96,10 +112,25 @@ export class RowWriter {
     const { kind, body, more } = columnsOf(row, entry, writtenAt, arrivedAt);
     const { rowIndex, seq, topic = null } = row;
     const author = this.#authorNumberOf(row.author);
-    this.#sql.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);
+    const replyTo = row.kind === 'text' && row.replyTo !== undefined ? idBytes(row.replyTo) : null;
+    this.#sql.add.run(
+      rowIndex,
+      seq,
+      id,
+      kind,
+      author,
+      entry.sentAt,
+      body,
+      more,
+      topic,
+      finalAt,
+      replyTo,
+    );
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
+    const parent = replyTo === null ? null : this.#tables.replies.parentOf(id);
+    if (parent !== null) return [parent];
     const leaver = memberLeftIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
   }
@@ -220,8 +251,8 @@ function timesOf(row: Row, entry: Entry, { after, arrivals, at, clocks }: Commit
 function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
-      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at, reply_to)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
     // The update changes nothing; without it, an existing row would not be returned.
     author: db
@@ -230,7 +261,9 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
-    erase: db.prepare('UPDATE rows SET kind = ?, body = NULL, is_forged = NULL WHERE place = ?'),
+    erase: db.prepare(
+      'UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, reply_to = NULL WHERE place = ?',
+    ),
     setDeleter: db.prepare(
       "UPDATE rows SET more = json_set(coalesce(more, '{}'), '$.by', ?) WHERE place = ?",
     ),

@@ -28,6 +28,7 @@ import type {
   Unread,
 } from '../../shared/view/query-results.ts';
 import {
+  isMessageRow,
   type RowIndex,
   type ProtocolSummary,
   type Row,
@@ -44,6 +45,7 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { ProofsTable } from './proofs-table.ts';
+import { RepliesIndex } from './replies-index.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -100,6 +102,7 @@ export class ViewDatabase {
       hidden: new HiddenTable(db),
       lists: new ListsTable(db),
       proofs: new ProofsTable(db, this.#signatures),
+      replies: new RepliesIndex(db),
       topics: new TopicsTable(db),
       search: new SearchIndex(db, () => this.#state.indexed),
     };
@@ -396,6 +399,13 @@ export class ViewDatabase {
     });
   }
 
+  /** The newest `limit` direct and indirect replies to a message with a seq below `before`, in log order. */
+  thread(root: MessageId, before: Seq, limit: number): Row[] {
+    const rowIndexes = this.#tables.replies.threadOf(idBytes(root), before, limit);
+    const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
+    return found.map((stored) => this.#read(stored));
+  }
+
   /** Null for a message that is not final. */
   details(id: MessageId): MessageDetails | null {
     const finalAt = this.#sql.finalAt.get(idBytes(id)) as number | null | undefined;
@@ -446,7 +456,9 @@ export class ViewDatabase {
 
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
   #read(stored: StoredRow, upTo = this.seq): Row {
-    const row = this.#readSigned(stored);
+    const signed = this.#readSigned(stored);
+    const replyCount = isMessageRow(signed) ? this.#tables.replies.countOf(stored[2]) : 0;
+    const row = replyCount === 0 ? signed : { ...signed, replyCount };
     if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
     const changes = this.#tables.changes.of(row.id, stored[4]);

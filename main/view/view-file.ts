@@ -8,6 +8,7 @@ import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
 import { PROOFS_LAYOUT } from './proofs-table.ts';
+import { REPLIES_LAYOUT } from './replies-index.ts';
 import { SUMMARY_NAMES } from './stored-row.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
@@ -15,7 +16,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 24;
+const VERSION = 25;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -41,7 +42,8 @@ CREATE TABLE rows (
   more          TEXT,
   topic         TEXT,
   final_at      INTEGER,
-  moved_at      INTEGER
+  moved_at      INTEGER,
+  reply_to      BLOB
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
@@ -55,6 +57,7 @@ ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}
 ${PROOFS_LAYOUT}
+${REPLIES_LAYOUT}
 ${TOPICS_LAYOUT}
 ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};

@@ -118,6 +118,7 @@ export interface ViewAnswers {
   readonly show: null;
   readonly lists: readonly Row[];
   readonly find: readonly Row[];
+  readonly thread: readonly Row[];
   readonly details: MessageDetails | null;
   readonly search: SearchResult;
 }
@@ -144,6 +145,13 @@ export type ViewQuery =
   | { readonly kind: 'lists'; readonly limit: number }
   /** Rows of messages, without those that are not final. */
   | { readonly kind: 'find'; readonly ids: readonly MessageId[] }
+  /** See `getThread` in shared/ipc/requests.ts. */
+  | {
+      readonly kind: 'thread';
+      readonly message: MessageId;
+      readonly before: Seq;
+      readonly limit: number;
+    }
   /** Null for a message that is not final. */
   | { readonly kind: 'details'; readonly id: MessageId }
   | ({ readonly kind: 'search' } & ViewSearchQuery);

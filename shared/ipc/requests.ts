@@ -514,6 +514,11 @@ export const QUERY_REQUESTS = {
   getLists: groupRequest({ limit: integer(1, 100) }, orEmpty<Row>),
   /** The rows of these messages; messages that are not final are omitted. */
   findMessages: groupRequest({ messages: listOf(message, 100) }, orEmpty<Row>),
+  /** The newest final replies to a message and to its replies, with a seq below `before`, in log order. */
+  getThread: groupRequest(
+    { message, before: positiveInteger, limit: integer(1, 500) },
+    orEmpty<Row>,
+  ),
   /** Null for a message that is not final. */
   getDetails: groupRequest({ message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */

@@ -124,7 +124,7 @@ export function hiderAfter(
 /** A final row after changes. */
 export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeftEvent)[]): Row {
   if (changes.length === 0 || !isMessageRow(row) || row.kind === 'erased') return row;
-  const { arrivedAt, isMoved, topic: _, ...fields } = row;
+  const { arrivedAt, isMoved, replyCount, topic: _, ...fields } = row;
   const { author, id, protocolEventsBefore, rowIndex, seq, writtenAt, ...content } = fields;
   const base = { rowIndex, seq, id, author, writtenAt, protocolEventsBefore };
   return {
@@ -132,6 +132,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
     ...topicAfter(row, changes),
     ...(arrivedAt !== undefined && { arrivedAt }),
     ...(isMoved && { isMoved }),
+    ...(replyCount !== undefined && { replyCount }),
     ...contentAfterChanges(content, author, changes),
   };
 }

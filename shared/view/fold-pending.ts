@@ -35,9 +35,13 @@ export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
 /** The row of a pending message. */
 export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowContent;
 
+type PendingReply = PendingMessageRow & { readonly replyTo: MessageId };
+
 /** Pending messages, folded for display. */
 export interface FoldedPending {
   readonly rows: readonly PendingMessageRow[];
+  /** The rows that are replies. A topic's view keeps those of all topics. */
+  readonly replies: readonly PendingReply[];
   /** Keyed by target message, in order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
   /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
@@ -81,7 +85,10 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
     unchangedRows.set(message, row);
     return row;
   });
-  return { rows, changes, pendingJoins };
+  const replies = rows.filter(
+    (row): row is PendingReply => row.kind === 'text' && row.replyTo !== undefined,
+  );
+  return { rows, replies, changes, pendingJoins };
 }
 
 /** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */

@@ -36,6 +36,8 @@ interface RowBase {
   readonly topic?: TopicId;
   /** The message has come into its topic by a final move. */
   readonly isMoved?: true;
+  /** The final direct replies that are neither deleted nor hidden. Missing if there are none. */
+  readonly replyCount?: number;
 }
 
 /** A final row. */

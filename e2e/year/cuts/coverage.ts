@@ -108,6 +108,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   loadRows: READS,
   getLists: READS,
   findMessages: READS,
+  getThread: READS,
   getDetails: READS,
   getSeqGap: READS,
   search: READS,

@@ -41,6 +41,10 @@ export class ConversationQueries {
     return this.#deps.conversation.query({ kind: 'find', ids: messages });
   }
 
+  getThread(args: GroupArgs<'getThread'>): Promise<ResponseTo<'getThread'>> {
+    return this.#deps.conversation.query({ kind: 'thread', ...args });
+  }
+
   /** A message's attachment; null if it has none. */
   async fileOf(messageId: MessageId): Promise<Attachment | null> {
     const pending = this.#deps.conversation.pending.find(({ id }) => id === messageId)?.payload;
