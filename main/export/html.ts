@@ -40,7 +40,7 @@ export function markupToHtml({
 
 function htmlOf(node: TextNode): string {
   if (typeof node === 'string') return escapeExportHtml(node);
-  const { children, href = '', language, seq, tag } = node;
+  const { align, children, href = '', language, seq, tag } = node;
   const inner = children.map(htmlOf).join('');
   switch (tag) {
     case 'a':
@@ -52,12 +52,17 @@ function htmlOf(node: TextNode): string {
     case 'spoiler':
       // The page has no scripts; its style sheet shows the words while the box is checked.
       return `<label class="spoiler"><input type="checkbox" aria-label="${t.formatting.reveal}"><span>${inner}</span></label>`;
+    case 'th':
+    case 'td':
+      return `<${tag}${align === undefined ? '' : ` style="text-align: ${align}"`}>${inner}</${tag}>`;
+    case 'omitted':
     case 'item':
       return `<p>${inner}</p>`;
     case 'pre':
       return `<pre dir="ltr">${language === undefined ? '' : `<small>${escapeExportHtml(language)}</small>`}<code>${inner}</code></pre>`;
     case 'blockquote':
       return `<blockquote dir="auto">${inner}</blockquote>`;
+    case 'formula':
     case 'code':
       return `<code dir="ltr">${inner}</code>`;
     default:

@@ -33,6 +33,8 @@ h2 { margin: 32px 0 8px; color: var(--quiet); font-size: 12px; text-align: cente
 section { content-visibility: auto; contain-intrinsic-size: auto 1000px; }
 p, pre, blockquote { margin: 0; }
 .text { overflow-wrap: anywhere; white-space: pre-wrap; }
+table { display: block; overflow-x: auto; border-collapse: collapse; }
+th, td { padding: 2px 8px; border: 1px solid var(--line); text-align: start; overflow-wrap: normal; }
 blockquote { padding-inline-start: 12px; border-inline-start: 2px solid var(--line); color: var(--quiet); }
 .text p { unicode-bidi: plaintext; }
 .spoiler { position: relative; border-radius: 4px; background: var(--line); }

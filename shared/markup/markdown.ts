@@ -4,12 +4,37 @@
  * delimiters count only at word boundaries, and a link's label cannot pose as a URL.
  */
 import { TEXT_BYTES_MAX } from '../model.ts';
+import { BLOCK_FORMULA, INLINE_FORMULA } from './formulas.ts';
+import {
+  cellCountOf,
+  ESCAPABLE,
+  TABLE_CELLS_MAX,
+  TABLE_COLUMNS_MAX,
+  TABLE_ROWS_MAX,
+} from './tables.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 import MarkdownIt from 'markdown-it';
 import type { StateBlock } from 'markdown-it';
 
 /** Deepest nesting of quotes; what goes deeper is shown as typed. */
 const QUOTES_MAX = 6;
+
+/** Formulas per message; further ones are shown as typed. */
+const FORMULAS_MAX = 100;
+
+const FORMULA_IN_LINE = new RegExp(INLINE_FORMULA, 'uy');
+const FORMULA_ON_LINES = new RegExp(BLOCK_FORMULA, 'u');
+
+/** markdown-it's `env`, which all parts of one message share. */
+export type ParseEnv = {
+  /** What is left of the message's limits. */
+  readonly budget: { cells: number; formulas: number };
+  readonly isInCell?: true;
+};
+
+export function newParseEnv(): ParseEnv {
+  return { budget: { cells: TABLE_CELLS_MAX, formulas: FORMULAS_MAX } };
+}
 
 /** A quote needs a space after its marker, so >:( is not one. */
 const QUOTE = /^>+(?:\s|$)/;
@@ -105,6 +130,28 @@ inline.ruler.before('link', 'bracket', (state, silent) => {
   return true;
 });
 
+inline.ruler.before('backticks', 'cell-escape', (state, silent) => {
+  const { pos, src } = state;
+  const next = src[pos + 1];
+  const isEscape = src[pos] === '\\' && next !== undefined && ESCAPABLE.includes(next);
+  if (!isEscape || (state.env as ParseEnv).isInCell !== true) return false;
+  if (!silent) state.pending += next;
+  state.pos += 2;
+  return true;
+});
+
+inline.ruler.before('backticks', 'formula', (state, silent) => {
+  const { budget } = state.env as ParseEnv;
+  const { pos, src } = state;
+  if (src[pos] !== '$' || budget.formulas === 0 || !matchesAt(FORMULA_IN_LINE, src, pos))
+    return false;
+  state.pos = FORMULA_IN_LINE.lastIndex;
+  if (silent) return true;
+  budget.formulas -= 1;
+  state.push('formula', '', 0).content = src.slice(pos, state.pos);
+  return true;
+});
+
 inline.State = class extends inline.State {
   /** 2*3*4, __init__.py and *.ts stay as typed. */
   override scanDelims(start: number) {
@@ -126,16 +173,18 @@ block.State = class extends block.State {
   }
 };
 
-// Not `heading`, `lheading`, `hr`, `table`, `reference`, `html_block`: their markers would be lost. Not `code` and
-// `list`: they drop spaces and renumber. `fence` and `blockquote` are offered only the lines that qualify.
-block.ruler.enableOnly(['fence', 'blockquote']);
-const [fence, blockquote] = block.ruler.getRules('');
+// Not `heading`, `lheading`, `hr`, `reference`, `html_block`: their markers would be lost. Not `code` and
+// `list`: they drop spaces and renumber. `table`, `fence` and `blockquote` are offered only the lines that qualify.
+block.ruler.enableOnly(['table', 'fence', 'blockquote']);
+const [table, fence, blockquote] = block.ruler.getRules('');
 block.ruler.enableOnly(['paragraph']);
 block.ruler.at('paragraph', (state, start, end) => {
-  const kind = kindOf(state, start);
+  const kind = kindOf(state, start, end);
+  if (kind === 'table') return pushTable(state, start, end);
+  if (kind === 'formula') return pushFormula(state, start, end);
   if (kind === 'fence') return fence?.(state, start, end, false) === true;
   let until = start + 1;
-  while (kind !== 'item' && until < end && kindOf(state, until) === kind) until += 1;
+  while (kind !== 'item' && until < end && kindOf(state, until, end) === kind) until += 1;
   // No lazy continuation: text directly below a quote is the reply.
   if (kind === 'blockquote') return blockquote?.(state, start, until, false) === true;
   const indent = ITEM.exec(lineOf(state, start))?.[0].length;
@@ -152,11 +201,76 @@ block.ruler.at('paragraph', (state, start, end) => {
   return true;
 });
 
-function kindOf(state: StateBlock, line: number): 'fence' | 'blockquote' | 'item' | 'p' {
+type BlockKind = 'fence' | 'blockquote' | 'table' | 'formula' | 'item' | 'p';
+
+function kindOf(state: StateBlock, line: number, end: number): BlockKind {
   const text = lineOf(state, line);
   if (FENCE.test(text)) return 'fence';
   if (QUOTE.test(text) && state.level < QUOTES_MAX) return 'blockquote';
+  if (text.includes('|') && startsTable(state, line, end)) return 'table';
+  if (formulaLinesAt(state, line, end) !== null) return 'formula';
   return ITEM.test(text) ? 'item' : 'p';
+}
+
+/** A table needs a header and a row, and room for both. */
+function startsTable(state: StateBlock, start: number, end: number): boolean {
+  if (start + 2 >= end || table?.(state, start, end, true) !== true) return false;
+  const columns = cellCountOf(lineOf(state, start));
+  const fits = columns <= TABLE_COLUMNS_MAX && 2 * columns <= (state.env as ParseEnv).budget.cells;
+  return fits && isRow(lineOf(state, start + 2), columns);
+}
+
+/** markdown-it would take any line for a row, and drop its surplus cells. */
+function isRow(line: string, columns: number): boolean {
+  return line.includes('|') && cellCountOf(line) <= columns;
+}
+
+function pushTable(state: StateBlock, start: number, end: number): true {
+  const { budget } = state.env as ParseEnv;
+  const columns = cellCountOf(lineOf(state, start));
+  let until = start + 2;
+  while (until < end && isRow(lineOf(state, until), columns)) until += 1;
+  const limit = start + 2 + Math.min(TABLE_ROWS_MAX, Math.floor(budget.cells / columns) - 1);
+  const first = state.tokens.length;
+  table?.(state, start, Math.min(until, limit), false);
+  budget.cells -= (state.line - start - 1) * columns;
+  const isCutOff = state.line === limit && limit < until;
+  if (isCutOff) {
+    state.push('omitted', '', 0).content = state.getLines(limit, until, 0, false);
+    state.line = until;
+  }
+  for (const token of state.tokens.slice(first)) {
+    if (token.type === 'table_open')
+      token.meta = { source: state.getLines(start, state.line, 0, false) };
+    if (token.type !== 'inline') continue;
+    token.type = 'cell';
+    token.children = markdown.parseInline(token.content, { budget, isInCell: true });
+  }
+  return true;
+}
+
+/** The lines of the block formula that starts here; null if none does. */
+function formulaLinesAt(state: StateBlock, start: number, end: number): readonly string[] | null {
+  const first = lineOf(state, start);
+  if (!/^ *\$\$/.test(first) || (state.env as ParseEnv).budget.formulas === 0) return null;
+  const lines = [first];
+  let isClosed = first.trim().includes('$$', 2);
+  while (!isClosed && start + lines.length < end) {
+    const line = lineOf(state, start + lines.length);
+    lines.push(line);
+    isClosed = line.includes('$$');
+  }
+  return FORMULA_ON_LINES.test(lines.join('\n')) ? lines : null;
+}
+
+function pushFormula(state: StateBlock, start: number, end: number): true {
+  const lines = formulaLinesAt(state, start, end) ?? [];
+  (state.env as ParseEnv).budget.formulas -= 1;
+  state.push('paragraph_open', 'p', 1);
+  state.push('formula', '', 0).content = lines.join('\n').trim();
+  state.push('paragraph_close', 'p', -1);
+  state.line = start + lines.length;
+  return true;
 }
 
 /** A line without its enclosing quote markers. */

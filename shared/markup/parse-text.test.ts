@@ -205,6 +205,10 @@ describe('nothing that was written is lost', () => {
           case 'a':
             if (node.href === inner || node.href === `https://${inner}`) return inner;
             return `[${inner}](${node.href ?? ''})`;
+          case 'table':
+            return node.source;
+          case 'omitted':
+            return '';
           default:
             return (node.language ?? '') + inner;
         }

@@ -2,7 +2,7 @@
  * Parses a message's light markdown into a small syntax tree. Lines, spaces and numbers stay as typed; only delimiters
  * that become formatting are removed. Input may be hostile: nesting is limited and parsing takes linear time.
  */
-import { hrefOf, isOpenable, markdown } from './markdown.ts';
+import { hrefOf, isOpenable, markdown, newParseEnv, type ParseEnv } from './markdown.ts';
 import { CONCEALED, hasSpoiler, splitAtSpoilers } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
@@ -14,7 +14,7 @@ const MARKS_MAX = 6;
 /**
  * Fast path that skips markdown-it for most messages: one line that starts with a letter and has no delimiter or URL.
  */
-const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:|]*$/i;
+const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:|$]*$/i;
 
 /** Holds a spoiler's place while the text around it is parsed. */
 const PLACEHOLDER = '\u2063';
@@ -22,16 +22,16 @@ const PLACEHOLDER = '\u2063';
 export function parseText(text: string): readonly TextNode[] {
   if (text === '') return [];
   if (PLAIN.test(text)) return [{ tag: 'p', children: [text] }];
-  return hasSpoiler(text) ? parseWithSpoilers(text) : parseBlocks(text);
+  return (hasSpoiler(text) ? parseWithSpoilers : parseBlocks)(text, newParseEnv());
 }
 
 /** Each spoiler's content is parsed separately, so that markup which starts outside a spoiler cannot extend into it and reveal it. */
-function parseWithSpoilers(text: string): readonly TextNode[] {
+function parseWithSpoilers(text: string, env: ParseEnv): readonly TextNode[] {
   const runs = splitAtSpoilers(text);
   const hidden = runs.filter((_, index) => index % 2 === 1).values();
   const nextSpoiler = (): TextNode => ({
     tag: 'spoiler',
-    children: toNodes(markdown.parseInline(hidden.next().value ?? '', {}).values()),
+    children: toNodes(markdown.parseInline(hidden.next().value ?? '', env).values()),
   });
   const skipSpoiler = (): TextNode => {
     hidden.next();
@@ -43,20 +43,22 @@ function parseWithSpoilers(text: string): readonly TextNode[] {
         return node
           .split(PLACEHOLDER)
           .flatMap((run, at) => (at === 0 ? [run] : [replacement(), run]));
-      // A code block holds only text.
-      const inside = node.tag === 'pre' ? skipSpoiler : replacement;
-      return [{ ...node, children: fill(node.children, inside).filter((child) => child !== '') }];
+      // These hold only text.
+      const inside = node.tag === 'pre' || node.tag === 'omitted' ? skipSpoiler : replacement;
+      const children = fill(node.children, inside).filter((child) => child !== '');
+      const source = node.source?.replaceAll(PLACEHOLDER, CONCEALED);
+      return [{ ...node, children, ...(source !== undefined && { source }) }];
     });
   const visible = runs.map((run, at) =>
     at % 2 === 0 ? run.replaceAll(PLACEHOLDER, '') : PLACEHOLDER,
   );
-  return fill(parseBlocks(visible.join('')), nextSpoiler);
+  return fill(parseBlocks(visible.join(''), env), nextSpoiler);
 }
 
-function parseBlocks(text: string): readonly TextNode[] {
+function parseBlocks(text: string, env: ParseEnv): readonly TextNode[] {
   // A trailing newline starts a line too.
   const lines = `${text.replaceAll(/\r\n?/g, '\n')}\n`;
-  const nodes = toNodes(markdown.parse(lines, {}).values());
+  const nodes = toNodes(markdown.parse(lines, env).values());
   // Delimiters around nothing would render as an invisible message.
   return nodes.some(isVisible) ? nodes : [{ tag: 'p', children: [text] }];
 }
@@ -78,6 +80,10 @@ function toElement(token: Token, children: readonly TextNode[]): TextNode {
   const node = { tag: token.tag as TextTag, children };
   const href = token.attrGet('href');
   if (typeof href === 'string') return { ...node, href };
+  const align = /center|right/.exec(String(token.attrGet('style')))?.[0];
+  if (align === 'center' || align === 'right') return { ...node, align };
+  const source = token.meta?.['source'];
+  if (typeof source === 'string') return { ...node, source };
   const indent = token.meta?.['indent'];
   return typeof indent === 'number' ? { ...node, indent } : node;
 }
@@ -85,6 +91,10 @@ function toElement(token: Token, children: readonly TextNode[]): TextNode {
 function toLeafNodes({ children, content, info, type }: Token): readonly TextNode[] {
   const language = info.trim();
   switch (type) {
+    case 'formula':
+    case 'omitted':
+      return [{ tag: type, children: [content] }];
+    case 'cell':
     case 'inline':
       return toNodes((children ?? []).values());
     case 'code_inline':
@@ -135,5 +145,5 @@ function appendNode(nodes: TextNode[], node: TextNode): void {
 
 function isVisible(node: TextNode): boolean {
   if (typeof node === 'string') return node.trim() !== '';
-  return node.language !== undefined || node.children.some(isVisible);
+  return node.language !== undefined || node.tag === 'table' || node.children.some(isVisible);
 }

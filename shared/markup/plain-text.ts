@@ -4,10 +4,34 @@ import { CONCEALED } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 
 /** Block-level elements. */
-const BLOCKS: ReadonlySet<TextTag> = new Set(['p', 'item', 'pre', 'blockquote']);
+const BLOCKS: ReadonlySet<TextTag> = new Set([
+  'p',
+  'item',
+  'pre',
+  'blockquote',
+  'table',
+  'thead',
+  'tbody',
+  'tr',
+  'omitted',
+]);
 
 export function plainText(text: string): string {
   return textOf(parseText(text));
+}
+
+/** Plain text for the clipboard: a table is copied as its source, so that it can be pasted again. */
+export function copiedText(text: string): string {
+  return textOf(withTableSources(parseText(text)));
+}
+
+function withTableSources(nodes: readonly TextNode[]): readonly TextNode[] {
+  return nodes.flatMap((node): readonly TextNode[] => {
+    if (typeof node === 'string') return [node];
+    if (node.tag === 'omitted') return [];
+    const children = node.source === undefined ? withTableSources(node.children) : [node.source];
+    return [{ ...node, children }];
+  });
 }
 
 /**
@@ -32,6 +56,7 @@ function textOf(nodes: readonly TextNode[]): string {
 
 function textOfNode(node: TextNode): string {
   if (typeof node === 'string') return node;
+  if (node.tag === 'tr') return node.children.map(textOfNode).join(' | ');
   return node.tag === 'spoiler' ? CONCEALED : textOf(node.children);
 }
 

@@ -1,4 +1,4 @@
-/** Turns @mentions and #number references in a parsed message into nodes of their own, except in code. Pure. */
+/** Turns @mentions and #number references in a parsed message into nodes of their own, except in code and formulas. Pure. */
 import type { Mention } from '../model.ts';
 import type { TextNode } from './text-node.ts';
 import { REFERENCE_START, wordEndAfter } from './word-boundaries.ts';
@@ -16,7 +16,7 @@ export function withReferences(
   const splitAll = (siblings: readonly TextNode[], pattern: RegExp): readonly TextNode[] =>
     siblings.flatMap((node) => {
       if (typeof node === 'string') return splitText(node, pattern, mentions);
-      if (node.tag === 'a' || node.tag === 'code' || node.tag === 'pre') return [node];
+      if (/^(?:a|code|formula|omitted|pre)$/.test(node.tag)) return [node];
       const inside = node.tag === 'blockquote' ? NUMBERS : pattern;
       return [{ ...node, children: splitAll(node.children, inside) }];
     });

@@ -4,6 +4,11 @@ import type { PersonKey, Seq } from '../model.ts';
 
 export type TextTag =
   | ('p' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
+  | ('table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td')
+  /** Holds its source, dollar signs included. */
+  | 'formula'
+  /** Follows a table, and holds the source of the rows beyond its limits. */
+  | 'omitted'
   | ('mention' | 'number' | 'spoiler');
 
 /** Plain text, or an element with children. */
@@ -18,6 +23,10 @@ export type TextNode =
       readonly indent?: number;
       /** Code blocks: the info string after the opening fence. */
       readonly language?: string;
+      /** Tables: the lines as typed, with spoilers concealed. */
+      readonly source?: string;
+      /** Table cells that are not aligned to the start. */
+      readonly align?: 'center' | 'right';
       /** The mentioned member; null for a mention of all members. */
       readonly who?: PersonKey | null;
       /** Message references: the referenced message's number. */

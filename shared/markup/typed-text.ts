@@ -2,14 +2,17 @@
  * Converts the text that a user typed into its stored form. Spoilers and bullet lists are detected here, once, and not by the
  * parser. So a stored message renders the same in every version, and one with a literal `||` or `- ` stays as it is. Pure.
  */
+import { BLOCK_FORMULA, INLINE_FORMULA } from './formulas.ts';
 import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
 
 /** A code block, closed or not. */
 const FENCED = String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`;
 
-/** Code and URLs, which the patterns below match in order to skip them. */
+/** Code, formulas and URLs, which the patterns below match in order to skip them. */
 const LITERAL = [
   FENCED,
+  BLOCK_FORMULA,
+  INLINE_FORMULA,
   String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
   String.raw`https?://\S+`,
 ].join('|');
@@ -31,7 +34,7 @@ const SINGLE_MARKS = (['*', '~'] as const).map((mark) => {
 
 /** A single line with a dash is often a signature or a minus sign, so a list needs two. */
 const TYPED_LIST = new RegExp(
-  String.raw`${FENCED}|(?<items>(?:^[ \t]*[-*•] +\S.*(?:\r?\n|$))+)`,
+  String.raw`${FENCED}|${BLOCK_FORMULA}|(?<items>(?:^[ \t]*[-*•] +\S.*(?:\r?\n|$))+)`,
   'gmu',
 );
 

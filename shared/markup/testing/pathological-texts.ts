@@ -18,6 +18,16 @@ export function pathologicalTexts(length: number): readonly (readonly [string, s
     ['half addresses without a scheme', 'www.a.'.repeat(length / 6)],
     ['quotation marks in addresses', "https://a.example/'x".repeat(length / 20)],
     ['Punycode labels', `http://${'xn--a.'.repeat(11)}-`.repeat(length / 74)],
+    ['open formulas', ' $a \\$'.repeat(length / 6)],
+    ['open block formulas', '$$ a\n\n'.repeat(length / 6)],
+    ['formulas', '$a$ '.repeat(length / 4)],
+    [
+      'a table without cells',
+      `${'|a'.repeat(50)}\n${'|-'.repeat(50)}\n${'|\n'.repeat(length / 2)}`,
+    ],
+    ['a table of all columns', `${'|a'.repeat(length / 4)}\n${'|-'.repeat(length / 4)}\n|`],
+    ['table rules', '-|-\n'.repeat(length / 4)],
+    ['small tables', 'a|b\n-|-\nc|d\n\n'.repeat(length / 13)],
     ['empty lines', '\n'.repeat(length)],
     ['empty quotes', '>\n'.repeat(length / 2)],
   ];

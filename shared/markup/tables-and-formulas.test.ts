@@ -1,0 +1,118 @@
+/** Tables and formulas: what becomes one, what stays as typed, and their limits. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseText } from './parse-text.ts';
+import { copiedText, plainText } from './plain-text.ts';
+import { withReferences } from './references.ts';
+import { TABLE_CELLS_MAX, TABLE_ROWS_MAX, tableSourceOf } from './tables.ts';
+import type { TextNode, TextTag } from './text-node.ts';
+import { storedText, withDoubledMarks } from './typed-text.ts';
+
+function show(nodes: readonly TextNode[]): string {
+  return nodes
+    .map((node) => (typeof node === 'string' ? node : `${node.tag}(${show(node.children)})`))
+    .join('');
+}
+
+/** The content of each element with one of these tags. */
+function all(nodes: readonly TextNode[], ...tags: readonly TextTag[]): readonly string[] {
+  return nodes.flatMap((node) => {
+    if (typeof node === 'string') return [];
+    return tags.includes(node.tag) ? [show(node.children)] : all(node.children, ...tags);
+  });
+}
+
+const HEAD = 'a | b\n--|--\n';
+const SHOWN_HEAD = 'thead(tr(th(a)th(b)))';
+
+test.each([
+  [
+    `up\n${HEAD}*1* | $x$\ndown`,
+    `p(up)table(${SHOWN_HEAD}tbody(tr(td(em(1))td(formula($x$)))))p(down)`,
+  ],
+  [`${HEAD}1 | 2\n3 | 4 | 5`, `table(${SHOWN_HEAD}tbody(tr(td(1)td(2))))p(3 | 4 | 5)`],
+  [`${HEAD}\\*1\\* \\| | C:\\x`, `table(${SHOWN_HEAD}tbody(tr(td(*1* |)td(C:\\x))))`],
+  ['> a | b\n> --|--\n> 1 |', `blockquote(table(${SHOWN_HEAD}tbody(tr(td(1)td()))))`],
+  ['so $a_1 * b_2$, ($x$)', 'p(so formula($a_1 * b_2$), (formula($x$)))'],
+  ['**$x$** $$y$$.', 'p(strong(formula($x$)) formula($$y$$).)'],
+  ['a\n$$\n- x \\\\\n> y\n$$\nb', 'p(a)p(formula($$\n- x \\\\\n> y\n$$))p(b)'],
+  ['$$ x $$', 'p(formula($$ x $$))'],
+  ['$5 or `a$`', 'p($5 or code(a$))'],
+])('%j', (text, shown) => {
+  expect(show(parseText(text))).toBe(shown);
+});
+
+test.each([
+  '$5 and $10',
+  '$5-$10',
+  '5$ or 10$',
+  '5$/10$',
+  'US$5 or CA$',
+  '$HOME/$USER',
+  'more $$ and less $$',
+  '$$$$$',
+  '$$\n$$',
+  '$$\nnever closed',
+  '\\$a$',
+  '$a\nb$',
+  `$${'x'.repeat(2_001)}$`,
+  `${'|a'.repeat(51)}\n${'|-'.repeat(51)}\n|b`,
+])('%j stays as typed', (text) => {
+  expect(show(parseText(text))).toBe(`p(${text})`);
+});
+
+test('a formula holds no spoiler, list, doubled mark or reference', () => {
+  const text = '$||x|| *a* #1$\n$$\n- a\n- b\n$$';
+  expect(storedText(withDoubledMarks(text))).toBe(text);
+  expect(all(withReferences(parseText(text), []), 'formula')).toEqual([
+    '$||x|| *a* #1$',
+    '$$\n- a\n- b\n$$',
+  ]);
+});
+
+test('a long table is cut off, and the spoilers around the cut stay in place and concealed', () => {
+  const text = storedText(`${HEAD}${'||in|| | x\n'.repeat(TABLE_ROWS_MAX + 2)}||after||`);
+  const nodes = parseText(text);
+  expect(all(nodes, 'tr')).toHaveLength(1 + TABLE_ROWS_MAX);
+  expect(all(nodes, 'omitted')).toEqual(['[Spoiler] | x\n[Spoiler] | x']);
+  expect(all(nodes, 'spoiler').at(-1)).toBe('after');
+  expect(copiedText(text)).toBe(`${HEAD}${'[Spoiler] | x\n'.repeat(TABLE_ROWS_MAX + 2)}[Spoiler]`);
+});
+
+test('the tables and formulas of a message share their limits', () => {
+  const tables = parseText(`${HEAD}1 | 2\n\n`.repeat(1_000));
+  expect(all(tables, 'th', 'td')).toHaveLength(TABLE_CELLS_MAX);
+  expect(all(parseText('$a$ '.repeat(1_000)), 'formula')).toHaveLength(100);
+});
+
+test('plain text has a line for each row', () => {
+  expect(plainText(`up\n${HEAD}**1** | $x$\n2 | 3`)).toBe('up\na | b\n1 | $x$\n2 | 3');
+});
+
+test('any text stays text in a generated table', () => {
+  const parts = fc.constantFrom(
+    'a',
+    'b c',
+    '\\',
+    '|',
+    '||',
+    '*',
+    '**',
+    '_',
+    '~',
+    '`',
+    '$',
+    '[',
+    '-',
+    '>',
+    '<b>',
+  );
+  const cell = fc.array(parts, { maxLength: 6 }).map((list) => list.join(''));
+  const rows = fc.array(fc.tuple(cell, cell), { minLength: 2, maxLength: 4 });
+  fc.assert(
+    fc.property(rows, (cells) => {
+      const stored = storedText(withDoubledMarks(tableSourceOf(cells)));
+      expect(all(parseText(stored), 'th', 'td')).toEqual(cells.flat());
+    }),
+  );
+});
