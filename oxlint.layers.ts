@@ -52,7 +52,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['lost-devices/', 'settings/', 'topics/'],
     ['groups/', 'invite/', 'message/'],
     ['conversation/'],
-    ['status/'],
+    ['status/', 'thread/'],
     ['shell/'],
     ['onboarding/'],
   ],

@@ -20,6 +20,9 @@ const ON_DEMAND = {
   'WebP encoder': /@jsquash\/webp/,
   'HTML parser': /htmlparser2/,
   'code grammars': /node_modules\/highlight\.js/,
+  TeX: /node_modules\/temml/,
+  'CSV parser': /papaparse/,
+  threads: /thread\/thread-panel/,
   iCalendar: /ical-generator|timezones-ical-library/,
   updater: /electron-updater/,
 };

@@ -49,6 +49,9 @@ export interface ChatActions
   /** Opens the search panel, optionally with a query. */
   readonly openSearch: (query?: string | null) => void;
   readonly endSearch: () => void;
+  /** Opens a message's thread in place of the search; null closes it. */
+  readonly openThread: (root: MessageId | null) => void;
+  readonly setThreadDraft: (root: MessageId, text: string) => void;
   /** Highlights a query's matches in the conversation. */
   readonly highlightMatches: (query: string) => void;
   /** Replaces the open dialog; null closes it. */

@@ -215,6 +215,10 @@ export interface ChatState {
   readonly scrollRequest: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
   readonly searchRequest: OpenSearchRequest | null;
+  /** The message whose thread is open. */
+  readonly threadRoot: MessageId | null;
+  /** The unsent answers in the threads of all groups, by their root. */
+  readonly threadDrafts: ReadonlyMap<MessageId, string>;
   readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;

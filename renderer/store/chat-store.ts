@@ -232,7 +232,14 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
       store.setFields({ scrollRequest: { kind: 'back' } });
     },
     openSearch: (query = null) =>
-      store.setFields({ dialog: null, searchRequest: { query }, highlightedQuery: query ?? '' }),
+      store.setFields({
+        dialog: null,
+        threadRoot: null,
+        searchRequest: { query },
+        highlightedQuery: query ?? '',
+      }),
+    openThread: (threadRoot) =>
+      store.setFields({ threadRoot, searchRequest: null, highlightedQuery: '' }),
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;

@@ -32,6 +32,7 @@ export function createComposerActions(
   | 'editMessage'
   | 'sendText'
   | 'setTextToAppend'
+  | 'setThreadDraft'
   | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
@@ -70,6 +71,8 @@ export function createComposerActions(
       return edited;
     },
     setTextToAppend: (textToAppend) => store.setFields({ textToAppend }),
+    setThreadDraft: (root, text) =>
+      store.setFields({ threadDrafts: new Map(store.getState().threadDrafts).set(root, text) }),
     isSendingFiles: () => sendOrder.lastBatchIn(store.getState().app.selected) !== undefined,
     sendHeldTexts: () => sendOrder.releaseAll(store.getState().app.selected),
     setDraftTarget: (next) => {

@@ -90,6 +90,8 @@ type PlainField =
   | 'draftAttachments'
   | 'heldTexts'
   | 'searchRequest'
+  | 'threadRoot'
+  | 'threadDrafts'
   | 'listNotice';
 
 /** The values of the selected group's fields while no group is selected. */
@@ -111,6 +113,7 @@ const NO_GROUP = {
   files: new Map<string, FileState>(),
   scrollRequest: null,
   searchRequest: null,
+  threadRoot: null,
   highlightedQuery: '',
   listNotice: null,
   warning: null,
@@ -120,6 +123,7 @@ export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
   heldTexts: [],
+  threadDrafts: new Map(),
   discardedRecording: null,
   unsavedSettingsCount: 0,
   groupListSearch: { query: '', isFocusRequested: false },
@@ -310,6 +314,7 @@ function applySnapshot(
     },
     bookmarks: new Set(snapshot.bookmarks),
     searchRequest,
+    threadRoot: isSameDraft ? state.threadRoot : null,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
   };

@@ -42,6 +42,8 @@ export interface FakeAnswers {
   /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
+  /** The final replies of any thread. */
+  thread: readonly Row[];
   /** The result of any search. */
   found: SearchResult;
   /** The saved messages, and the result of any search in all groups. */
@@ -64,6 +66,8 @@ export interface FakeAnswers {
   hasNotificationFailed: boolean;
   /** Download states, by message. */
   files: Readonly<Record<MessageId, FileState>>;
+  /** The content of any file. */
+  fileText: string;
   /** Refuses messages when set. */
   refusal: PeerError | null;
 }
@@ -92,6 +96,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       throw new Error('this fake has no history to load');
     },
     far: [],
+    thread: [],
     details: null,
     found: { hits: [], isComplete: true },
     listing: EMPTY_LISTING,
@@ -103,6 +108,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     hasTray: true,
     hasNotificationFailed: false,
     files: {},
+    fileText: '',
     invite: ok({
       groupId: 'c0ffee00c0ffee00',
       groupName: 'Lake weekend',
@@ -191,8 +197,12 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     readInvite: () => answers.invite,
     sendText: ({ replyTo, text }) => send(text, replyTo),
     loadRows: ({ from, limit }) => load(from, limit),
+    getThread: ({ before, limit }) =>
+      answers.thread.filter(({ seq }) => seq < before).slice(-limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
+    readFilePart: ({ at, length }) =>
+      new TextEncoder().encode(answers.fileText).slice(at, at + length),
     getFile: ({ message }) => answers.files[message] ?? null,
     evictFile: ({ evenIfLastCopy }) => evenIfLastCopy,
     getSeqGap: () => [

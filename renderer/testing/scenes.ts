@@ -35,7 +35,18 @@ import {
   textRow,
   waitingMessage,
 } from './samples.ts';
-import { albumRows, eventRows, fileRows, pollRows, seriesRows, taskRows } from './sent-things.ts';
+import {
+  albumRows,
+  eventRows,
+  fileRows,
+  formulaRows,
+  pollRows,
+  SAMPLE_CSV,
+  seriesRows,
+  tableRows,
+  taskRows,
+  threadRows,
+} from './sent-things.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
@@ -505,6 +516,14 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   announcements: () => announcing(1),
   'announcements-member': () => announcing(2),
+  tables: () => ({ ...showing(tableRows()), fileText: SAMPLE_CSV }),
+  formulas: () => showing(formulaRows()),
+  replies: () => showing(threadRows()),
+  thread: () => ({
+    ...showing(threadRows()),
+    thread: threadRows().slice(2),
+    clicks: { names: [t.thread.replies(2)] },
+  }),
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
   'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.common.more] } }),
   'touch-submenu': () => ({

@@ -133,3 +133,45 @@ export function fileRows(): readonly Row[] {
     { text: address, linkPreview },
   ]);
 }
+
+export const SAMPLE_CSV = 'Probe;Masse (g);Notiz\nA1;1,25;"trocken; *kühl*"\nA2;1,31;\n';
+
+/** A wide table, a narrow one, and a CSV file with {@link SAMPLE_CSV}. */
+export function tableRows(): readonly Row[] {
+  const wide = `Today's run:
+| Sample | Mass (g) | Yield | Solvent | Temperature | Remarks |
+| --- | --: | --: | --- | --- | --- |
+| A1 | 1.25 | **82 %** | ethanol | $T_0 + 5$ | clear, no residue |
+| A2 | 11.31 | 79 % | water | $T_0$ | cloudy |`;
+  const size = new TextEncoder().encode(SAMPLE_CSV).length;
+  return rowsOf([
+    { text: wide },
+    { author: keyOf(1), text: '| Who | Owes |\n| --- | --- |\n| Ben | $5 |\n| Chiara | $10 |' },
+    { author: keyOf(3), text: '', file: { ...fileOf('proben.csv', 'file'), size } },
+  ]);
+}
+
+/** Formulas in a line and on their own, an invalid one, and prices. */
+export function formulaRows(): readonly Row[] {
+  return rowsOf([
+    {
+      text: String.raw`With $E = mc^2$ and $\sigma = \sqrt{\frac{1}{n}\sum_i x_i^2}$ it costs $5 and $10.`,
+    },
+    { author: keyOf(1), text: String.raw`$$\int_0^\infty e^{-x^2}\,dx = \frac{\sqrt{\pi}}{2}$$` },
+    {
+      text: String.raw`$$\hat{A} = \begin{pmatrix} a & b \\ c & d \end{pmatrix} \vec{v} + \pmb{w}, \quad f'(x) \in \mathbb{R}$$`,
+    },
+    { author: keyOf(3), text: String.raw`Not $\frac{1}{$, then.` },
+  ]);
+}
+
+/** A question, an unrelated message, and the question's replies. */
+export function threadRows(): readonly Row[] {
+  return rowsOf([
+    { text: 'Who has the key to the boathouse?', replyCount: 2 },
+    { author: keyOf(3), text: 'Training starts at six today.' },
+    { author: keyOf(1), text: 'I gave it to Chiara on Sunday.', replyTo: 'm1', replyCount: 1 },
+    { author: keyOf(3), text: 'True, I will bring it along.', replyTo: 'm3' },
+    { author: keyOf(4), text: 'There is a spare one at the kiosk.', replyTo: 'm1' },
+  ]);
+}

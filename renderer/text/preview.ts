@@ -54,6 +54,7 @@ function isolatedPartsIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
       case 'spoiler':
         return [];
       case 'code':
+      case 'formula':
       case 'pre':
         return [{ text: nodeText, dir: 'ltr' }];
       case 'a':

@@ -27,6 +27,7 @@ import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { ArchiveCard } from '../archive/archive-card.tsx';
+import { CsvRows } from './csv-rows.tsx';
 import './attachment.css';
 
 export function AttachedFile(props: AttachmentProps) {
@@ -35,7 +36,13 @@ export function AttachedFile(props: AttachmentProps) {
   const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
   if (title !== null) return <ArchiveCard {...props} state={state} title={title} />;
   const View = VIEWS[file.media];
-  return <View {...props} state={state} />;
+  const hasRows = /\.[ct]sv$/i.test(file.name) && file.size > 0 && isDownloaded(state);
+  return (
+    <>
+      <View {...props} state={state} />
+      {hasRows && <CsvRows messageId={messageId} size={file.size} />}
+    </>
+  );
 }
 
 const VIEWS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };

@@ -110,7 +110,7 @@ test('Enter sends an emoticon or a time unchanged; Tab accepts the suggestion', 
   expect(composer.value).toBe('well 😄');
 });
 
-test('pasted spreadsheet cells add no trailing line break', async () => {
+test('pasted spreadsheet cells become a table', async () => {
   renderApp(createFakeBridge({ snapshot: conversation }));
   const composer = await field();
   const paste = (text: string): void => {
@@ -120,6 +120,7 @@ test('pasted spreadsheet cells add no trailing line break', async () => {
   };
   paste('Ada\t12\nBen\t7\r\n');
   expect(composer.value).toBe('Ada\t12\nBen\t7');
+  await expect.poll(() => composer.value).toBe('| Ada | 12 |\n| --- | --- |\n| Ben | 7 |\n');
 });
 
 test('a leading slash suggests commands, and other text with one is sent unchanged', async () => {

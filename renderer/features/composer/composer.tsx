@@ -33,6 +33,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
 import { FormatHelp } from '../formatting/format-help.tsx';
+import { pasteCells } from '../formatting/paste-cells.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OfferedLinkPreview } from '../link-preview/link-preview.tsx';
 import { Quote } from '../message-text/quote.tsx';
@@ -187,13 +188,8 @@ function ComposerField(props: {
 
   /** Handles pasted spreadsheet cells, and an image that comes only as a URL. `DropZone` handles pasted files. */
   function onPaste(event: ClipboardEvent<HTMLTextAreaElement>): void {
-    const { clipboardData, currentTarget } = event;
-    const cells = cellsIn(clipboardData);
-    if (cells !== null) {
-      event.preventDefault();
-      insertAtCursor(currentTarget, cells);
-      return;
-    }
+    if (pasteCells(event)) return;
+    const { clipboardData } = event;
     const hasOnlyImageUrl =
       clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
     if (hasOnlyImageUrl) showWarning(t.files.onlyAddress);
@@ -246,13 +242,6 @@ export function SendButton({
   );
 }
 
-/** Pasted spreadsheet cells without the trailing line break; null for any other clipboard content. */
-function cellsIn(clipboard: DataTransfer): string | null {
-  const cells = clipboard.getData('text/plain').replace(/\r?\n$/, '');
-  const isTable = clipboard.getData('text/html').includes('<table') || /\S\t/.test(cells);
-  return isTable && cells !== '' ? cells : null;
-}
-
 export function placeholderIn(group: string): string {
   return group.length > TITLE_LENGTH_MAX ? t.composer.write : t.composer.writeTo(group);
 }
@@ -284,7 +273,7 @@ function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget })
 }
 
 /** The suggestion list. The focus stays in the input. */
-function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
+export function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
   const { choose, id, selectedIndex, suggestions } = props;
   const [first] = suggestions;
   return (

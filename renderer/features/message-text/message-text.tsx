@@ -18,6 +18,9 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
+import { copySources } from './copy-sources.ts';
+import { Formula } from './formula.tsx';
+import { Table, TableNote } from '../../ui/table.tsx';
 import { lazy } from '../../../shared/util/lazy.ts';
 
 /** Longer texts are collapsed: about half a window. Length in UTF-16 units. */
@@ -81,7 +84,7 @@ export const MessageText = memo(function MessageText(props: {
     wasUnfolded.current = props.unfolded;
   }, [props.unfolded]);
   return (
-    <div className="text" data-emoji={isFewEmoji(props.text)}>
+    <div className="text" data-emoji={isFewEmoji(props.text)} onCopy={copySources}>
       {withReferences(parseText(props.unfolded ? props.text : folded), props.mentions ?? []).map(
         render,
       )}
@@ -142,6 +145,18 @@ function render(node: TextNode, key: number): ReactNode {
           {children}
         </div>
       );
+    case 'formula':
+      return <Formula key={key} source={plainTextOf(node)} />;
+    case 'table':
+      return (
+        <Table key={key} source={node.source}>
+          {children}
+        </Table>
+      );
+    case 'omitted':
+      return (
+        <TableNote key={key}>{t.table.omitted(plainTextOf(node).split('\n').length)}</TableNote>
+      );
     case 'pre':
       return (
         <pre key={key} dir="ltr">
@@ -155,7 +170,7 @@ function render(node: TextNode, key: number): ReactNode {
     default: {
       const Tag = node.tag;
       return (
-        <Tag key={key} dir={DIRECTIONS[node.tag]}>
+        <Tag key={key} dir={DIRECTIONS[node.tag]} data-align={node.align}>
           {children}
         </Tag>
       );

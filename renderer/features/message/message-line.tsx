@@ -44,6 +44,7 @@ import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from '../message-text/quote.tsx';
 import { Reactions } from './reactions.tsx';
+import { RepliesButton } from './replies-button.tsx';
 import '../attachments/album.css';
 
 type MessageLineProps = ShownMessage &
@@ -253,6 +254,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
         {content.kind === 'erased' && <ErasedNote by={content.by} />}
         {content.kind === 'unknown' && t.rows.unknown}
       </p>
+      <RepliesButton message={props} isTabbable={props.isActive} />
     </div>
   );
 }
@@ -353,6 +355,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           isTabbable={isActive}
         />
       )}
+      <RepliesButton message={props} isTabbable={isActive} />
       {!isTouch && deliveryLineOf(props)}
     </div>
   );

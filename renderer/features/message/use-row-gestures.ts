@@ -11,7 +11,7 @@ const SLOP = 10;
 const SWIPE_DISTANCE = 56;
 
 /** Elements that use horizontal drags themselves. */
-const DRAGGABLE = 'input, video, pre, [role="slider"]';
+const DRAGGABLE = 'input, video, pre, .table, .formula[data-display="true"], [role="slider"]';
 
 interface Gesture {
   readonly x: number;

@@ -1,5 +1,5 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
-import { createContext, type ReactNode, use, useMemo } from 'react';
+import { createContext, lazy, type ReactNode, use, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
@@ -8,6 +8,7 @@ import { describeGroupHealth, type GroupHealth } from '../../store/group-health.
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
@@ -38,6 +39,10 @@ import './chat-window.css';
 import { useMinute } from '../../hooks/use-today.ts';
 import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
 
+const ThreadPanel = lazy(async () => ({
+  default: (await import('../thread/thread-panel.tsx')).ThreadPanel,
+}));
+
 /** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
 
@@ -52,9 +57,11 @@ export function ChatWindow(props: {
   const { closeOverlay, details } = sides;
   const isNarrow = details.isOverlay || sides.isStacked;
   const isOverlaid = details.shown && details.isOverlay;
-  const { endSearch } = useActions();
+  const { endSearch, openThread } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
+  const threadRoot = useChat((state) => state.threadRoot);
+  const isBelowThread = threadRoot !== null && isNarrow;
   const isSelecting = useChat((state) => state.selection !== null);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
@@ -83,7 +90,12 @@ export function ChatWindow(props: {
       data-searching={isSearching && !isNarrow}
       data-stacked={sides.isStacked}
     >
-      <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
+      <div
+        className="window-centre"
+        inert={isBelowThread}
+        onPointerDown={closeOverlay}
+        onFocus={closeOverlay}
+      >
         <Header health={health} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
@@ -96,7 +108,7 @@ export function ChatWindow(props: {
           <MessageList
             key={`${language} ${showsProtocol} ${hidesElections}`}
             selfPerson={personKeyOf(phase)}
-            isCovered={sides.isCovering}
+            isCovered={sides.isCovering || isBelowThread}
           />
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
@@ -123,7 +135,17 @@ export function ChatWindow(props: {
           )}
         </main>
       </div>
-      {details.shown && (details.isOverlay || !isSearching) && (
+      {threadRoot !== null && (
+        <OnDemand onClose={() => openThread(null)}>
+          <ThreadPanel
+            key={threadRoot}
+            root={threadRoot}
+            selfPerson={personKeyOf(phase)}
+            isCovering={isNarrow}
+          />
+        </OnDemand>
+      )}
+      {details.shown && (details.isOverlay || (!isSearching && threadRoot === null)) && (
         <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
       )}
     </div>

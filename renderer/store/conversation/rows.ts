@@ -68,6 +68,8 @@ export interface ShownMessage {
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly finalList?: List | undefined;
   readonly topic?: TopicId | undefined;
+  /** Counts final replies only: see `replyCountOf`. */
+  readonly replyCount?: number | undefined;
   /** The message was written outside its topic. */
   readonly isMoved?: boolean;
   readonly writtenAt: number;
@@ -117,15 +119,16 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
   const { foldedPending, rowCount } = conversation;
   if (rowIndex > rowCount) {
     const pending = foldedPending.rows[rowIndex - rowCount - 1];
-    if (pending === undefined) return PLACEHOLDER;
-    const state =
-      pending.provisionalSeq === null && pending.isDetached !== true
-        ? 'in-flight'
-        : 'awaiting-quorum';
-    return toShownMessage(pending, { state, seq: null, protocolEventsBefore: null });
+    return pending === undefined ? PLACEHOLDER : shownPending(pending);
   }
   const stored = finalRowAt(conversation, rowIndex);
   return stored === undefined ? PLACEHOLDER : withPendingChanges(conversation, stored);
+}
+
+export function shownPending(pending: PendingMessageRow): ShownMessage {
+  const isInFlight = pending.provisionalSeq === null && pending.isDetached !== true;
+  const state = isInFlight ? 'in-flight' : 'awaiting-quorum';
+  return toShownMessage(pending, { state, seq: null, protocolEventsBefore: null });
 }
 
 /** A row with the row above it and the system lines around it. */
@@ -242,13 +245,23 @@ function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
   if (!isMessageRow(row))
     return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
   const finalList = stored.kind === 'text' ? stored.list : undefined;
-  const shown = toShownMessage(row, { state: 'final', seq, protocolEventsBefore, finalList });
+  const { replyCount } = row;
+  const shown = toShownMessage(row, {
+    state: 'final',
+    seq,
+    protocolEventsBefore,
+    finalList,
+    replyCount,
+  });
   return row.isMoved === true || row.topic !== stored.topic ? { ...shown, isMoved: true } : shown;
 }
 
 function toShownMessage(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
-  progress: Pick<ShownMessage, 'state' | 'seq' | 'protocolEventsBefore' | 'finalList'>,
+  progress: Pick<
+    ShownMessage,
+    'state' | 'seq' | 'protocolEventsBefore' | 'finalList' | 'replyCount'
+  >,
 ): ShownMessage {
   const { arrivedAt, author, id, writtenAt, topic } = content;
   return { kind: 'message', id, author, writtenAt, content, topic, arrivedAt, ...progress };

@@ -177,6 +177,19 @@ export const conversation = {
     showAgain: 'Wieder anzeigen',
   },
 
+  thread: {
+    title: 'Antworten',
+    replies: (count) => (count === 1 ? '1 Antwort' : `${count} Antworten`),
+    earlier: 'Frühere Antworten zeigen',
+    answer: 'Hier antworten',
+    close: 'Antworten schließen',
+  },
+  table: {
+    title: 'Tabelle',
+    omitted: (rows) =>
+      `${rows === 1 ? '1 weitere Zeile wird' : `${rows} weitere Zeilen werden`} nicht gezeigt. Kopiere den Text, um alle zu bekommen.`,
+    partOfFile: 'Die Datei enthält mehr, als hier zu sehen ist.',
+  },
   messageDetails: {
     title: 'Über diese Nachricht',
     written: 'Geschrieben',

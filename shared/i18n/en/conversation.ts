@@ -182,6 +182,19 @@ export const conversation = {
     showAgain: 'Show again',
   },
 
+  thread: {
+    title: 'Thread',
+    replies: (count: number) => (count === 1 ? '1 reply' : `${count} replies`),
+    earlier: 'Show earlier replies',
+    answer: 'Reply in the thread',
+    close: 'Close the thread',
+  },
+  table: {
+    title: 'Table',
+    omitted: (rows: number) =>
+      `${rows === 1 ? '1 more row is' : `${rows} more rows are`} not shown. Copy the text to get all.`,
+    partOfFile: 'The file has more than is shown here.',
+  },
   messageDetails: {
     title: 'About this message',
     written: 'Written',

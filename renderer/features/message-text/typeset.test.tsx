@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { typeset } from './typeset.ts';
+
+test('TeX becomes MathML, and markup in it stays text', () => {
+  const math = typeset(String.raw`\frac{a}{\text{<img>}}`, false);
+  expect(math?.querySelector('mfrac')?.textContent).toBe('a<img>');
+});
+
+test('lengths are bounded', () => {
+  expect(typeset(String.raw`\rule{999em}{999em}`, false)?.outerHTML).not.toContain('999');
+});
+
+test.each([
+  String.raw`\frac{1}{`,
+  String.raw`\href{https://a.example}{a}`,
+  String.raw`\includegraphics{a.png}`,
+  String.raw`\style{position:fixed}{a}`,
+  String.raw`\class{dialog}{a}`,
+  String.raw`a\label{root}`,
+  String.raw`\def\a#1{#1#1}\a{b}`,
+])('%s is refused', (tex) => {
+  expect(typeset(tex, true)).toBeNull();
+});

@@ -1,0 +1,44 @@
+/** Typesets untrusted TeX as MathML, with Temml. Loaded on demand. */
+import temml, { type Options } from 'temml';
+import 'temml/dist/Temml-Local.css';
+
+/** A few macro definitions can expand to billions of tokens within `maxExpand`. Labels and references put ids and links into the page. */
+const REFUSED =
+  /\\(?:[egx]?def|let|futurelet|(?:re)?newcommand|providecommand|label|ref|eqref)(?![a-zA-Z])/;
+
+/** `maxSize` bounds lengths in em and in pt. */
+const OPTIONS: Options = { trust: false, throwOnError: true, maxExpand: 500, maxSize: [10, 100] };
+
+const NODES_MAX = 5_000;
+
+/** A node of Temml's tree. */
+interface MathNode {
+  readonly attributes?: { style?: string };
+  readonly children?: readonly MathNode[];
+  style?: Readonly<Record<string, string>>;
+  readonly toNode: () => Element;
+}
+
+/** Null for TeX that is invalid or beyond the limits. */
+export function typeset(tex: string, displayMode: boolean): Element | null {
+  if (REFUSED.test(tex)) return null;
+  try {
+    const root = temml.__renderToMathMLTree(tex, { ...OPTIONS, displayMode }) as MathNode;
+    const nodes = [root];
+    for (const node of nodes) {
+      if (nodes.push(...(node.children ?? [])) > NODES_MAX) return null;
+      moveStyleAttribute(node);
+    }
+    return root.toNode();
+  } catch {
+    // Not only `ParseError`: deep nesting overflows the stack.
+    return null;
+  }
+}
+
+/** The content security policy forbids the `style` attribute, but not the same style through the CSSOM. */
+function moveStyleAttribute(node: MathNode): void {
+  if (node.attributes?.style === undefined) return;
+  node.style = { cssText: node.attributes.style, ...node.style };
+  delete node.attributes.style;
+}

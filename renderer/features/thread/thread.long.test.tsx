@@ -1,0 +1,89 @@
+/** Reply counts, and reading and answering in a thread. */
+import { act, cleanup, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  groupCard,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+  waitingMessage,
+} from '../../testing/samples.ts';
+import { threadRows } from '../../testing/sent-things.ts';
+
+afterEach(cleanup);
+
+const conversation = conversationOf(threadRows());
+
+function start(part: Partial<FakeAnswers> = {}, width?: number) {
+  const thread = threadRows().slice(2);
+  const fake = createFakeBridge({ snapshot: snapshot({ conversation }), thread, ...part });
+  renderApp(fake, width);
+  return fake;
+}
+
+async function openThread(replies = 2) {
+  await userEvent.click(await screen.findByRole('button', { name: t.thread.replies(replies) }));
+  return within(await screen.findByRole('complementary', { name: t.thread.title }));
+}
+
+test('a pending reply is counted and shown, and a pending hiding takes one away', async () => {
+  const fake = start();
+  const panel = await openThread();
+  await panel.findByText('True, I will bring it along.');
+  expect(panel.queryByText('Training starts at six today.')).toBeNull();
+  const reply = waitingMessage('', { payload: { kind: 'text', text: 'Thanks', replyTo: 'm1' } });
+  act(() => fake.emit('message-pending', [reply]));
+  await panel.findByText('Thanks');
+  const list = within(screen.getByRole('log'));
+  list.getByText(t.thread.replies(3));
+  const hiding = waitingMessage('', { payload: { kind: 'hiding', message: 'm5', isHidden: true } });
+  act(() => fake.emit('message-pending', [hiding]));
+  await list.findByText(t.thread.replies(2));
+  await expect.poll(() => panel.queryByText('There is a spare one at the kiosk.')).toBeNull();
+});
+
+test('an answer outlasts Escape, and is sent as a reply to the root', async () => {
+  const fake = start();
+  await userEvent.type((await openThread()).getByRole('textbox'), 'Good{Escape}');
+  expect(screen.queryByRole('complementary', { name: t.thread.title })).toBeNull();
+  const field = (await openThread()).getByRole<HTMLTextAreaElement>('textbox');
+  await userEvent.type(field, '!{Enter}');
+  const sent = () => fake.requests.filter(({ name }) => name === 'sendText');
+  await expect.poll(sent).toMatchObject([{ args: { text: 'Good!', replyTo: 'm1' } }]);
+  expect(field.value).toBe('');
+});
+
+test('a refused answer returns to the composer, which a covering thread makes room for', async () => {
+  start({ refusal: { code: 'DISK', message: 'Full', fatal: false } }, 400);
+  await userEvent.type((await openThread()).getByRole('textbox'), 'Good{Enter}');
+  await expect.poll(() => screen.queryByRole('complementary', { name: t.thread.title })).toBeNull();
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Message' }).value).toBe('Good');
+});
+
+test('a read-only group offers no field, and a blocked member stays folded', async () => {
+  start({
+    snapshot: snapshot({ conversation, status: status({ diverged: true }) }),
+    app: appView({ groups: [groupCard({ blocked: [keyOf(4)] })] }),
+  });
+  const panel = await openThread();
+  await panel.findByText('True, I will bring it along.');
+  expect(panel.queryByText('There is a spare one at the kiosk.')).toBeNull();
+  expect(panel.queryByRole('textbox')).toBeNull();
+});
+
+test('a long thread starts with its newest replies', async () => {
+  start({ thread: Array.from({ length: 60 }, (_, at) => textRow(10 + at, { replyTo: 'm1' })) });
+  const panel = await openThread();
+  await panel.findByText('message 69');
+  expect(panel.queryByText('message 19')).toBeNull();
+  await userEvent.click(panel.getByText(t.thread.earlier));
+  await panel.findByText('message 10');
+  expect(panel.queryByText(t.thread.earlier)).toBeNull();
+});
