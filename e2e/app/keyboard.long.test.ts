@@ -160,7 +160,9 @@ test('undo takes back at least a word, or an insertion, and then preserves the t
   // The browser selects the text that it restores.
   await keyboard.press('End');
   await keyboard.press('Control+v');
-  expect(await composer.inputValue()).toBe('at eight :tadaAda\t12\nBen\t7');
+  const table = '| Ada | 12 |\n| --- | --- |\n| Ben | 7 |\n';
+  await expect.poll(() => composer.inputValue()).toBe(`at eight :tada\n${table}`);
+  expect(await undone()).toBe('at eight :tadaAda\t12\nBen\t7');
   expect(await undone()).toBe('at eight :tada');
   await composer.fill('');
   await keyboard.type('/invite');

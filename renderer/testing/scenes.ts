@@ -519,6 +519,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   tables: () => ({ ...showing(tableRows()), fileText: SAMPLE_CSV }),
   formulas: () => showing(formulaRows()),
   replies: () => showing(threadRows()),
+  'album-replies': () => showing(albumRows().map((row) => ({ ...row, replyCount: 2 }))),
   thread: () => ({
     ...showing(threadRows()),
     thread: threadRows().slice(2),

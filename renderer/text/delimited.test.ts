@@ -9,6 +9,7 @@ const ROWS = [
 test.each([
   ['commas', Buffer.from('Größe,b\n"1,5","2,5"\n')],
   ['semicolons and a byte order mark', Buffer.from('\ufeffGröße;b\r\n1,5;2,5\r\n;\r\n')],
+  ['mixed line ends', Buffer.from('Größe;b\r1,5;2,5\r\n\n')],
   ['a named separator', Buffer.from('sep=;\nGröße;b\n1,5;2,5')],
   ['the Windows code page', Buffer.from('Größe;b\n1,5;2,5', 'latin1')],
   ['tabs in UTF-16', Buffer.from('\ufeffGröße\tb\n1,5\t2,5', 'utf16le')],

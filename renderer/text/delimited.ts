@@ -29,10 +29,10 @@ export interface CsvPreview {
 
 /** The first rows in the first bytes of a file; null if they hold no text. */
 export function csvPreviewOf(bytes: Uint8Array, isWholeFile: boolean): CsvPreview | null {
-  const decoded = decode(bytes);
+  const decoded = decode(bytes).replaceAll(/\r\n?/g, '\n');
   if (decoded.includes('\0')) return null;
   // Excel's line that names the separator.
-  const [hint = '', separator] = /^sep=([^\s"])\r?\n/i.exec(decoded) ?? [];
+  const [hint = '', separator] = /^sep=([^\s"])\n/i.exec(decoded) ?? [];
   const data = rowsIn(
     decoded.slice(hint.length),
     separator === undefined ? SEPARATORS : [separator],

@@ -9,8 +9,8 @@ export const TABLE_ROWS_MAX = 200;
 /** Cells in all tables of one message; further rows are omitted. */
 export const TABLE_CELLS_MAX = 2_000;
 
-/** In a cell, and only there, a backslash makes one of these characters literal. Any other backslash stays. */
-export const ESCAPABLE = '*_~`[$|';
+/** In a cell, and only there, a backslash makes one of these characters literal. The table rule itself unescapes `\|`. */
+export const ESCAPABLE = '*_~`[$';
 
 /** The number of cells in a table's line. */
 export function cellCountOf(line: string): number {
@@ -31,5 +31,5 @@ export function tableSourceOf(rows: readonly (readonly string[])[]): string {
 
 function escapeCell(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return line.replaceAll(new RegExp(`[${ESCAPABLE}]`, 'g'), String.raw`\$&`);
+  return line.replaceAll(new RegExp(`[${ESCAPABLE}|]`, 'g'), String.raw`\$&`);
 }

@@ -6,6 +6,14 @@ test('TeX becomes MathML, and markup in it stays text', () => {
   expect(math?.querySelector('mfrac')?.textContent).toBe('a<img>');
 });
 
+test.each([
+  String.raw`\begin{alignat}{2}a&b&c&d\end{alignat}`,
+  String.raw`\begin{align*}a&=b\end{align*}`,
+  String.raw`\ce{H2O <=>> H+ + OH-}`,
+])('%s is typeset', (tex) => {
+  expect(typeset(tex, true)).not.toBeNull();
+});
+
 test('lengths are bounded', () => {
   expect(typeset(String.raw`\rule{999em}{999em}`, false)?.outerHTML).not.toContain('999');
 });
@@ -18,6 +26,9 @@ test.each([
   String.raw`\class{dialog}{a}`,
   String.raw`a\label{root}`,
   String.raw`\def\a#1{#1#1}\a{b}`,
+  String.raw`\begin{alignat}{999999999}a&b\end{alignat}`,
+  String.raw`\begin{align at}{999999999}a&b\end{alignat}`,
+  `${'\\cancelto{a}{'.repeat(20)}x${'}'.repeat(20)}`,
 ])('%s is refused', (tex) => {
   expect(typeset(tex, true)).toBeNull();
 });

@@ -6,6 +6,17 @@ import 'temml/dist/Temml-Local.css';
 const REFUSED =
   /\\(?:[egx]?def|let|futurelet|(?:re)?newcommand|providecommand|label|ref|eqref)(?![a-zA-Z])/;
 
+/** Temml allocates all columns that `alignat` announces. So an environment needs a plain name, and this one a plain, small number. */
+const UNBOUNDED_ENVIRONMENT =
+  /\\begin(?!\s*\{(?:align(?:ed)?at\*?\}\s*\{\d\d?|(?!align(?:ed)?at)[a-zA-Z]+\*?)\})/;
+
+/** Temml builds the arguments of these up to four times, which is exponential if they nest. */
+const REPEATING =
+  /\\(?:ce|cancelto|(?:math)?llap|equilibrium(?:Left|Right))(?![a-zA-Z])|<=>>|<<=>/g;
+
+/** Bounds a formula's length times its possible repetitions. */
+const WORK_MAX = 50_000;
+
 /** `maxSize` bounds lengths in em and in pt. */
 const OPTIONS: Options = { trust: false, throwOnError: true, maxExpand: 500, maxSize: [10, 100] };
 
@@ -21,7 +32,8 @@ interface MathNode {
 
 /** Null for TeX that is invalid or beyond the limits. */
 export function typeset(tex: string, displayMode: boolean): Element | null {
-  if (REFUSED.test(tex)) return null;
+  const work = tex.length * 4 ** (tex.match(REPEATING)?.length ?? 0);
+  if (REFUSED.test(tex) || UNBOUNDED_ENVIRONMENT.test(tex) || work > WORK_MAX) return null;
   try {
     const root = temml.__renderToMathMLTree(tex, { ...OPTIONS, displayMode }) as MathNode;
     const nodes = [root];
