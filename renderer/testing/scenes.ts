@@ -519,7 +519,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   tables: () => ({ ...showing(tableRows()), fileText: SAMPLE_CSV }),
   formulas: () => showing(formulaRows()),
   replies: () => showing(threadRows()),
-  'album-replies': () => showing(albumRows().map((row) => ({ ...row, replyCount: 2 }))),
+  'album-replies': () =>
+    showing(albumRows().map((row) => (row.seq % 2 === 0 ? { ...row, replyCount: 2 } : row))),
   thread: () => ({
     ...showing(threadRows()),
     thread: threadRows().slice(2),

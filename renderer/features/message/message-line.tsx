@@ -355,7 +355,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           isTabbable={isActive}
         />
       )}
-      <RepliesButton message={props} isTabbable={isActive} />
+      <RepliesButton message={props} isTabbable={isActive} isTile={props.columns > 1} />
       {!isTouch && deliveryLineOf(props)}
     </div>
   );

@@ -9,8 +9,10 @@ import './replies-button.css';
 export function RepliesButton(props: {
   readonly message: ShownMessage;
   readonly isTabbable: boolean;
+  /** A picture in an album has room only for the number. */
+  readonly isTile?: boolean;
 }) {
-  const { isTabbable, message } = props;
+  const { isTabbable, isTile = false, message } = props;
   const { openThread } = useActions();
   const count = useChat(({ conversation }) => replyCountOf(conversation, message));
   if (count <= 0) return null;
@@ -18,11 +20,12 @@ export function RepliesButton(props: {
     <button
       type="button"
       className="replies-button"
+      aria-label={isTile ? t.thread.replies(count) : undefined}
       tabIndex={isTabbable ? 0 : -1}
       onClick={() => openThread(message.id)}
     >
       <MessagesSquare size={14} aria-hidden />
-      {t.thread.replies(count)}
+      {isTile ? count : t.thread.replies(count)}
     </button>
   );
 }
