@@ -35,6 +35,7 @@ export function typeset(tex: string, displayMode: boolean): Element | null {
   const work = tex.length * 4 ** (tex.match(REPEATING)?.length ?? 0);
   if (REFUSED.test(tex) || UNBOUNDED_ENVIRONMENT.test(tex) || work > WORK_MAX) return null;
   try {
+    // oxlint-disable-next-line no-underscore-dangle -- Temml's name for its tree, which `render` would attach with `style` attributes.
     const root = temml.__renderToMathMLTree(tex, { ...OPTIONS, displayMode }) as MathNode;
     const nodes = [root];
     for (const node of nodes) {

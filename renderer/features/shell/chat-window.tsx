@@ -1,5 +1,5 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
-import { createContext, lazy, type ReactNode, use, useMemo } from 'react';
+import { createContext, type ReactNode, use, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
@@ -8,7 +8,6 @@ import { describeGroupHealth, type GroupHealth } from '../../store/group-health.
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { OnDemand } from '../../ui/on-demand.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
@@ -28,6 +27,7 @@ import { SoleAdminPrompt } from '../recovery/sole-admin-prompt.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
 import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
+import { ThreadOutlet } from '../thread/thread-outlet.tsx';
 import { TopicBar, TopicNotice } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
@@ -38,10 +38,6 @@ import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
 import { useMinute } from '../../hooks/use-today.ts';
 import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
-
-const ThreadPanel = lazy(async () => ({
-  default: (await import('../thread/thread-panel.tsx')).ThreadPanel,
-}));
 
 /** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
@@ -57,11 +53,11 @@ export function ChatWindow(props: {
   const { closeOverlay, details } = sides;
   const isNarrow = details.isOverlay || sides.isStacked;
   const isOverlaid = details.shown && details.isOverlay;
-  const { endSearch, openThread } = useActions();
+  const { endSearch } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
-  const threadRoot = useChat((state) => state.threadRoot);
-  const isBelowThread = threadRoot !== null && isNarrow;
+  const hasThread = useChat((state) => state.threadRoot !== null);
+  const isBelowThread = hasThread && isNarrow;
   const isSelecting = useChat((state) => state.selection !== null);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
@@ -135,17 +131,8 @@ export function ChatWindow(props: {
           )}
         </main>
       </div>
-      {threadRoot !== null && (
-        <OnDemand onClose={() => openThread(null)}>
-          <ThreadPanel
-            key={threadRoot}
-            root={threadRoot}
-            selfPerson={personKeyOf(phase)}
-            isCovering={isNarrow}
-          />
-        </OnDemand>
-      )}
-      {details.shown && (details.isOverlay || (!isSearching && threadRoot === null)) && (
+      <ThreadOutlet selfPerson={personKeyOf(phase)} isCovering={isNarrow} />
+      {details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
         <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
       )}
     </div>
