@@ -68,10 +68,10 @@ test('a table and formulas are shown and copied as their source, and their threa
   await button(t.thread.replies(1)).click();
   const thread = page.getByRole('complementary', { name: t.thread.title });
   await thread.getByText('Any remarks?').waitFor();
-  await thread.getByRole('textbox').fill('None');
+  await thread.getByRole('textbox').fill('All fine');
   await page.keyboard.press('Enter');
-  await recordAt(ben, { text: 'None', replyTo: id });
-  await thread.locator('[data-state="final"]', { hasText: 'None' }).waitFor();
+  await recordAt(ben, { text: 'All fine', replyTo: id });
+  await thread.locator('[data-state="final"]', { hasText: 'All fine' }).waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await page.keyboard.press('Escape');
   await button(t.thread.replies(2)).waitFor();

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { Table, TableNote } from '../../ui/table.tsx';
+import { Table, TableNote } from '../message-text/table.tsx';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 
 const READ_BYTES = 16 * 1024;

@@ -20,7 +20,7 @@ import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
 import { copySources } from './copy-sources.ts';
 import { Formula } from './formula.tsx';
-import { Table, TableNote } from '../../ui/table.tsx';
+import { Table, TableNote } from './table.tsx';
 import { lazy } from '../../../shared/util/lazy.ts';
 
 /** Longer texts are collapsed: about half a window. Length in UTF-16 units. */

@@ -1,5 +1,13 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { typeset } from './typeset.ts';
+
+// The MathML elements of happy-dom have no `style`.
+beforeEach(() => {
+  const spy = vi
+    .spyOn(document, 'createElementNS')
+    .mockImplementation((_, name) => document.createElement(name));
+  return () => spy.mockRestore();
+});
 
 test('TeX becomes MathML, and markup in it stays text', () => {
   const math = typeset(String.raw`\frac{a}{\text{<img>}}`, false);
@@ -15,7 +23,7 @@ test.each([
 });
 
 test('lengths are bounded', () => {
-  expect(typeset(String.raw`\rule{999em}{999em}`, false)?.outerHTML).not.toContain('999');
+  expect(typeset(String.raw`\rule{999em}{999em}`, false)?.outerHTML).toContain('width="10em"');
 });
 
 test.each([

@@ -1,6 +1,6 @@
 /** A table in a message. A wide one scrolls sideways. */
 import type { ReactNode } from 'react';
-import { t } from '../../shared/i18n/texts.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import './table.css';
 
 /** `source` is what copying it yields. */
