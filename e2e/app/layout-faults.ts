@@ -237,8 +237,8 @@ function follow(
 function scrollsBy(element: Element, axis: Axis, [before, after]: Span): boolean {
   const { isRow, overflow } = styleOf(element);
   if (!/auto|scroll/.test(overflow[axis])) return false;
-  // Only code and a row of tabs or cards may scroll sideways (WCAG 1.4.10).
-  if (axis === 'x') return element.matches('pre') || isRow;
+  // Only code, a table and a row of tabs or cards may scroll sideways (WCAG 1.4.10).
+  if (axis === 'x') return element.matches('pre, .table') || isRow;
   // A conversation that offers no jump to its end claims to be there.
   const claimsEnd = element.matches('[role=log]:not(:has(~ .list-jump))');
   // A reversed column counts from its end.

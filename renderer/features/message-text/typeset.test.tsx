@@ -3,9 +3,10 @@ import { typeset } from './typeset.ts';
 
 // The MathML elements of happy-dom have no `style`.
 beforeEach(() => {
+  const create = document.createElementNS.bind(document);
   const spy = vi
     .spyOn(document, 'createElementNS')
-    .mockImplementation((_, name) => document.createElement(name));
+    .mockImplementation((_, name) => create('http://www.w3.org/1999/xhtml', name));
   return () => spy.mockRestore();
 });
 

@@ -57,7 +57,6 @@ export function ChatWindow(props: {
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
   const hasThread = useChat((state) => state.threadRoot !== null);
-  const isBelowThread = hasThread && isNarrow;
   const isSelecting = useChat((state) => state.selection !== null);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
@@ -86,12 +85,7 @@ export function ChatWindow(props: {
       data-searching={isSearching && !isNarrow}
       data-stacked={sides.isStacked}
     >
-      <div
-        className="window-centre"
-        inert={isBelowThread}
-        onPointerDown={closeOverlay}
-        onFocus={closeOverlay}
-      >
+      <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header health={health} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
@@ -104,7 +98,7 @@ export function ChatWindow(props: {
           <MessageList
             key={`${language} ${showsProtocol} ${hidesElections}`}
             selfPerson={personKeyOf(phase)}
-            isCovered={sides.isCovering || isBelowThread}
+            isCovered={sides.isCovering || (hasThread && isNarrow)}
           />
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
