@@ -11,8 +11,7 @@ test.each([
   ['semicolons and a byte order mark', Buffer.from('\ufeffGröße;b\r\n1,5;2,5\r\n;\r\n')],
   ['mixed line ends', Buffer.from('Größe;b\r1,5;2,5\r\n\n')],
   ['a named separator', Buffer.from('sep=;\nGröße;b\n1,5;2,5')],
-  ['the Windows code page', Buffer.from('Größe;b\n1,5;2,5', 'latin1')],
-  ['tabs in UTF-16', Buffer.from('\ufeffGröße\tb\n1,5\t2,5', 'utf16le')],
+  ['tabs', Buffer.from('Größe\tb\n1,5\t2,5')],
 ])('a file with %s', (_, bytes) => {
   expect(csvPreviewOf(bytes, true)).toEqual({ rows: ROWS, hasMore: false });
 });
@@ -39,3 +38,7 @@ test.each(['a\tb', 'a\nb', 'if (a) {\n\tb();\n}', '\ta();\n\tb();', '"a\tb\nc\td
     expect(copiedCellsIn(text)).toBeNull();
   },
 );
+
+test.for(['latin1', 'utf16le'])('a file in %s gets no garbled preview', (encoding) => {
+  expect(csvPreviewOf(Buffer.from('Größe;b\n1;2', encoding), true)).toBeNull();
+});

@@ -27,10 +27,11 @@ export interface CsvPreview {
   readonly hasMore: boolean;
 }
 
-/** The first rows in the first bytes of a file; null if they hold no text. */
+/** The first rows in the first bytes of a file; null if they hold no UTF-8 text. */
 export function csvPreviewOf(bytes: Uint8Array, isWholeFile: boolean): CsvPreview | null {
-  const decoded = decode(bytes).replaceAll(/\r\n?/g, '\n');
-  if (decoded.includes('\0')) return null;
+  // As a stream, since the bytes may end within a character.
+  const decoded = new TextDecoder().decode(bytes, { stream: true }).replaceAll(/\r\n?/g, '\n');
+  if (decoded.includes('\0') || decoded.includes('\ufffd')) return null;
   // Excel's line that names the separator.
   const [hint = '', separator] = /^sep=([^\s"])\n/i.exec(decoded) ?? [];
   const data = rowsIn(
@@ -54,16 +55,4 @@ function rowsIn(text: string, separators: readonly string[]): Rows {
   return separators
     .map((delimiter) => Papa.parse<string[]>(text, { delimiter, skipEmptyLines: 'greedy' }).data)
     .reduce((best, rows) => (splitCount(rows) > splitCount(best) ? rows : best));
-}
-
-/** Excel writes UTF-16 with a byte order mark, UTF-8, or the Windows code page. */
-function decode(bytes: Uint8Array): string {
-  const marks: Readonly<Record<string, string>> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
-  const encoding = marks[bytes.subarray(0, 2).join()] ?? 'utf-8';
-  try {
-    // As a stream, since the bytes may end within a character.
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: true });
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
 }
