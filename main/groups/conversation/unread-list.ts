@@ -99,11 +99,11 @@ export class UnreadList {
     }
     const known = new Map<MessageId, boolean>();
     const messages = [...rows.values()].flatMap((row) => {
-      if (row.kind !== 'text') return [];
+      // An edit that adds a mention brings a message here that is not unread.
+      if (row.kind !== 'text' || criteria.blocked?.includes(row.author) === true) return [];
       const { author, id, mentions = [], replyTo = '', topic, writtenAt } = row;
       const isMention = isImportant(row, criteria, authors.get(replyTo));
       known.set(id, isMention);
-      // The one place that keeps a message from notifying.
       const isExcluded = !isMention && (!unread.has(id) || criteria.muted?.includes(topic ?? ''));
       if (isExcluded === true) return [];
       const isNew = this.#isNew(row, isMention);

@@ -170,6 +170,12 @@ test('in a shared group a blocked member’s messages are not unread, and do not
     unread: 0,
     newest: { text: t.direct.blocking.folded },
   });
+  const [{ id: message }] = ben.manager
+    .get(ben.group('Choir').ref)
+    .snapshot()
+    .conversation.rows.filter(({ kind }) => kind === 'text');
+  valueOf(await peerIn(ada, 'Choir').messages.editMessage({ message, text: 'rude @Ben' }));
+  await pass(MINUTE_MS);
   expect([...ben.ringing]).toEqual([]);
   await cleo.say('Choir', 'kind');
   await until(() => expect([ben.card('Choir').unread, ben.ringing.size]).toEqual([1, 1]));
