@@ -3,7 +3,7 @@ import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { advance } from '../../../e2e/host/clock.ts';
 import { quit } from '../mailbox/scenarios/testing/world.ts';
-import { until, valueOf } from '../testing/peers.ts';
+import { finalAt, joinPeer, startPeer, startVoter, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { expect, test } from 'vitest';
 
@@ -55,3 +55,34 @@ test('a computer reminds the closed phones of those who have a seat, and an open
   await advance(0.1 * HOUR_MS);
   expect(rings()).toEqual([bens, [], [], []]);
 });
+
+test.each(['a removal frees her seat', 'the event is shown again'])(
+  'a guest is reminded after %s',
+  async (story) => {
+    const { peer: ada } = await startPeer(9);
+    const { peer: ben } = await joinPeer(8, ada);
+    const { link: inviteLink } = valueOf(await ada.membership.makeInvite({ until: 0, uses: 1 }));
+    const { events, peer: eva } = await startVoter(7, { inviteLink, reminderLead: () => 1 });
+    const start = Date.now() + 1.1 * HOUR_MS;
+    const schedule = { isAllDay: false, start, end: null, place: '' };
+    const message = valueOf(
+      await ada.messages.sendList({ ...eventListOf(1), text: 'Training', schedule }),
+    );
+    const isRemoval = story.includes('removal');
+    for (const peer of isRemoval ? [ben, eva] : [eva]) {
+      await until(async () =>
+        expect((await peer.lists.resultOf(message))?.list.event).toBeDefined(),
+      );
+      await finalAt(peer, peer.lists.checkedPick({ message, option: 1, isOn: true }));
+    }
+    if (!isRemoval) valueOf(await ada.messages.hideMessage({ message, isHidden: true }));
+    await advance(60_000);
+    valueOf(
+      await (isRemoval
+        ? ada.membership.removeMember({ who: ben.status().key })
+        : ada.messages.hideMessage({ message, isHidden: false })),
+    );
+    await advance(0.1 * HOUR_MS);
+    expect(events.filter(({ kind }) => kind === 'reminder')).toMatchObject([{ message }]);
+  },
+);

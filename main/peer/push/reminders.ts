@@ -19,7 +19,7 @@ import { ownZone } from '../../../shared/util/zones.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import { pickedListsOf } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { ListIndex } from '../commands/list-index.ts';
+import { freesAllSeats, type ListIndex } from '../commands/list-index.ts';
 import type { MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { LazyPushSender } from './lazy-push-sender.ts';
@@ -39,6 +39,7 @@ const LIST_CHANGES: ReadonlySet<unknown> = new Set([
   types.LIST_PICK,
   types.SCHEDULE,
   types.ADMIN_SCHEDULE,
+  types.HIDING,
 ]);
 
 export interface RemindersDeps extends Pick<
@@ -87,13 +88,19 @@ export class Reminders implements MessageListener {
     const reminder = type === types.REMINDER ? reminderIn(body) : null;
     if (reminder !== null && reminder.start > wallNow() - 2 * DAY_MS)
       this.#given.add(reminderKeyOf(reminder));
+    if (freesAllSeats(body)) for (const message of this.#coming.keys()) this.#readSoon(message);
     const payload = LIST_CHANGES.has(type) ? payloadOf(body) : null;
     if (payload?.kind === 'pick') {
       const times = this.#pickedAt.get(payload.message) ?? new Map<string, number>();
       times.set(`${this.#deps.group.personOf(author)} ${payload.occurrence}`, sentAt);
       this.#pickedAt.set(payload.message, times);
-    } else if (payload?.kind !== 'schedule' || !this.#pickedAt.has(payload.message)) return;
-    this.#unread.add(payload.message);
+    }
+    if (payload !== null && 'message' in payload && this.#pickedAt.has(payload.message))
+      this.#readSoon(payload.message);
+  }
+
+  #readSoon(message: MessageId): void {
+    this.#unread.add(message);
     this.#checkWithin(READ_DELAY_MS);
   }
 
@@ -127,7 +134,7 @@ export class Reminders implements MessageListener {
   async #check(): Promise<void> {
     if (this.#recipients().length > 0 && !this.#deps.lifecycle.rejectsCommands) {
       await this.#read();
-      // A deletion or a departure may have changed a list too.
+      // A list may have been deleted or edited since.
       for (const { dueAt, reminder } of this.#plan())
         if (dueAt <= wallNow()) this.#unread.add(reminder.message);
       await this.#read();
