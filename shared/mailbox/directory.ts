@@ -200,12 +200,17 @@ export class MailDirectory {
       .slice(0, DEVICES_MAX);
   }
 
-  /** Whether the mailbox is on, and has no room for another device. A device takes a place from its admission until it withdraws its keys. */
+  /** Whether the mailbox is on, and has no room for another device. */
   isFull(roster: Rights & Pick<Roster, 'admittedDevices' | 'isCurrentMember'>): boolean {
-    if (roster.admittedDevices.size < DEVICES_MAX || this.relays(roster).length === 0) return false;
+    return roster.admittedDevices.size >= DEVICES_MAX && this.freePlaces(roster) === 0;
+  }
+
+  /** Infinity while the mailbox is off. A device takes a place from its admission until it withdraws its keys. */
+  freePlaces(roster: Rights & Pick<Roster, 'admittedDevices' | 'isCurrentMember'>): number {
+    if (this.relays(roster).length === 0) return Infinity;
     const takesPlace = (key: PeerKey): boolean =>
       roster.isCurrentMember(key) && this.#devices.get(key) !== null;
-    return [...roster.admittedDevices.keys()].filter(takesPlace).length >= DEVICES_MAX;
+    return Math.max(0, DEVICES_MAX - [...roster.admittedDevices.keys()].filter(takesPlace).length);
   }
 
   /** Whether this device has ever published mail keys. */

@@ -118,7 +118,10 @@ export class Approvals implements MessageListener, StatusExtension {
     return isStored;
   }
 
-  /** Admits or declines applicants. Those whose request has ended meanwhile are skipped. Resolves once the answers are durable. */
+  /**
+   * Admits or declines applicants. Those whose request has ended meanwhile are skipped, and the newest go on waiting if the mailbox has no
+   * room for all. Resolves once the answers are durable.
+   */
   async answerApplicants(answer: {
     readonly applicants: readonly PeerKey[];
     readonly isAccepted: boolean;
@@ -126,9 +129,12 @@ export class Approvals implements MessageListener, StatusExtension {
     const { directories, group, onNews, outbox } = this.#deps;
     const { applicants, isAccepted: isAdmitted } = answer;
     await this.#loading;
-    const chosen = this.#answerable().filter(({ applicant }) => applicants.includes(applicant));
-    if (chosen.length === 0) return badCommand('unknown-request', 'no such request is waiting');
-    if (isAdmitted && directories.mail.isFull(group.roster)) return err(GROUP_FULL);
+    const named = this.#answerable().filter(({ applicant }) => applicants.includes(applicant));
+    if (named.length === 0) return badCommand('unknown-request', 'no such request is waiting');
+    const places = isAdmitted ? directories.mail.freePlaces(group.roster) : Infinity;
+    const fitting = [...new Set(named.map(({ applicant }) => applicant))].slice(0, places);
+    const chosen = named.filter(({ applicant }) => fitting.includes(applicant));
+    if (chosen.length === 0) return err(GROUP_FULL);
     const admitted = isAdmitted ? oneForEach(chosen).map(({ application }) => application) : [];
     // Nothing is awaited between these records, so they share one write.
     for (const application of admitted) this.#admit(application);
@@ -144,7 +150,7 @@ export class Approvals implements MessageListener, StatusExtension {
         ? { kind: 'admitted', applications: admitted }
         : { kind: 'declined', requests: chosen },
     );
-    return ok(null);
+    return chosen.length < named.length ? err(GROUP_FULL) : ok(null);
   }
 
   /** Writes an ordinary admission, with a single-use invite that no link has. `LearnerDirectory` requires that LEARNER comes next. */

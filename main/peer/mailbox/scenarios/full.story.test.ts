@@ -57,6 +57,22 @@ test('by mail the first of two requests gets the last place, and the second is t
   );
 });
 
+test('one yes for two applicants gives the last place to the first, and the second goes on waiting', async () => {
+  const { peer } = await groupOf(DEVICES_MAX - 1);
+  const invite = valueOf(await peer.membership.makeInvite({ until: 0, uses: 0, asks: true }));
+  const waiting = () => peer.status().applicants ?? [];
+  for (const [at, name] of ['Mia', 'Zoe'].entries()) {
+    await openTestPeer(at + 1, { inviteLink: invite.link, name });
+    await until(() => expect(waiting()).toHaveLength(at + 1));
+  }
+  const applicants = waiting().map(({ key }) => key);
+  expect(await peer.approvals.answerApplicants({ applicants, isAccepted: true })).toMatchObject({
+    error: { code: 'GROUP_FULL' },
+  });
+  await until(() => expect(namesAt(peer)).toContain('Mia'));
+  expect(waiting()).toMatchObject([{ name: 'Zoe' }]);
+});
+
 test('a device counts as silent after two months, until its next letter', async () => {
   const [ada, ben] = await (await World.create()).pairByMail();
   const silentAtAda = async () => {
