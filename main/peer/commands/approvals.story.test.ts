@@ -147,6 +147,20 @@ test('a declined guest is told, and her words leave every disk', async () => {
   expect([ada, ben].filter(({ data }) => diskOf(data).includes('Buy my pills'))).toEqual([]);
 });
 
+test('her words leave the disk when her request expires', async () => {
+  const { data, peer: ada } = await startPeer(9);
+  const { link: inviteLink } = await askingLink(ada, { until: Date.now() + DAY_MS });
+  const earlyMessages = earlyStore('Buy my pills');
+  const { peer: eve } = await openTestPeer(1, { name: 'Eve', inviteLink, earlyMessages });
+  await sees(ada, ['Eve']);
+  await eve.stop();
+  await sleep(10_000);
+  letPass(5 * DAY_MS);
+  await sleep(30_000);
+  await ada.stop();
+  expect(diskOf(data).includes('Buy my pills')).toBe(false);
+});
+
 test('revoking the link ends its requests; its end does so three days later', async () => {
   const { peer: ada } = await startPeer(9);
   const [revoked, ending] = [

@@ -2,7 +2,7 @@
  * A member's side of approval invites: records the requests that reach this peer, lists those that its user may answer, and writes the
  * answers. All state is in the log, so a request outlasts restarts, and one answer ends it everywhere.
  */
-import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
+import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { MessageId, PeerError, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -68,6 +68,8 @@ export class Approvals implements MessageListener, StatusExtension {
   readonly #writing = new Map<string, ApprovalSubject>();
   #rungAt = 0;
   #isOutdated = false;
+  /** When the next waiting request expires, which no record says. By the wall clock. */
+  #expiresAt = Infinity;
   #loading: Promise<void> = Promise.resolve();
 
   constructor(deps: ApprovalsDeps) {
@@ -219,8 +221,13 @@ export class Approvals implements MessageListener, StatusExtension {
 
   afterTurn(): void {
     const { group, guard, runner } = this.#deps;
+    this.#isOutdated ||= wallNow() > this.#expiresAt;
     if (!this.#isOutdated || group.roster.approvals.size === 0 || !runner.isCaughtUp) return;
     this.#isOutdated = false;
+    this.#expiresAt = [...group.roster.approvals.values()]
+      .filter((request) => this.#isWaiting(request))
+      .map(({ invite }) => (group.roster.invites.get(invite)?.until || Infinity) + INVITE_GRACE_MS)
+      .reduce((a, b) => Math.min(a, b), Infinity);
     this.#deleteEnded();
     const loading = this.#loading.then(() => this.#load());
     this.#loading = loading;
