@@ -161,6 +161,27 @@ test('her words leave the disk when her request expires', async () => {
   expect(diskOf(data).includes('Buy my pills')).toBe(false);
 });
 
+test('an admin deletes her words if the member who has recorded them is out', async () => {
+  const first = await startPeer(9);
+  const { peer: cleo, data } = await joinPeer(7, first.peer);
+  const { peer: ben } = await joinPeer(8, first.peer);
+  const parsed = valueOf(parseInvite((await askingLink(first.peer)).link));
+  await until(() => expect(ben.membership.invites()).toHaveLength(3));
+  const seeds = [ben.status().members.find(({ id }) => id === 8).address];
+  const { peer: eve } = await openTestPeer(1, {
+    name: 'Eve',
+    inviteLink: formatInvite({ ...parsed, seeds }),
+    earlyMessages: earlyStore('Buy my pills'),
+  });
+  await sees(first.peer, ['Eve']);
+  await eve.stop();
+  valueOf(await first.peer.membership.removeMember({ who: ben.status().key }));
+  valueOf(await answer(first.peer, false, 'Eve'));
+  await sleep(30_000);
+  for (const peer of [first.peer, cleo]) await peer.stop();
+  expect([first.data, data].filter((one) => diskOf(one).includes('Buy my pills'))).toEqual([]);
+});
+
 test('revoking the link ends its requests; its end does so three days later', async () => {
   const { peer: ada } = await startPeer(9);
   const [revoked, ending] = [

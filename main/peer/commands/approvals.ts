@@ -5,11 +5,12 @@
 import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { MessageId, PeerError, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeAdminDeletion, erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
 import * as types from '../../../shared/record/record-types.ts';
-import { deletedIdIn, encodeDeletion, recordTypeOf } from '../../../shared/record/record.ts';
+import { encodeDeletion, recordTypeOf } from '../../../shared/record/record.ts';
 import { type Application, applicationIn, encodeApplication } from '../../../shared/application.ts';
 import {
   approvalKeyOf,
@@ -62,8 +63,8 @@ export class Approvals implements MessageListener, StatusExtension {
   readonly #deps: ApprovalsDeps;
   /** The newest readable application of each waiting request, by {@link approvalKeyOf}. */
   #applications = new Map<string, Application>();
-  /** The applications that this device has written, and not deleted. */
-  readonly #written = new Map<MessageId, ApprovalSubject>();
+  /** The applications that neither the device that has recorded them nor this one has deleted. */
+  readonly #undeleted = new Map<MessageId, ApprovalSubject & { readonly recorder: PeerKey }>();
   /** The requests whose record is on its way to the disk, and so not in the roster yet. */
   readonly #writing = new Map<string, ApprovalSubject>();
   #rungAt = 0;
@@ -212,11 +213,13 @@ export class Approvals implements MessageListener, StatusExtension {
     const isOwn = author === this.#deps.group.self;
     if (record?.kind === 'approval-request') {
       if (record.rings) this.#rungAt = sentAt;
-      if (isOwn && after !== null) this.#written.set(after, record);
+      if (after !== null) this.#undeleted.set(after, { ...record, recorder: author });
     }
-    if (isOwn) this.#written.delete(deletedIdIn(body) ?? '');
+    for (const id of erasureTargetsOf(body))
+      if (isOwn || this.#undeleted.get(id)?.recorder === author) this.#undeleted.delete(id);
     const type = recordTypeOf(body);
-    this.#isOutdated ||= type === types.APPLICATION || types.hasTrait(type, 'membership');
+    this.#isOutdated ||=
+      type === types.APPLICATION || type === types.DEPARTURE || types.hasTrait(type, 'membership');
   }
 
   afterTurn(): void {
@@ -234,15 +237,29 @@ export class Approvals implements MessageListener, StatusExtension {
     guard(() => loading);
   }
 
-  /** A stranger's name and words stay in no log once they are answered. */
+  /** A stranger's name and words stay in no log once they are answered. An admin deletes them in place of a recorder that is out. */
   #deleteEnded(): void {
-    const { group, outbox } = this.#deps;
-    for (const [id, subject] of this.#written) {
-      const request = group.roster.approvals.get(approvalKeyOf(subject));
+    const { group, guard, outbox } = this.#deps;
+    const { approvals, departed, excluded } = group.roster;
+    for (const [id, { recorder, ...subject }] of this.#undeleted) {
+      const isOwn = recorder === group.self;
+      if (!isOwn && !(group.isAdmin && (excluded.has(recorder) || departed.has(recorder))))
+        continue;
+      const request = approvals.get(approvalKeyOf(subject));
       if (request !== undefined && this.#isWaiting(request)) continue;
-      this.#written.delete(id);
-      void outbox.sendWithoutEvent(types.DELETION, encodeDeletion(id));
+      this.#undeleted.delete(id);
+      if (isOwn) void outbox.sendWithoutEvent(types.DELETION, encodeDeletion(id));
+      else if (!group.roster.adminDeletions.has(id)) guard(() => this.#deleteAsAdmin(id));
     }
+  }
+
+  /** A request can follow any record of its author, so this checks that it is an application. */
+  async #deleteAsAdmin(message: MessageId): Promise<void> {
+    const { group, history, outbox } = this.#deps;
+    const found = await history.find(message);
+    if (found === null || applicationIn(found.body) === null) return;
+    const deletion = encodeAdminDeletion({ message, by: group.self, additions: [] });
+    await outbox.sendWithoutEvent(types.ADMIN_DELETION, deletion);
   }
 
   async #load(): Promise<void> {
