@@ -95,7 +95,7 @@ export async function trainForAYear(club: Club, organiser: Device): Promise<void
       await club.pass(start - hours * HOUR_MS - Date.now());
       await advance(REMINDING_MS);
     }
-    const endpoints = expected.map(({ pushTarget }) => pushTarget?.endpoint);
+    const endpoints = expected.map(({ pushTarget }) => pushTarget?.endpoint ?? '');
     if (club.server?.pushed.toSorted().join() !== endpoints.toSorted().join())
       club.report(`series: in week ${week} the reminders went to ${club.server?.pushed.join()}`);
   }

@@ -1,18 +1,16 @@
 /** Passes the events of one group's conversation to the windows and the notifier. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { notificationLevelAt } from '../../../shared/mute.ts';
 import type { UnreadMessages } from '../../../shared/notifications.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
-import { wallNow } from '../../util/clock.ts';
 import { createGuard } from '../../util/guard.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
 import type { UnreadMessage } from '../conversation/unread-list.ts';
-import type { NotifiedGroup, Notifier } from '../notifier.ts';
+import type { Notifier } from '../notifier.ts';
 import type { PeerWithGroup } from '../opener/group-opener.ts';
 import type { SessionContext } from '../session-context.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
 import { takeSeatNews } from './cut-memory.ts';
 import { newestMessageOf } from './group-card.ts';
+import { notificationFieldsOf } from './notified-group.ts';
 import type { SessionParts } from './peer-event-handler.ts';
 
 /** The listener for the session's current attempt. */
@@ -76,11 +74,4 @@ export function createConversationListener(
     },
     onListNotice,
   };
-}
-
-export function notificationFieldsOf(settings: GroupSettings): NotifiedGroup {
-  const { ref, titleSuffix = '' } = settings;
-  const title = settings.title + titleSuffix;
-  const notificationLevel = notificationLevelAt(settings, wallNow());
-  return { group: ref, title: title === '' ? t.common.newGroup : title, notificationLevel };
 }

@@ -19,7 +19,7 @@ import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from './trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
-import { notificationFieldsOf } from './conversation-listener.ts';
+import { notificationFieldsOf } from './notified-group.ts';
 import type { DirectChatState } from './direct-chat-state.ts';
 import type { GroupListPreferences } from './group-list-preferences.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';

@@ -148,7 +148,9 @@ export class Reminders implements MessageListener {
 
   async #read(): Promise<void> {
     const { lifecycle, listIndex } = this.#deps;
-    for (const message of [...this.#unread]) {
+    // A list that changes meanwhile waits for the next check.
+    const messages = [...this.#unread];
+    for (const message of messages) {
       if (lifecycle.isClosingOrFailed) return;
       this.#unread.delete(message);
       this.#coming.delete(message);
