@@ -1,6 +1,7 @@
 /** Words a {@link PanelState} for the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 import type { PeerId } from '../../shared/model.ts';
+import { hasTypedIds } from '../../shared/names.ts';
 import { memberWithId, personKeyOf, personOf } from '../../shared/persons.ts';
 import { olderMembersOf } from '../../shared/protocol-number.ts';
 import { formatSince, formatTime } from '../text/dates.ts';
@@ -54,7 +55,7 @@ export function describeWhy({ state, status }: Shown, now: number): string {
   if (state.kind === 'led') return describeReason(status, state.reason, state.leader, now);
   if (state.kind === 'waiting') return withOutdated(describeWait(status, state), status, state);
   if (state.kind === 'mailed') return describeMail(status, state, state.numberedAt);
-  return state.kind === 'electing' ? t.status.why.electing : '';
+  return state.kind === 'electing' ? t.status.why.electing(hasTypedIds(status)) : '';
 }
 
 function describeReason(
@@ -64,17 +65,18 @@ function describeReason(
   now: number,
 ): string {
   const { why } = t.status;
-  if (!('id' in reason)) return why[reason.kind](leader);
+  const shown = (id: PeerId): PeerId | null => (hasTypedIds(status) ? id : null);
+  if (!('id' in reason)) return why[reason.kind](shown(leader));
   const who = subjectOf(status, reason.id);
   if (reason.kind === 'unstable') {
     const minutes = Math.round((reason.until - now) / 60_000);
-    return why.unstable(who, reason.id, reason.breaks, Math.max(0, minutes));
+    return why.unstable(who, shown(reason.id), reason.breaks, Math.max(0, minutes));
   }
   const cause =
     reason.kind === 'new'
       ? why.new(who, reason.until === null ? null : formatTime(reason.until))
       : why[reason.kind](who);
-  return why.higher(who, reason.id, cause);
+  return why.higher(who, shown(reason.id), cause);
 }
 
 function describeWait(status: PeerStatus, { needs, waitsFor }: Wait): string {

@@ -3,6 +3,7 @@ import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import { devicesOf, memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -272,7 +273,9 @@ function PersonHints({ person }: { readonly person: Person }) {
   const { isAdmin, isOnline, isUninvited, key } = person;
   const now = useMinute();
   const lastSeen = useChat((state) => describeLastSeen(state, key, now));
-  const ids = useChat(({ status }) => (status === null ? '' : describeIds(status, person)));
+  const ids = useChat(({ status }) =>
+    status !== null && hasTypedIds(status) ? describeIds(status, person) : '',
+  );
   const isServer = useChat(({ status }) => status !== null && isServerMember(status, key));
   const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
   const membership = isUninvited ? t.people.uninvited : role;

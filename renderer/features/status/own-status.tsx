@@ -1,6 +1,7 @@
 /** The status panel. Visible on every tab, or in touch mode only on “Under the hood”. */
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMinute, useRoughNow } from '../../hooks/use-today.ts';
@@ -13,7 +14,7 @@ import {
   ownAddresses,
   roleTextOf,
 } from '../../store/role.ts';
-import { isLearner, nameWithId } from '../../store/selectors.ts';
+import { authorName, isLearner, nameWithId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopyAddressButton } from '../invite/copy-address-button.tsx';
@@ -28,18 +29,22 @@ export function OwnStatus({ health }: { readonly health: GroupHealth }) {
   const title = useId();
   const now = useRoughNow();
   const [address, ...otherAddresses] = listens ? ownAddresses(status) : [];
+  // Otherwise the id and the quorum are under the hood.
+  const isTyped = hasTypedIds(status);
   return (
     <section className="own-status" aria-labelledby={title}>
       <div className="own-status-head">
         <h2 id={title}>{t.status.title}</h2>
-        <bdi className="details-note">{nameWithId(status, status.id)}</bdi>
+        <bdi className="details-note">
+          {isTyped ? nameWithId(status, status.id) : authorName(status, status.key)}
+        </bdi>
       </div>
       <p className="own-lead" data-state={state.kind}>
         <strong>{describeLead(health)}</strong> {describeWhy(health, now)}
       </p>
       <dl className="facts">
         <StatusRow name={t.protocolPanel.role}>{roleTextOf(health)}</StatusRow>
-        <StatusRow name={t.protocolPanel.quorum}>{describeQuorum(state)}</StatusRow>
+        {isTyped && <StatusRow name={t.protocolPanel.quorum}>{describeQuorum(state)}</StatusRow>}
         {address !== undefined && (
           <StatusRow name={t.status.address}>
             <span className="own-address">{address}</span>

@@ -3,6 +3,7 @@ import { Check, Copy, Eye } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { RemotePeerStatus } from '../../../shared/model.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
@@ -115,6 +116,11 @@ function Facts({ status }: { readonly status: PeerStatus }) {
   const [number, epochLeader] = status.epoch;
   return (
     <dl className="facts">
+      {!hasTypedIds(status) && (
+        <StatusRow name={t.protocolPanel.ownId}>
+          <span className="mono">{status.id}</span>
+        </StatusRow>
+      )}
       <StatusRow name={t.protocolPanel.epoch}>
         <span className="mono" title={t.protocolPanel.ledBy(nameWithId(status, epochLeader))}>
           {t.count(number)}

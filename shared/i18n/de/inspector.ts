@@ -62,6 +62,7 @@ export const inspector = {
     unnamed: (id: number) => `Peer ${id}`,
     epoch: 'Epoche',
     ledBy: (name: string) => `Geleitet von ${name}`,
+    ownId: 'Deine ID',
     lastNumber: 'Letzte endgültige Nummer',
     messagesWaiting: 'Wartende Nachrichten',
     fingerprint: 'Fingerabdruck des Verlaufs',

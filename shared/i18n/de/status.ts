@@ -20,6 +20,10 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
   other: ['anderen Eintrag', 'andere Einträge'],
 };
 
+function precedes(who: string | null, id: number | null, rank: string): string {
+  return `${who === null ? 'Du hast' : `${who} hat`} ${id === null ? 'Vorrang' : `${rank} ID (${id})`}`;
+}
+
 export const status = {
   status: {
     title: 'Status',
@@ -54,11 +58,16 @@ export const status = {
       waiting: 'Niemand leitet',
     },
     why: {
-      highest: (id: number) => `höchste ID online: ${id}`,
-      'highest-voter': (id: number) => `höchste ID der Computer online: ${id}`,
-      electing: 'die höchste ID online gewinnt',
-      higher: (who: string | null, id: number, cause: string) =>
-        `${who === null ? 'Du hast' : `${who} hat`} eine höhere ID (${id}), ${cause}.`,
+      highest: (id) =>
+        id === null ? 'Vorrang unter allen, die online sind' : `höchste ID online: ${id}`,
+      'highest-voter': (id) =>
+        id === null
+          ? 'Vorrang unter den Computern, die online sind'
+          : `höchste ID der Computer online: ${id}`,
+      electing: (hasIds) =>
+        hasIds ? 'die höchste ID online gewinnt' : 'wer Vorrang hat und online ist, übernimmt',
+      higher: (who: string | null, id: number | null, cause: string) =>
+        `${precedes(who, id, 'eine höhere')}, ${cause}.`,
       new: (who: string | null, time: string | null) =>
         `${who === null ? 'bist aber neu und übernimmst' : 'ist aber neu und übernimmt'} ${time === null ? 'innerhalb einer Stunde' : `um ${time}`}`,
       'cut-off': (who: string | null) =>
@@ -66,8 +75,8 @@ export const status = {
       'catching-up': (who: string | null) => `${who === null ? 'holst' : 'holt'} aber noch auf`,
       'no-vote': (who: string | null) => `${who === null ? 'hast' : 'hat'} aber keine Stimme`,
       unexplained: (who: string | null) => `${who === null ? 'leitest' : 'leitet'} aber noch nicht`,
-      unstable: (who: string | null, id: number, breaks: number, minutes: number) =>
-        `${who === null ? 'Du hast' : `${who} hat`} die höchste ID (${id}), aber die Verbindung ist ` +
+      unstable: (who: string | null, id: number | null, breaks: number, minutes: number) =>
+        `${precedes(who, id, 'die höchste')}, aber die Verbindung ist ` +
         `${plural(breaks, { one: 'einmal', other: `${count(breaks)}-mal` })} abgerissen. ${who === null ? 'Du leitest' : `${who} leitet`} ` +
         `${minutes === 0 ? 'gleich' : plural(minutes, { one: 'in einer Minute', other: `in ${count(minutes)} Minuten` })} wieder.`,
       waits: (names: string, isChoice: boolean) =>

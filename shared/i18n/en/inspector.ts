@@ -61,6 +61,7 @@ export const inspector = {
     unnamed: (id: number) => `peer ${id}`,
     epoch: 'Epoch',
     ledBy: (name: string) => `Led by ${name}`,
+    ownId: 'Your id',
     lastNumber: 'Last final number',
     messagesWaiting: 'Messages waiting',
     fingerprint: 'History fingerprint',

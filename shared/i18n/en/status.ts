@@ -19,6 +19,11 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
   other: ['other entry', 'other entries'],
 };
 
+function precedes(who: string | null, id: number | null, rank: string): string {
+  if (id === null) return `${who ?? 'You'} would come first`;
+  return `${who === null ? 'You have' : `${who} has`} ${rank} id (${id})`;
+}
+
 export const status = {
   status: {
     title: 'Status',
@@ -55,13 +60,19 @@ export const status = {
       electing: 'Choosing a leader…',
       waiting: 'Nobody leads',
     },
+    /** `id` is null in a group whose ids were drawn, and so mean nothing to its members. */
     why: {
-      highest: (id: number) => `highest id online: ${id}`,
-      'highest-voter': (id: number) => `highest id of the computers online: ${id}`,
-      electing: 'the highest id online wins',
+      highest: (id: number | null) =>
+        id === null ? 'first choice of those online' : `highest id online: ${id}`,
+      'highest-voter': (id: number | null) =>
+        id === null
+          ? 'first choice of the computers online'
+          : `highest id of the computers online: ${id}`,
+      electing: (hasIds: boolean): string =>
+        hasIds ? 'the highest id online wins' : 'the first choice of those online takes over',
       /** `cause` is one of the next five. */
-      higher: (who: string | null, id: number, cause: string) =>
-        `${who === null ? 'You have' : `${who} has`} a higher id (${id}), but ${cause}.`,
+      higher: (who: string | null, id: number | null, cause: string) =>
+        `${precedes(who, id, 'a higher')}, but ${cause}.`,
       new: (who: string | null, time: string | null) =>
         `${who === null ? 'are new, and take' : 'is new, and takes'} the lead ${time === null ? 'within an hour' : `at ${time}`}`,
       'cut-off': (who: string | null) =>
@@ -69,8 +80,8 @@ export const status = {
       'catching-up': (who: string | null) => `${who === null ? 'are' : 'is'} still catching up`,
       'no-vote': (who: string | null) => `${who === null ? 'have' : 'has'} no vote`,
       unexplained: (who: string | null) => `${who === null ? 'don’t' : 'doesn’t'} lead yet`,
-      unstable: (who: string | null, id: number, breaks: number, minutes: number) =>
-        `${who === null ? 'You have' : `${who} has`} the highest id (${id}), but the connection broke ` +
+      unstable: (who: string | null, id: number | null, breaks: number, minutes: number) =>
+        `${precedes(who, id, 'the highest')}, but the connection broke ` +
         `${plural(breaks, { one: 'once', other: `${count(breaks)} times` })}. ${who === null ? 'You lead' : `${who} leads`} again ` +
         `${minutes === 0 ? 'in a moment' : plural(minutes, { one: 'in a minute', other: `in ${count(minutes)} minutes` })}.`,
       /** `names` is empty if they are unknown. */
