@@ -6,6 +6,7 @@
 // Imported first, so that the components' own styles come later and override these.
 import '../styles/tokens.css';
 import '../styles/base.css';
+import '../styles/contrast.css';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/util/assert.ts';

@@ -16,6 +16,7 @@ import {
 } from 'lucide-react';
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { announcementScopeOf, isAnnouncement } from '../../../shared/announcements.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFolded } from '../../../shared/ipc/contract.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
@@ -49,7 +50,7 @@ import { MessageLine } from '../message/message-line.tsx';
 import { StayOutLink } from '../reach/stay-out-link.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from '../message/row-number.tsx';
-import { useSeqGap } from '../message/use-seq-gap.ts';
+import { skipsNumbers, useSeqGap } from '../message/use-seq-gap.ts';
 
 export interface ConversationRowProps extends RowWithNeighbours {
   readonly rowIndex: RowIndex;
@@ -153,6 +154,10 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
     state: effectiveStateOf(chat, row),
+    isAnnouncement:
+      row.topic !== undefined &&
+      content.kind === 'text' &&
+      isAnnouncement({ ...content, author, topic: row.topic }, announcementScopeOf(chat.status)),
     isNewestOwn: author === selfPerson && id === newestOwnMessage(chat.conversation, selfPerson),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
@@ -307,6 +312,7 @@ function SystemLine(props: {
       <RowNumber
         text={`#${seq}`}
         gap={gap}
+        skips={skipsNumbers(seqAbove, seq)}
         title={`${t.conversation.missingNumbers}\n${formatFull(writtenAt)}`}
       />
       <span className="row-system-text">

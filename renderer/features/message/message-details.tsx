@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
-import { isFormerMember, type PeerKey } from '../../../shared/model.ts';
+import { isFormerMember, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { deliveryOf, describeDelivery } from '../../store/conversation/delivery.ts';
@@ -29,11 +29,13 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { TextWithSpoilers } from '../message-text/spoiler.tsx';
+import { useSeqGap } from './use-seq-gap.ts';
 import './message-details.css';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 export function MessageDetailsPanel(props: {
-  readonly message: ShownMessage;
+  /** A message that comes from its row has `seqAbove`. */
+  readonly message: ShownMessage & { readonly seqAbove?: Seq | null };
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
@@ -42,6 +44,7 @@ export function MessageDetailsPanel(props: {
   const { inspects } = useCapabilities();
   // Null while loading, and for a message that is not final.
   const details = useAsyncValue(useCallback(() => getDetails({ message: id }), [getDetails, id]));
+  const gap = useSeqGap(message.seqAbove ?? null, seq, true);
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
@@ -67,6 +70,7 @@ export function MessageDetailsPanel(props: {
         </Fact>
         <Fact label={t.messageDetails.number}>
           {seq === null ? explainMissingNumber(status) : t.messageDetails.numberIs(seq)}
+          {gap !== '' && <p>{gap}</p>}
         </Fact>
         {seq !== null && <Fact label={t.messageDetails.final}>{describeFinal(details)}</Fact>}
         <MessageHolders message={message} />

@@ -2,7 +2,7 @@
  * One message: author, quoted message, body and reactions. The sequence number and the tick are at the right. The
  * delivery is also a tooltip and screen reader text, and its changes never change the row's height.
  */
-import { TriangleAlert } from 'lucide-react';
+import { Megaphone, TriangleAlert } from 'lucide-react';
 import {
   type CSSProperties,
   type FocusEvent,
@@ -29,7 +29,7 @@ import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { RowNumber } from './row-number.tsx';
 import { SelectionCheckbox } from './selection-checkbox.tsx';
-import { useSeqGap } from './use-seq-gap.ts';
+import { skipsNumbers, useSeqGap } from './use-seq-gap.ts';
 import { AttachedFile } from '../attachments/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { PinMark } from '../group-info/pin-parts.tsx';
@@ -46,6 +46,7 @@ import { Quote } from '../message-text/quote.tsx';
 import { Reactions } from './reactions.tsx';
 import { RepliesButton } from './replies-button.tsx';
 import '../attachments/album.css';
+import './message-line.css';
 
 type MessageLineProps = ShownMessage &
   AlbumTile & {
@@ -66,6 +67,7 @@ type MessageLineProps = ShownMessage &
     /** First of an author's consecutive rows; it shows the name. */
     readonly showsAuthor: boolean;
     readonly isLast: boolean;
+    readonly isAnnouncement: boolean;
     readonly unfolded: boolean;
     readonly onToggle: (id: string) => void;
   };
@@ -107,6 +109,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-message={id}
       data-author={author}
       data-own={author === selfPerson}
+      data-announcement={props.isAnnouncement || undefined}
       data-direct={isDirect || undefined}
       data-first={showsAuthor}
       data-delivery={props.delivery?.kind}
@@ -128,6 +131,11 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         event.stopPropagation();
         if (isText(props)) toggleSelected(id, event.shiftKey);
         checkboxIn(event.currentTarget)?.focus({ preventScroll: true });
+      }}
+      onClick={({ target }) => {
+        // A finger gets no tooltip.
+        if (isText(props) && target instanceof Element && target.matches('[data-skips]'))
+          open({ kind: 'details', message: props });
       }}
       onContextMenu={(event) => {
         if (!isText(props) || (!isTouch && wantsNativeMenu(event))) return;
@@ -173,6 +181,7 @@ function MessageParts(
     <RowNumber
       text={isTouch ? [place, time].filter((part) => part !== '').join(' · ') : place}
       gap={props.gap}
+      skips={place !== '' && skipsNumbers(props.seqAbove, props.seq)}
       note={hasDeliveryNote(props) ? words.delivery : undefined}
       title={[words.delivery, words.long, written].filter((line) => line !== '').join('\n')}
       tick={props.delivery?.kind ?? null}
@@ -189,6 +198,12 @@ function MessageParts(
       )}
       {props.arrivedAt !== undefined && (
         <span className="row-arrived">{describeArrival(props)}</span>
+      )}
+      {props.isAnnouncement && (
+        <span className="row-announcement">
+          <Megaphone size={12} aria-hidden />
+          {t.topics.announcements.mark}
+        </span>
       )}
       {topic !== undefined && <TopicLabel topic={topic} isTabbable={isActive} />}
     </header>
@@ -225,6 +240,7 @@ function MessageParts(
         <>
           {head}
           {body}
+          {deliveryLineOf(props)}
         </>
       )}
     </>
@@ -356,7 +372,6 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
         />
       )}
       <RepliesButton message={props} isTabbable={isActive} isTile={props.columns > 1} />
-      {!isTouch && deliveryLineOf(props)}
     </div>
   );
 }

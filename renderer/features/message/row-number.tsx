@@ -23,13 +23,19 @@ export function RowNumber(props: {
   readonly title?: string;
   /** Explains the gap in sequence numbers before this one; the tooltip starts with it. */
   readonly gap?: string;
+  /** The number does not follow the one above, and is marked as having an explanation. */
+  readonly skips?: boolean;
   readonly tick?: DeliveryTick | null;
   /** A short note below the number. It does not affect the row's layout. */
   readonly note?: string | undefined;
 }) {
   const { gap = '', note, text, tick = null, title } = props;
   return (
-    <span className="row-number" title={gap === '' ? title : `${gap}\n${title ?? ''}`}>
+    <span
+      className="row-number"
+      data-skips={props.skips || undefined}
+      title={gap === '' ? title : `${gap}\n${title ?? ''}`}
+    >
       {tick !== null && <DeliveryTickIcon tick={tick} />}
       {text}
       {note !== undefined && <span className="row-number-note">{note}</span>}

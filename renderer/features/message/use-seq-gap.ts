@@ -1,9 +1,13 @@
-/** Explains a gap in the sequence numbers when the row after it is hovered or focused. */
+/** Explains a gap in the sequence numbers when the row after it is hovered or focused, or shows its details. */
 import { useEffect, useState } from 'react';
 import type { Seq } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SeqGap } from '../../../shared/view/seq-gap.ts';
 import { useActions } from '../../store/store-context.tsx';
+
+export function skipsNumbers(seqAbove: Seq | null, seq: Seq | null): boolean {
+  return seqAbove !== null && seq !== null && seq > seqAbove + 1;
+}
 
 /** Describes the entries between the row above and this one; empty without a gap, and while loading. */
 export function useSeqGap(seqAbove: Seq | null, seq: Seq | null, isWanted: boolean): string {

@@ -57,7 +57,6 @@ export function EarlyRow(
           <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
         )}
       </div>
-      {!isTouch && delivery}
     </div>
   );
   return (
@@ -83,6 +82,7 @@ export function EarlyRow(
         <>
           {head}
           {body}
+          {delivery}
           {number}
         </>
       )}

@@ -112,6 +112,7 @@ export const listsAndTopics = {
     isClosed: 'Dieses Thema ist geschlossen. Seine Nachrichten bleiben.',
     announcements: {
       label: 'Ankündigungen',
+      mark: 'Ankündigung',
       begin: 'Für Ankündigungen nutzen',
       end: 'Alle schreiben lassen',
       forMembers: 'Hier schreiben nur Admins. Du kannst reagieren und Plätze nehmen.',

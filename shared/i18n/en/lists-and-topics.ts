@@ -106,6 +106,7 @@ export const listsAndTopics = {
     isClosed: 'This topic is closed. Its messages stay.',
     announcements: {
       label: 'announcements',
+      mark: 'Announcement',
       begin: 'Use for announcements',
       end: 'Let everybody write',
       forMembers: 'Only admins write here. You can react and take seats.',
