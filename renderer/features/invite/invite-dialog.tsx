@@ -1,6 +1,6 @@
 /** The invite dialog: the people whom the user knows, the invitation, the address, and where they work. */
 import { Check, Copy, QrCode as QrCodeIcon } from 'lucide-react';
-import { useEffect, useId, useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, PeerProfile } from '../../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
@@ -26,6 +26,7 @@ import { OfflineJoinOptions } from './offline-join-options.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { AddressToType, JoinCodeSection, useJoinCode } from './join-code.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
+import { LinkField } from './link-field.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PhoneInvite } from './phone-invite.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
@@ -90,7 +91,7 @@ export function InviteDialog(props: {
         )}
         {offersClubServers && <ClubServerChoices />}
       </div>
-      <InviteOptions of={invites} first={own !== null && <LinkField link={own.link} />}>
+      <InviteOptions of={invites}>
         {isClub && <AddressToType />}
         <JoinCodeSection {...code} />
         <DiscoverableToggle />
@@ -154,6 +155,7 @@ function Invitation(props: {
     <>
       <div className="invite-link invite-action">
         <div className="invite-buttons">
+          <LinkField link={link} isHeldBack={isHeldBack} onCopy={invites.markCopied} />
           <Button
             look={!isOnlyHere && copied !== 'yes' ? 'primary' : 'plain'}
             aria-disabled={isHeldBack}
@@ -196,13 +198,12 @@ function Invitation(props: {
   );
 }
 
-/** The progress or failure of creating an invite, and the collapsed options. `first` and `children` are further options. */
+/** The progress or failure of creating an invite, and the collapsed options. `children` are further options. */
 export function InviteOptions(props: {
   readonly of: ReturnType<typeof useInvites>;
-  readonly first?: ReactNode;
   readonly children?: ReactNode;
 }) {
-  const { children, first } = props;
+  const { children } = props;
   const { invites, isMaking, make, own, problem, revoke } = props.of;
   return (
     <>
@@ -216,7 +217,6 @@ export function InviteOptions(props: {
       <details className="invites">
         <summary>{t.invite.more}</summary>
         <div className="invite-more">
-          {first}
           {own !== null && own.until !== 0 && isMailLink(own.link) && (
             <p className="field-hint">
               {own.asks === true ? t.mailbox.invite.graceAsking : t.mailbox.invite.grace}
@@ -224,7 +224,7 @@ export function InviteOptions(props: {
           )}
           {children}
           {invites !== null && invites.length > 0 && (
-            <OpenInvites invites={invites} onRevoke={revoke} />
+            <OpenInvites invites={invites} shown={own?.key} onRevoke={revoke} />
           )}
         </div>
       </details>
@@ -240,23 +240,4 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
   const ids = new Set(far.map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
   return others.length === 0 ? t.invite.onlyYou : t.invite.hosts(others);
-}
-
-/** The raw link. It is long and opaque, so it is shown only among the other options. */
-function LinkField({ link }: { readonly link: string }) {
-  const id = useId();
-  return (
-    <div className="invite-link">
-      <label className="field-label" htmlFor={id}>
-        {t.invite.link}
-      </label>
-      <input
-        id={id}
-        className="field-input mono"
-        readOnly
-        value={link}
-        onFocus={(event) => event.target.select()}
-      />
-    </div>
-  );
 }

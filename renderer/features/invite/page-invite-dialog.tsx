@@ -23,6 +23,7 @@ import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
+import { LinkField } from './link-field.tsx';
 import { type InviteWithLink, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
@@ -109,6 +110,7 @@ function ShareButton({
 
   return (
     <div className="invite-link">
+      <LinkField link={urlOf(link)} isHeldBack={isHeldBack} onCopy={onShare} />
       <Button look="primary" aria-disabled={isHeldBack} onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}

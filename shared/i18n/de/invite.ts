@@ -33,8 +33,7 @@ export const invite = {
       `Füge das am Computer${isNear ? ' in meinem WLAN' : ''} in Lockstep ein, um ${into(group)} zu kommen (${download === null ? 'frag mich nach der App' : `unter ${download} gibt es die App`}):`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
     copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
-    notCopied:
-      'Das Kopieren hat nicht geklappt. Der Link steht unter „Weitere Möglichkeiten“: Kopiere ihn von Hand.',
+    notCopied: 'Das Kopieren hat nicht geklappt. Markiere den Link und kopiere ihn von Hand.',
     terms: <Part>(people: Part, time: Part) => sentence`Für ${people} ${time}`,
     people: 'Für wie viele',
     time: 'Wie lange',
@@ -59,6 +58,7 @@ export const invite = {
     all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,
     by: (name: string) => `Von ${name}`,
     byYou: 'Von dir',
+    shownAbove: 'oben gezeigt',
     joined: (people: number) =>
       plural(people, {
         one: '1 Person ist beigetreten',

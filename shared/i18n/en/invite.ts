@@ -34,7 +34,7 @@ export const invite = {
       `To join ${named(group)}, paste this into Lockstep on your computer${isNear ? ' in my Wi-Fi' : ''} (${download === null ? 'ask me for the app' : `get it at ${download} first`}):`,
     copied: 'Copied. Paste it into an email or another chat.',
     copiedNear: 'Copied. It works only on your Wi-Fi or network.',
-    notCopied: 'It could not be copied. The link is under “More options”: copy it by hand.',
+    notCopied: 'It could not be copied. Select the link, and copy it by hand.',
     /** “For 50 people until 25 December.” Both parts can be chosen. */
     terms: <Part>(people: Part, time: Part) => sentence`For ${people} ${time}`,
     people: 'How many people',
@@ -61,6 +61,7 @@ export const invite = {
     all: (invites: number) => `All open invitations (${count(invites)})`,
     by: (name: string) => `By ${name}`,
     byYou: 'By you',
+    shownAbove: 'shown above',
     joined: (people: number) =>
       plural(people, {
         one: '1 person has joined',
