@@ -435,6 +435,20 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     clicks: { names: [t.invite.qrCode, t.phones.enterSite] },
   }),
   'invite-copied': () => ({ ...sceneOf('dialog-invite-here'), clicks: { names: [t.invite.copy] } }),
+  'open-invites': () => ({
+    ...sceneOf('dialog-invite-elsewhere'),
+    invites: [
+      inviteView({
+        key: keyOf(51),
+        maker: keyOf(2),
+        link: null,
+        used: 4,
+        madeAt: Date.now() - 3 * 86_400_000,
+      }),
+      inviteView({ madeAt: Date.now() }),
+    ],
+    clicks: { names: [t.invite.more, t.invite.all(2)] },
+  }),
   'invite-options': () => ({
     ...sceneOf('dialog-invite-elsewhere'),
     clicks: { names: [t.invite.more] },
@@ -514,6 +528,23 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'pasted-link': () => ({
     snapshot: snapshot({ ...talk(14).snapshot, draft: inviteView().link ?? '' }),
   }),
+  'app-group': () => {
+    const topic = '0a'.repeat(8);
+    const news = { id: topic, name: 'News', by: keyOf(2), isClosed: true };
+    const say = (rowIndex: RowIndex, seq: number, id: number, text: string) =>
+      textRow(rowIndex, { seq, author: keyOf(id), text, writtenAt: Date.now() - 60_000 });
+    const rows = [
+      { ...say(1, 1, 2, 'The boathouse is closed on Saturday.'), topic },
+      say(2, 2, 3, 'Then we run instead. Who comes?'),
+      say(3, 6, 1, 'I do!'),
+      say(4, 7, 1, 'Shall we meet at the bridge at ten, and have breakfast afterwards?'),
+      say(5, 8, 3, 'Ten is fine.'),
+    ];
+    const topics = [{ ...news, isForAnnouncements: true as const }];
+    const now = { ...statusWithAdmin(2), topics, commit: 8 };
+    return { snapshot: snapshot({ status: now, conversation: conversationOf(rows) }) };
+  },
+  'still-sending': () => ({ ...sceneOf('app-group'), app: appView({ owed: 'actions' }) }),
   announcements: () => announcing(1),
   'announcements-member': () => announcing(2),
   tables: () => ({ ...showing(tableRows()), fileText: SAMPLE_CSV }),

@@ -1,10 +1,12 @@
 /**
  * Shows one banner at a time. Any component may mount a {@link Banner}, and only the mounted banner that is first in {@link PRIORITY} is
- * rendered. Notices appear below the header, and offers above the composer.
+ * rendered. It appears in the {@link BannerPlace}, or on a screen without one where it is mounted, which is at the top.
  */
 import { type LucideIcon, TriangleAlert } from 'lucide-react';
-import { type ReactNode, useLayoutEffect } from 'react';
+import { createContext, type ReactNode, use, useLayoutEffect } from 'react';
+import { createPortal } from 'react-dom';
 import { create } from 'zustand';
+import './banner.css';
 
 /** Banner kinds, most urgent first. Questions precede lasting states, because such a state could otherwise hide a question for days. */
 const PRIORITY = [
@@ -64,8 +66,39 @@ const useMountedBanners = create<{ readonly banners: readonly MountedBanner[] }>
   banners: [],
 }));
 
+const usePlace = create<{ readonly element: HTMLElement | null }>(() => ({ element: null }));
+const IsInPlace = createContext(false);
+
+function setPlace(element: HTMLElement | null): void {
+  usePlace.setState({ element });
+}
+
+export function useBannerPlace(): HTMLElement | null {
+  return usePlace(({ element }) => element);
+}
+
+/**
+ * The strip above a conversation. Mount it just before the composer, from which the keyboard then reaches it in one step. While it
+ * `isCovered`, it attracts no banner that is mounted elsewhere.
+ */
+export function BannerPlace(props: { readonly isCovered: boolean; readonly children: ReactNode }) {
+  return (
+    <div ref={props.isCovered ? undefined : setPlace} className="banners">
+      <IsInPlace value>{props.children}</IsInPlace>
+    </div>
+  );
+}
+
+interface BannerProps extends MountedBanner {
+  /** A modal dialog to render in, since everything outside it is inert. */
+  readonly dialog?: HTMLElement | null;
+  readonly children: ReactNode;
+}
+
 /** Renders its children unless a more urgent banner is mounted. */
-export function Banner({ children, kind }: MountedBanner & { readonly children: ReactNode }) {
+export function Banner({ children, dialog, kind }: BannerProps) {
+  const place = useBannerPlace();
+  const isInPlace = use(IsInPlace);
   useLayoutEffect(() => {
     const banner = { kind };
     useMountedBanners.setState(({ banners }) => ({ banners: [...banners, banner] }));
@@ -78,7 +111,9 @@ export function Banner({ children, kind }: MountedBanner & { readonly children: 
     ({ banners }) =>
       PRIORITY.find((candidate) => banners.some((banner) => banner.kind === candidate)) === kind,
   );
-  return isFirst ? children : null;
+  if (!isFirst) return null;
+  const parent = dialog ?? (isInPlace ? null : place);
+  return parent === null ? children : createPortal(children, parent);
 }
 
 interface NoticeProps extends MountedBanner {
@@ -88,7 +123,7 @@ interface NoticeProps extends MountedBanner {
   readonly children: ReactNode;
 }
 
-/** A banner below the header: an icon, by default a warning sign, before a text and its buttons. */
+/** The usual banner: an icon, by default a warning sign, before a text and its buttons. */
 export function NoticeBanner({ Icon = TriangleAlert, className, ...props }: NoticeProps) {
   return (
     <Banner kind={props.kind}>

@@ -1,4 +1,4 @@
-/** A dismissible note above the composer. */
+/** A dismissible note: a banner, or a remark on the draft above the composer. */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '../../ui/button.tsx';

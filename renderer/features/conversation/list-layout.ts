@@ -38,6 +38,8 @@ export class ListLayout implements ListGeometry {
   #upperHeight = 0;
   #rowsHeight = 0;
   #placed: RowIndex | null = null;
+  /** The viewport's place in the window. */
+  #edges: DOMRect | null = null;
 
   constructor(scroller: HTMLElement) {
     const part = (selector: string): HTMLElement =>
@@ -112,7 +114,7 @@ export class ListLayout implements ListGeometry {
     this.height = clientHeight;
     this.scrollTopMax = Math.max(0, scrollHeight - clientHeight);
     this.#inset = Math.max(0, scrollHeight - Math.ceil(height));
-    this.scrollTo(this.top + upper - absorbing);
+    this.scrollTo(this.top + upper - absorbing + this.#trackTopEdge());
   }
 
   /** Moves the viewport as near to this position as it can go. */
@@ -121,6 +123,13 @@ export class ListLayout implements ListGeometry {
     if (Math.abs(scrollTop - this.scrollTop) < 1) return;
     this.scroller.scrollTop = scrollTop;
     this.scrollTop = this.scroller.scrollTop;
+  }
+
+  /** How far the upper edge alone has moved down, as when a banner appears. Scrolling by as much keeps the rows still on the screen. */
+  #trackTopEdge(): number {
+    const [before, now] = [this.#edges, this.scroller.getBoundingClientRect()];
+    this.#edges = now;
+    return before !== null && Math.abs(now.bottom - before.bottom) < 1 ? now.top - before.top : 0;
   }
 
   #measure({ from, to }: RowRange): readonly SlotBox[] {

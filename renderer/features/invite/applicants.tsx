@@ -1,6 +1,5 @@
 /** The banner for the people who wait with a link that asks, in any of the user's groups. */
 import { useMemo, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -8,14 +7,14 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
-import { Requests, type ShownRequest, useRequestPlace } from './invite-requests.tsx';
+import { Requests, type ShownRequest } from './invite-requests.tsx';
 
 /** Such a request may wait for days, so it can be put off: until another comes, *Invite* is opened, or the app starts again. */
 export function ApplicantNotice() {
   const { answerApplicants } = useActions();
   const groups = useChat(({ app }) => app.groups);
   const isInviting = useChat(({ dialog }) => dialog?.kind === 'invite');
-  const [dialog, place] = [useTopDialog(), useRequestPlace()];
+  const dialog = useTopDialog();
   const [putOff, setPutOff] = useState<readonly string[]>([]);
   const [problem, setProblem] = useState<string | null>(null);
   const pending = useMemo(
@@ -56,8 +55,9 @@ export function ApplicantNotice() {
       )}
     </Requests>
   );
-  const parent = isInviting ? dialog : place;
   return (
-    <Banner kind="applicants">{parent === null ? notice : createPortal(notice, parent)}</Banner>
+    <Banner kind="applicants" dialog={isInviting ? dialog : null}>
+      {notice}
+    </Banner>
   );
 }

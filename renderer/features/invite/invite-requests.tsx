@@ -1,8 +1,6 @@
 /** The banner for the people who ask to join any of the user's groups. */
 import { UserPlus } from 'lucide-react';
 import { type FocusEvent, type ReactNode, useEffect, useState } from 'react';
-import { createPortal } from 'react-dom';
-import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { bidiIsolate } from '../../../shared/util/sanitize-line.ts';
@@ -16,27 +14,11 @@ import './nearby.css';
 /** After any change the list takes no answer for this long: that answer was meant for what stood there before. */
 const ARMING_MS = 500;
 
-const usePlace = create<{ readonly element: HTMLElement | null }>(() => ({ element: null }));
-
-function setPlace(element: HTMLElement | null): void {
-  usePlace.setState({ element });
-}
-
-export function useRequestPlace(): HTMLElement | null {
-  return usePlace(({ element }) => element);
-}
-
-/** A screen with a composer mounts this just above it, where the keyboard is. */
-export function InviteRequestPlace() {
-  return <div ref={setPlace} className="requests-place" />;
-}
-
-/** Renders inside the topmost modal dialog, since everything outside is inert; else at the {@link InviteRequestPlace}, if there is one. */
+/** Renders inside the topmost modal dialog, if there is one. */
 export function InviteRequestNotice() {
   const pending = useChat((state) => state.app.nearby.incomingRequests);
   const { answerInviteRequests } = useActions();
-  const place = useRequestPlace();
-  const parent = useTopDialog() ?? place;
+  const dialog = useTopDialog();
   useReportInviting();
   if (pending.length === 0) return null;
   const notice = (
@@ -49,7 +31,9 @@ export function InviteRequestNotice() {
     />
   );
   return (
-    <Banner kind="invite-request">{parent === null ? notice : createPortal(notice, parent)}</Banner>
+    <Banner kind="invite-request" dialog={dialog}>
+      {notice}
+    </Banner>
   );
 }
 
@@ -113,7 +97,7 @@ export function Requests<Id extends number | string>(props: {
   const isOne = shown.length === 1;
   return (
     <section
-      className="notice requests"
+      className="notice notice-news requests"
       aria-label={t.nearby.requests}
       tabIndex={-1}
       data-transient

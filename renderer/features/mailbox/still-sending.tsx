@@ -1,14 +1,14 @@
 /** The one line that says, for all groups together, that something has yet to leave this device. */
+import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { useBannerPlace } from '../../ui/banner.tsx';
 import './still-sending.css';
 
 /** How long a debt lasts before it is shown. A message has a clock of its own meanwhile. */
 const QUICK_MS = { actions: 200, messages: 2_000 };
-
-const FLOATS_MS = 1_500;
 
 function useIsStillSending(): boolean {
   const owed = useChat(({ app }) => app.owed ?? null);
@@ -19,15 +19,15 @@ function useIsStillSending(): boolean {
   return (useDelayedValue(owed, delayFor, null) ?? actions) !== null;
 }
 
-/** At first it floats, so that nothing moves for a short wait. Then it takes a row of its own. */
+/** It floats below the banners, so that it moves nothing and displaces none of them. */
 export function StillSending() {
-  const isShown = useIsStillSending();
-  const isLasting = useDelayedValue(isShown, (next) => (next ? FLOATS_MS : 0), false);
-  return (
-    <p className="still-sending" aria-live="polite" data-lasting={isShown && isLasting}>
-      {isShown && t.mailbox.stillSending}
+  const place = useBannerPlace();
+  const line = (
+    <p className="still-sending" aria-live="polite">
+      {useIsStillSending() && t.mailbox.stillSending}
     </p>
   );
+  return place === null ? line : createPortal(line, place);
 }
 
 /** For a dialog that covers {@link StillSending}. Its line is always there, so that no button moves under a finger. */

@@ -14,6 +14,7 @@ import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { EarlyComposer, EarlyMessageList } from './early-messages.tsx';
+import { BannerPlace } from '../../ui/banner.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { PartnerAvatar } from '../direct/chat-invitation.tsx';
@@ -63,7 +64,9 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
           <ReplacedPartner />
           {phase.kind === 'joining' && card?.replacement === undefined && (
             <>
-              {phase.mail === 'posted' && hostHint}
+              <BannerPlace isCovered={sides.isCovering}>
+                {phase.mail === 'posted' && hostHint}
+              </BannerPlace>
               <EarlyComposer phase={phase} />
             </>
           )}

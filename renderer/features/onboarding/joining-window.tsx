@@ -26,6 +26,7 @@ import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { ConsentQuestion } from '../reach/consent-question.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
+import { BannerPlace } from '../../ui/banner.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { EarlyComposer, EarlyMessageList, selectEarlyMessages } from './early-messages.tsx';
@@ -70,8 +71,10 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
               <EarlyMessageList />
             </div>
           </div>
-          {isByMail && phase.mail !== 'checking' && hostHint}
-          <ConsentQuestion />
+          <BannerPlace isCovered={sides.isCovering}>
+            {isByMail && phase.mail !== 'checking' && hostHint}
+            <ConsentQuestion />
+          </BannerPlace>
           <EarlyComposer phase={phase} />
         </main>
       </div>

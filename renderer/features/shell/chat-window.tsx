@@ -8,6 +8,7 @@ import { describeGroupHealth, type GroupHealth } from '../../store/group-health.
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { BannerPlace } from '../../ui/banner.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
@@ -17,7 +18,6 @@ import { ClosedNotice } from '../direct/closed-notice.tsx';
 import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
-import { InviteRequestPlace } from '../invite/invite-requests.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { ConsentQuestion } from '../reach/consent-question.tsx';
@@ -39,7 +39,7 @@ import './chat-window.css';
 import { useMinute } from '../../hooks/use-today.ts';
 import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
 
-/** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
+/** A hint from the host, such as a browser's prompt to enable notifications. It is a banner. */
 export const HostHint = createContext<ReactNode>(null);
 
 /** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostHint}. */
@@ -61,7 +61,7 @@ export function ChatWindow(props: {
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
   const minute = useMinute();
-  const isRemoved = removerName(status) !== null;
+  const isWritable = removerName(status) === null && status?.closed === undefined;
   const { hidesElections, language, showsProtocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostHint = use(HostHint);
@@ -90,8 +90,6 @@ export function ChatWindow(props: {
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
         <TopicBar />
-        <Notices health={health} />
-        {!sides.groups.shown && <ReceivedInvitationBanner />}
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
           {/* Protocol rows and the language change row heights, so they remount the list. */}
@@ -104,25 +102,28 @@ export function ChatWindow(props: {
           {!isSelecting && <TopicNotice />}
           <ReplacedPartner />
           <ClosedNotice key={`closed ${phase.origin}`} />
-          {!isRemoved && status?.closed === undefined && (
-            <>
-              <AlwaysOnPrompt health={health} />
-              <ConsentQuestion key={`consent ${phase.origin}`} />
-              <ReachQuestion key={phase.origin} />
-              <FileServerPrompt key={`files ${phase.origin}`} />
-              <ClubNamePrompt key={`name ${phase.origin}`} />
-              <AlwaysOnForPhonesPrompt />
-              <SoleAdminPrompt />
-              <RecoveryPrompt />
-              <IsConversationCovered
-                value={sides.isCovering && sides.groups.isOverlay && sides.groups.shown}
-              >
-                {hostHint}
-              </IsConversationCovered>
-              {!isOverlaid && <InviteRequestPlace />}
-              <Composer key={topic} hint={hint} />
-            </>
-          )}
+          <BannerPlace isCovered={isOverlaid || sides.isCovering}>
+            <Notices health={health} />
+            {!sides.groups.shown && <ReceivedInvitationBanner />}
+            {isWritable && (
+              <>
+                <AlwaysOnPrompt health={health} />
+                <ConsentQuestion key={`consent ${phase.origin}`} />
+                <ReachQuestion key={phase.origin} />
+                <FileServerPrompt key={`files ${phase.origin}`} />
+                <ClubNamePrompt key={`name ${phase.origin}`} />
+                <AlwaysOnForPhonesPrompt />
+                <SoleAdminPrompt />
+                <RecoveryPrompt />
+                <IsConversationCovered
+                  value={sides.isCovering && sides.groups.isOverlay && sides.groups.shown}
+                >
+                  {hostHint}
+                </IsConversationCovered>
+              </>
+            )}
+          </BannerPlace>
+          {isWritable && <Composer key={topic} hint={hint} />}
         </main>
       </div>
       <ThreadOutlet selfPerson={personKeyOf(phase)} isCovering={isNarrow} />

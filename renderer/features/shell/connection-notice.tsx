@@ -52,7 +52,12 @@ export function ConnectionNotice() {
   const isCutOff = isVisible && (isHostGone || hasNoConnection);
   if (!useDelayedValue(isCutOff, (next) => (next ? SHOWN_AFTER_MS : 0), false)) return null;
   return (
-    <NoticeBanner kind="no-connection" Icon={WifiOff} className="host-gone" role="status">
+    <NoticeBanner
+      kind="no-connection"
+      Icon={WifiOff}
+      className="notice-news host-gone"
+      role="status"
+    >
       {isHostGone ? <HostGone /> : <p>{t.health.noConnection}</p>}
     </NoticeBanner>
   );

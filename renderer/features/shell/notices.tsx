@@ -1,4 +1,4 @@
-/** The banners below the header: faults, errors and notifications. banner.tsx shows one at a time. */
+/** The selected group's banners: faults, errors and notifications. banner.tsx shows one at a time. */
 import { ListChecks, OctagonAlert } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -150,7 +150,7 @@ function ChatPage(props: {
   };
   const { update } = pageTexts();
   const loading = <PageLoading name={title || props.invitedTo} />;
-  const hints = <ComposerHints worker={props.worker} onNotify={props.onNotify} />;
+  const hints = <Offers worker={props.worker} onNotify={props.onNotify} />;
   return (
     <div className="page-chat">
       <OverdueNote onReload={props.onUpdate} />
@@ -210,8 +210,8 @@ function OverdueNote({ onReload }: { readonly onReload: () => void }) {
   );
 }
 
-/** The page's banners above the composer. */
-function ComposerHints(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
+/** The page's offers in a conversation. */
+function Offers(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
   const step = useInstallPrompt();
   const isExplained = step === 'explained';
   const offerBannerKind = isIphoneTab ? 'iphone-icon' : 'install';
