@@ -113,7 +113,7 @@ test('an admin stays out, and switches the mailbox off', async () => {
   await dialog.getByText(t.mailbox.own.title).click();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('mailbox-settings');
-  await dialog.getByRole('checkbox', { name: t.mailbox.stayOut }).click();
+  await dialog.getByRole('checkbox', { name: t.reach.stayOut }).click();
   await dialog.getByText(t.mailbox.standing.out).waitFor();
   await dialog.getByRole('button', { name: t.mailbox.switchOff }).click();
   await dialog.getByText(t.mailbox.standing.off).waitFor();

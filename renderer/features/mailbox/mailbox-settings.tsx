@@ -1,4 +1,4 @@
-/** The mailbox's settings: its relays and file servers, the admins' choices for the group, and each member's own opt-out. */
+/** The mailbox's settings: its relays and file servers, and the admins' choices for the group. */
 import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
@@ -12,7 +12,6 @@ import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
-import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { ClubServerChoices } from './club-server-choices.tsx';
 import { MailboxSummary } from './mailbox-summary.tsx';
@@ -73,9 +72,10 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
       {mayChoose && mayProbe && <ClubServerChoices />}
-      {mailbox !== undefined && isAvailable && !isBound && (
-        <OptOut isOut={mailbox.state === 'opted-out'} />
-      )}
+      {mailbox?.state === 'opted-out' &&
+        isAvailable &&
+        !status.staysOut &&
+        !status.awaitsConsent && <EndOptOut />}
       {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
     </>
   );
@@ -180,18 +180,16 @@ function CustomServers(props: {
   );
 }
 
-function OptOut({ isOut }: { readonly isOut: boolean }) {
+/** For a device that is out of the mailbox but in the DHT. *Stay out* is the way out of both. */
+function EndOptOut() {
   const { setMailboxOptOut } = useActions();
   const { problem, run } = useCommand();
   return (
-    <>
-      <ToggleField
-        label={t.mailbox.stayOut}
-        hint={t.mailbox.stayOutHint}
-        checked={isOut}
-        onChange={(checked) => void run(() => setMailboxOptOut({ isOptedOut: checked }))}
-      />
+    <div className="mailbox-buttons">
+      <Button onClick={() => void run(() => setMailboxOptOut({ isOptedOut: false }))}>
+        {t.mailbox.useAgain}
+      </Button>
       {problem !== null && <p role="alert">{problem}</p>}
-    </>
+    </div>
   );
 }

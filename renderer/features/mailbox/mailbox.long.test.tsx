@@ -194,8 +194,40 @@ test('a member who is no admin can stay out, but not decide for the group', asyn
   await chooseInGroupMenu(t.reach.menu);
   screen.getByText(t.mailbox.onlyAdmins([ben.name]));
   expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
-  await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));
-  expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: true } }]);
+  await userEvent.click(screen.getByRole('checkbox', { name: t.reach.stayOut }));
+  expect(fake.asked('setStaysOut')).toMatchObject([{ args: { isOut: true } }]);
+});
+
+test('while the user stays out, no other control leads back in', async () => {
+  show({ status: alone({ mailbox: mailbox({ state: 'opted-out' }), staysOut: true }, 2) });
+  await chooseInGroupMenu(t.reach.menu);
+  expect(screen.getAllByRole('checkbox')).toEqual([
+    screen.getByRole('checkbox', { name: t.reach.stayOut, checked: true }),
+  ]);
+  expect(screen.queryByText(t.mailbox.useAgain)).toBeNull();
+});
+
+test('a stored opt-out of the mailbox alone is shown, and lasts until the user ends it', async () => {
+  const fake = show({
+    status: alone({ mailbox: mailbox({ state: 'opted-out' }), natTraversal: 'on' }, 2),
+  });
+  await chooseInGroupMenu(t.reach.menu);
+  screen.getByText(t.mailbox.standing.out);
+  expect(fake.asked('setMailboxOptOut')).toEqual([]);
+  await userEvent.click(screen.getByRole('button', { name: t.mailbox.useAgain }));
+  expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: false } }]);
+});
+
+test('a browser on public relays can stay out too', async () => {
+  const app = appView({
+    capabilities: { ...DESKTOP_CAPABILITIES, host: 'browser', listens: false },
+  });
+  renderApp(
+    createFakeBridge({ app, snapshot: snapshot({ status: alone({ mailbox: mailbox() }) }) }),
+  );
+  await chooseInGroupMenu(t.reach.menu);
+  const toggle = screen.getByRole('checkbox', { name: t.reach.stayOut });
+  expect(toggle.closest('details')?.open).toBe(false);
 });
 
 test('a club’s phone is offered no choice that would cut it off', async () => {
@@ -206,7 +238,7 @@ test('a club’s phone is offered no choice that would cut it off', async () => 
   );
   await chooseInGroupMenu(t.reach.menu);
   await screen.findByText(t.mailbox.noPromise);
-  for (const offer of [t.mailbox.switchOff, t.mailbox.chooseAgain, t.mailbox.stayOut])
+  for (const offer of [t.mailbox.switchOff, t.mailbox.chooseAgain, t.reach.stayOut])
     expect(screen.queryByText(offer)).toBeNull();
 });
 

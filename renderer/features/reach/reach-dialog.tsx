@@ -1,4 +1,5 @@
-/** Where the group works, each member's way out, and under “Advanced” the DHT and the mailbox one by one. */
+/** Where the group works, each member's way out, and under “Advanced” the DHT and the mailbox. */
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
@@ -7,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { MailboxSettings } from '../mailbox/mailbox-settings.tsx';
-import { explainMailbox, isOnClubServer } from '../mailbox/use-mailbox.ts';
+import { explainMailbox, isMailboxAvailable, isOnClubServer } from '../mailbox/use-mailbox.ts';
 import { DhtToggle } from './dht-toggle.tsx';
 import { ReachLine } from './reach-line.tsx';
 import { Uninformed } from './uninformed.tsx';
@@ -17,7 +18,10 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
   const status = useChat((state) => state.status);
   const mayChoose = useChat(mayChooseReach);
   const explained = useChat(explainMailbox);
-  const { listens } = useCapabilities();
+  const { listens, relays } = useCapabilities();
+  const hasMailbox = useChat(isMailboxAvailable) && status?.mailbox !== undefined;
+  const isOut = status?.staysOut === true;
+  const [startsOpen] = useState(isOut && !listens);
   const [yes, no] = [useReachCommand(), useReachCommand()];
   if (status === null) return null;
   const isLocal = reachOf(status) === 'local';
@@ -29,10 +33,7 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
         <p>{isClub ? `${explained} ${t.mailbox.club.sees}` : t.reach.reveals}</p>
       )}
       <Uninformed />
-      {/* A browser that relies on the mailbox would be left with no way to the others. */}
-      {((listens && !isLocal) || status.staysOut === true) && (
-        <StayOutToggle isOut={status.staysOut === true} />
-      )}
+      {listens && (!isLocal || isOut) && <StayOutToggle isOut={isOut} hint={t.reach.stayOutHint} />}
       {mayChoose && listens && !isLocal && (
         <div className="reach-line">
           <Button aria-disabled={no.isBusy} onClick={() => no.choose(false)}>
@@ -41,10 +42,17 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
           <p className="field-hint">{no.problem ?? t.reach.noHint}</p>
         </div>
       )}
-      <details className="reach-advanced">
+      <details className="reach-advanced" open={startsOpen}>
         <summary>{t.reach.advanced}</summary>
         <div>
-          {listens && status.direct === undefined && <DhtToggle />}
+          {/* A browser relies on the mailbox, so its switch is out of the way. A club's page has no other way at all. */}
+          {!listens && (isOut || (hasMailbox && relays !== 'club')) && (
+            <StayOutToggle
+              isOut={isOut}
+              hint={`${t.reach.stayOutHint} ${t.reach.stayOutInBrowser}`}
+            />
+          )}
+          {listens && !isOut && status.direct === undefined && <DhtToggle />}
           <MailboxSettings status={status} />
         </div>
       </details>
@@ -52,14 +60,14 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function StayOutToggle({ isOut }: { readonly isOut: boolean }) {
+function StayOutToggle({ hint, isOut }: { readonly isOut: boolean; readonly hint: string }) {
   const { setStaysOut } = useActions();
   const { problem, run } = useCommand();
   return (
     <>
       <ToggleField
         label={t.reach.stayOut}
-        hint={t.reach.stayOutHint}
+        hint={hint}
         checked={isOut}
         onChange={(checked) => void run(() => setStaysOut({ isOut: checked }))}
       />

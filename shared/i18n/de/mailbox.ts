@@ -85,9 +85,7 @@ export const mailbox = {
       'Von hier aus geht gerade kein Server für den Briefkasten. Bis dahin kommen Nachrichten nur an, wenn ihr gleichzeitig online seid.',
     onlyAdmins: (admins: readonly string[]) =>
       `Nur ${admins.length === 0 ? 'ein Admin' : or(admins)} kann das für die Gruppe ändern.`,
-    stayOut: 'Meine App macht nicht mit',
-    stayOutHint:
-      'Sie verbindet sich dann mit keinem dieser Server. Nachrichten kommen und gehen nur, solange du mit anderen online bist.',
+    useAgain: 'Briefkasten wieder nutzen',
     unavailable: 'Lockstep wurde ohne Briefkasten gestartet.',
     standing: {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',

@@ -48,6 +48,7 @@ export const reach = {
     stayOut: 'Nicht mitmachen',
     stayOutHint:
       'Deine Geräte nutzen dann keine Server für diese Gruppe und für deine Chats mit ihren Mitgliedern.',
+    stayOutInBrowser: 'Dieser Browser erreicht dann vielleicht niemanden mehr.',
     advanced: 'Erweitert',
     row: {
       anywhere: (who) => `${who} lässt diese Gruppe von überall funktionieren.`,

@@ -48,6 +48,7 @@ export const reach = {
     stayOut: 'Stay out',
     stayOutHint:
       'Your devices then use no server for this group, or for your chats with its members.',
+    stayOutInBrowser: 'This browser may then reach nobody.',
     advanced: 'Advanced',
     row: {
       anywhere: (who: string) => `${who} made this group work from anywhere.`,
