@@ -1,5 +1,5 @@
 /**
- * Suggests an always-on computer for groups whose members are rarely online together. Shown above the composer when a
+ * Suggests an always-on computer for groups whose members are rarely online together. Shown when a
  * message needs an offline member, and never again after a click.
  */
 import { Plug } from 'lucide-react';
