@@ -126,6 +126,28 @@ test('a request to join is near by keyboard, and a second one moves neither the 
   await page.locator('.composer:focus-within').waitFor();
 });
 
+test.each([0, 300])('a banner moves no row, %i px above the end', async (distance) => {
+  await showAt('calm', WIDE);
+  const list = page.locator('.list[data-still=true]');
+  await list.evaluate(async (it, by) => {
+    it.scrollTop -= by;
+    await new Promise(requestAnimationFrame);
+  }, distance);
+  await list.waitFor();
+  const top = () =>
+    page.locator('[data-seq="1228"]').evaluate(async (row) => {
+      for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+      return Math.round(row.getBoundingClientRect().top);
+    });
+  const before = await top();
+  await page.evaluate(`fake.emit('error-reported', { code: 'DISK_FULL', message: 'Full.' })`);
+  const banner = page.locator('.banners').getByRole('alert');
+  await banner.waitFor();
+  expect(await top()).toBe(before);
+  await banner.getByRole('button').click();
+  expect(await top()).toBe(before);
+});
+
 test('a conversation stays whole while messages are sent and read', async () => {
   await show('short');
   await page.getByRole('article').first().waitFor();

@@ -48,6 +48,31 @@ test('with a site, the limit is in sight, the QR code a click away, and the invi
   expect(asked(fake, 'makeInvite')).toEqual([]);
 });
 
+test('the link is in sight, and open invitations have their date and say who came', async () => {
+  const fake = createFakeBridge({
+    invites: [
+      inviteView({
+        key: keyOf(51),
+        link: null,
+        used: 1,
+        madeAt: new Date(2020, 2, 3, 9).getTime(),
+      }),
+      inviteView({ madeAt: Date.now() }),
+    ],
+  });
+  const members = status().members.map((one) =>
+    one.id === 3 ? { ...one, invitedWith: keyOf(51) } : one,
+  );
+  fake.answers.snapshot = snapshot({ status: status({ members }) });
+  renderApp(fake);
+  await press(t.header.invite);
+  expect((await screen.findByLabelText(t.invite.link)).closest('details')).toBeNull();
+  expect([...document.querySelectorAll('.open-invite')].map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/^By you · Mar 3, 2020, 9:00\sAM 50 people.*Chiara has joined/),
+    expect.stringMatching(/^By you · Today, .*shown above.*nobody has joined yet/),
+  ]);
+});
+
 test('a browser’s first invitation says where messages wait, and only creating it switches the mailbox on', async () => {
   const { app, snapshot } = sceneOf('dialog-invite-first');
   const fake = createFakeBridge({ snapshot, app: { ...app!, capabilities: BROWSER_CAPABILITIES } });

@@ -14,6 +14,7 @@ import {
   textRows,
   waitingMessage,
 } from '../../testing/samples.ts';
+import { sceneOf } from '../../testing/scenes.ts';
 
 const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
 const reactions = [{ emoji: '👍', by: [keyOf(2), keyOf(3)] }];
@@ -289,4 +290,15 @@ test('mentions are completed after @, and #numbers link to their messages', asyn
   expect(asked('sendText')).toMatchObject([{ text: 'Yes, @Ben Okafor and @al' }]);
   await userEvent.click(screen.getByRole('link', { name: '#42' }));
   expect(asked('findRowIndex')).toEqual([{ group: 'here', seq: 42 }]);
+});
+
+test('only an admin’s message in a topic for announcements is marked as one', async () => {
+  cleanup();
+  const { snapshot: scene } = sceneOf('app-group');
+  const [news, other] = scene.conversation.rows;
+  const conversation = conversationOf([news, { ...other, topic: news.topic }]);
+  renderApp(createFakeBridge({ snapshot: { ...scene, conversation } }));
+  const mark = await screen.findByText('Announcement');
+  expect([...document.querySelectorAll('[data-announcement]')]).toEqual([mark.closest('article')]);
+  expect(mark.closest('article')?.textContent).toContain(news.text);
 });

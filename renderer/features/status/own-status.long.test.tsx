@@ -41,13 +41,20 @@ test('every tab shows the own name, id, role, leader and address; members show i
   expect(factsIn(await panel())).toEqual(facts);
 });
 
-test('the roster shows drawn ids too, and the leader right after the user', async () => {
+test('drawn ids and the quorum are under the hood, and the leader comes right after the user', async () => {
   const members = status().members.map((one) => (one.id === 3 ? { ...one, id: 1_000_000 } : one));
   const peers = [peer(2), peer(3, { id: 1_000_000 })];
   const now = status({ members, peers, leader: 1_000_000, voters: [1, 2, 1_000_000] });
   renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
   const roster = await screen.findByRole('list', { name: 'Online' });
-  expect(roster.textContent).toMatch(/Ann.*id 1 .*Chiara.*leads.*id 1000000 .*Ben.*id 2 /);
+  expect(roster.textContent).toMatch(/^\D*Ann\D*Chiara\D*leads\D*Ben\D*$/);
+  expect((await panel()).textContent).toMatch(
+    /^StatusAnnChiara leads first choice of those onlineYour roleFollowerAddress/,
+  );
+  await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
+  const hood = within(screen.getByRole('tabpanel', { name: 'Under the hood' }));
+  expect(hood.getByText('Your id').nextSibling?.textContent).toBe('1');
+  hood.getByRole('region', { name: 'Quorum' });
 });
 
 test('one banner shows at a time, and the next one when it is dismissed', async () => {
@@ -59,6 +66,7 @@ test('one banner shows at a time, and the next one when it is dismissed', async 
   await waitFor(() => expect(banners()).toEqual(['The disk is full.']));
   await userEvent.click(within(screen.getByRole('alert')).getByRole('button'));
   expect(banners()).toEqual(['A file was damaged.']);
+  expect(screen.getByRole('alert').parentElement?.className).toBe('banners');
 });
 
 test('a narrow window shows role and leader in the header', async () => {
@@ -126,6 +134,15 @@ test('hovering over #14 after #9 explains the gap', async () => {
     expect(number.title).toMatch(/^#10 to #13 went to 1 choice of a leader and 3 reactions\.\n/),
   );
   expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 10, to: 13 }]);
+});
+
+test('a number that skips is marked, and a tap on it says why', async () => {
+  const rows = [textRow(1), textRow(2), textRow(3, { seq: 7 })];
+  renderApp(createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) }));
+  const number = await screen.findByText('#7');
+  expect([...document.querySelectorAll('[data-skips]')]).toEqual([number]);
+  await userEvent.click(number);
+  await within(await screen.findByRole('dialog')).findByText(/^#3 to #6 went to /);
 });
 
 test('a gap reaches up to the number that is shown above, past collapsed joins', async () => {

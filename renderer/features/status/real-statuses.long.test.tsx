@@ -17,6 +17,8 @@ import { APP_FOUNDER_ID } from '../../../shared/model.ts';
 import { realCore } from '../../../shared/sim/core-under-test.ts';
 import { simOptionsOf } from '../../../shared/sim/rooms/room.ts';
 import { Simulation } from '../../../shared/sim/simulation.ts';
+import { panelStateOf } from '../../store/panel-state.ts';
+import { describeQuorum } from '../../store/role.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, snapshot, status as sample } from '../../testing/samples.ts';
@@ -110,7 +112,7 @@ test('beside a restored voter whose vote is held, both say that numbers wait, an
   await finalAt(cleo.peer, cleo.peer.messages.sendText({ text: 'Ada was all that it took' }));
   for (const status of statuses) {
     const text = await panelText(status);
-    expect(fact(t.protocolPanel.quorum)).toBe('No');
+    expect(describeQuorum(panelStateOf(status))).toBe('No');
     expect(text).toMatch(/leads? for now Message numbers wait for Ada\./);
     expect(text).not.toMatch(/choosing/i);
   }
@@ -134,16 +136,16 @@ test('the founder quits and returns: the panel shows each election and its resul
   const statuses = cleo.statuses.map(([, one], i) => [10 * i + (i < quit ? 0 : 10_000), one]);
   const shown = await replay(statuses, () => panel().textContent);
   const texts = shown.map(({ text }) => text);
-  expect(texts.join('\n')).not.toMatch(/takes the lead|higher id/);
-  const leads = texts.map((text) => /\(id 41205\)(.*)Your role/.exec(text)[1]);
-  const election = 'Choosing a leader… the highest id online wins';
+  expect(texts.join('\n')).not.toMatch(/takes the lead|come first/);
+  const leads = texts.map((text) => /^StatusCleo(.*)Your role/.exec(text)[1]);
+  const election = 'Choosing a leader… the first choice of those online takes over';
   expect(leads).toContain(election);
   expect(
     leads.filter((lead) => lead !== election).filter((lead, i, all) => lead !== all[i - 1]),
   ).toEqual([
-    'Ada leads highest id online: 1000000',
-    'Ben leads highest id online: 737686',
-    'Ada leads highest id online: 1000000',
+    'Ada leads first choice of those online',
+    'Ben leads first choice of those online',
+    'Ada leads first choice of those online',
   ]);
 });
 
@@ -153,9 +155,9 @@ test('a new member with a higher id is named, with the time at which it takes th
   const server = await startVoter(2_000_000, { name: 'Attic', inviteLink });
   await until(() => expect(ada.peer.status().takeover?.at).toBeTypeOf('number'));
   expect(await panelText(ada.peer.status())).toMatch(
-    /You lead Attic has a higher id \(2000000\), but is new, and takes the lead at \d/,
+    /You lead Attic would come first, but is new, and takes the lead at \d/,
   );
-  expect(await panelText(server.peer.status())).toMatch(/Ada leads You have a higher id/);
+  expect(await panelText(server.peer.status())).toMatch(/Ada leads You would come first/);
 });
 
 test('a chat of two shows the other person; once it is closed, nobody is joining it', async () => {
@@ -170,7 +172,7 @@ test('a chat of two shows the other person; once it is closed, nobody is joining
   ada.peer.becomeReadOnly();
   const settings = { ...app.settings, showsProtocol: true };
   await show({ ...ada.peer.status(), direct, closed: 'replaced' }, { ...app, settings });
-  expect([fact(t.protocolPanel.role), fact(t.protocolPanel.quorum)]).toEqual(['Stopped', 'No']);
+  expect(fact(t.protocolPanel.role)).toBe('Stopped');
 });
 
 /** The statuses of each of 25 pupils, by id, while each writes a few lines at once. */
