@@ -63,6 +63,7 @@ test('a revoked invite admits no peer, and a join code does', async () => {
   await eve.page.getByText(t.mailbox.joining.ended.body('')).waitFor();
   await eve.page.getByText(t.common.details).click();
   await button(eve, t.joining.cancel).click();
+  await button(eve, t.invitation.another).click();
 
   const read = ada.page.getByRole('dialog').getByRole('definition');
   await read.nth(1).waitFor();

@@ -220,6 +220,7 @@ test('a stored opt-out of the mailbox alone is shown, and lasts until the user e
 
 test('a browser on public relays can stay out too', async () => {
   const app = appView({
+    groups: [groupCard({ mailbox: 'decided' })],
     capabilities: { ...DESKTOP_CAPABILITIES, host: 'browser', listens: false },
   });
   renderApp(
