@@ -187,7 +187,7 @@ function EndOptOut() {
   return (
     <div className="mailbox-buttons">
       <Button onClick={() => void run(() => setMailboxOptOut({ isOptedOut: false }))}>
-        {t.mailbox.useAgain}
+        {t.mailbox.endOptOut}
       </Button>
       {problem !== null && <p role="alert">{problem}</p>}
     </div>

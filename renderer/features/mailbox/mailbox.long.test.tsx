@@ -204,7 +204,7 @@ test('while the user stays out, no other control leads back in', async () => {
   expect(screen.getAllByRole('checkbox')).toEqual([
     screen.getByRole('checkbox', { name: t.reach.stayOut, checked: true }),
   ]);
-  expect(screen.queryByText(t.mailbox.useAgain)).toBeNull();
+  expect(screen.queryByText(t.mailbox.endOptOut)).toBeNull();
 });
 
 test('a stored opt-out of the mailbox alone is shown, and lasts until the user ends it', async () => {
@@ -214,7 +214,7 @@ test('a stored opt-out of the mailbox alone is shown, and lasts until the user e
   await chooseInGroupMenu(t.reach.menu);
   screen.getByText(t.mailbox.standing.out);
   expect(fake.asked('setMailboxOptOut')).toEqual([]);
-  await userEvent.click(screen.getByRole('button', { name: t.mailbox.useAgain }));
+  await userEvent.click(screen.getByRole('button', { name: t.mailbox.endOptOut }));
   expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: false } }]);
 });
 

@@ -85,7 +85,7 @@ export const mailbox = {
       'Von hier aus geht gerade kein Server für den Briefkasten. Bis dahin kommen Nachrichten nur an, wenn ihr gleichzeitig online seid.',
     onlyAdmins: (admins: readonly string[]) =>
       `Nur ${admins.length === 0 ? 'ein Admin' : or(admins)} kann das für die Gruppe ändern.`,
-    useAgain: 'Briefkasten wieder nutzen',
+    endOptOut: 'Briefkasten wieder nutzen',
     unavailable: 'Lockstep wurde ohne Briefkasten gestartet.',
     standing: {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',

@@ -80,7 +80,7 @@ export const mailbox = {
       'No mailbox server works from here right now. Until one does, messages arrive only while people are online together.',
     onlyAdmins: (admins: readonly string[]) =>
       `Only ${admins.length === 0 ? 'an admin' : or(admins)} can change this for the group.`,
-    useAgain: 'Use the mailbox again',
+    endOptOut: 'Use the mailbox again',
     unavailable: 'Lockstep was started without the mailbox.',
     standing: {
       off: 'Off. Messages arrive while people are online together.',
