@@ -12,15 +12,18 @@ export function listDevices(
   retired: ReadonlySet<InstallationId>,
 ): readonly DeviceView[] {
   const awaited = all.flatMap(invitedDevicesIn);
-  const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
+  const members = all.flatMap(({ siblings }) =>
+    siblings.map(({ device }) => aliasesOf(device, all)[0] ?? device),
+  );
   const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
   const ancestors = all.flatMap(ancestorsIn);
   const rowOf = (id: InstallationId): DeviceView => {
     const known = state.devices[id];
     const profile = id === state.self.id ? state.self : known;
+    const aliases = aliasesOf(id, all);
     const entries = all.flatMap((membership) =>
       membership.ownDevices
-        .filter((member) => member.device === id && !isFormerMember(member))
+        .filter((member) => aliases.includes(member.device) && !isFormerMember(member))
         .map((member) => ({ ...membership, member })),
     );
     return {
@@ -32,13 +35,29 @@ export function listDevices(
       linkedAt: profile?.linkedAt ?? null,
       groups: entries.map(({ session }) => ({ ref: session.ref, name: session.card().name })),
       awaited: awaited.filter((invited) => invited === id).length,
-      descendants: descendantsOf(id, all).filter((descendant) => ids.has(descendant)),
+      descendants: descendantsOf(aliases, all).filter((descendant) => ids.has(descendant)),
       isVouched: known?.isVouched === true || ancestors.includes(id),
       openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitesOf(member.key)).length,
     };
   };
   const others = [...ids].map(rowOf).sort((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0));
   return withUniqueNames([rowOf(state.self.id), ...others]);
+}
+
+/**
+ * All ids of one device. Until it has sent its profile, as one that was lost before a restore never does, it has its key in each group as an
+ * id. Its public device proofs link those.
+ */
+export function aliasesOf(
+  id: InstallationId,
+  all: readonly SyncedGroup[],
+): readonly InstallationId[] {
+  const unidentified = all
+    .flatMap(({ siblings }) => siblings)
+    .filter(({ device, key }) => device === key);
+  const proven = unidentified.find(({ key }) => key === id)?.deviceId;
+  if (proven === undefined) return [id];
+  return unidentified.flatMap(({ deviceId, key }) => (deviceId === proven ? key : [])).sort();
 }
 
 /** Numbers equal names in the order of linking, which does not depend on the device that shows the list. */
@@ -86,8 +105,11 @@ function ancestorsIn({ ownDevices, syncState, status }: SyncedGroup): readonly I
 }
 
 /** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
-function descendantsOf(id: InstallationId, all: readonly SyncedGroup[]): readonly InstallationId[] {
-  const found = new Set([id]);
+function descendantsOf(
+  aliases: readonly InstallationId[],
+  all: readonly SyncedGroup[],
+): readonly InstallationId[] {
+  const found = new Set(aliases);
   for (const maker of found) {
     for (const { ownDevices, siblings } of all) {
       const keys = ownDevices.filter(({ device }) => device === maker).map(({ key }) => key);
@@ -95,5 +117,5 @@ function descendantsOf(id: InstallationId, all: readonly SyncedGroup[]): readonl
         if (keys.includes(linkedBy)) found.add(device);
     }
   }
-  return [...found].slice(1);
+  return [...found].slice(aliases.length);
 }

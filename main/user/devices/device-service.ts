@@ -16,7 +16,7 @@ import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ReadRecovered } from '../common/note-bus.ts';
-import { listDevices } from './device-list.ts';
+import { aliasesOf, listDevices } from './device-list.ts';
 import { deviceNote, type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
@@ -176,7 +176,10 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<ResponseTo<'retireDevices'>> {
-    const failed = await this.sync.reconciler.command(() => this.#retirer.retire(ids));
+    const failed = await this.sync.reconciler.command(() => {
+      const all = this.#deps.syncedGroups.allIncludingUnshared();
+      return this.#retirer.retire(ids.flatMap((id) => aliasesOf(id, all)));
+    });
     this.#saveAndNotify();
     if (failed.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(failed.map(({ session }) => session.card().name)));

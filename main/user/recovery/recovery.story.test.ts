@@ -294,6 +294,21 @@ test('a chat that was blocked after the file was made does not come back open', 
   });
 });
 
+test('a device that was kept at a restore is listed once, and retired in all groups', async () => {
+  const [ada, ben, fresh] = await openApps('Ada', 'Ben', 'second');
+  await meet('Choir', ben, ada);
+  await meet('Chess', ben, ada);
+  const saved = await makeFile(ada);
+  await sleep(2_000);
+  await ada.kill();
+
+  valueOf(await fresh.recovery.restoreFromFile({ ...saved, retiresOthers: false }));
+  await fresh.untilSettled('Choir', 'Chess');
+  expect(fresh.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]);
+  await fresh.retire('');
+  for (const group of ['Choir', 'Chess']) await untilOnlyDevice(ben, fresh, group);
+});
+
 test('a mute comes back from a note that has no number yet', async () => {
   const [ada, ben, ...away] = await openApps('Ada', 'Ben', 'Cleo', 'Dan');
   await meet('Choir', ben, ada, ...away);
