@@ -24,6 +24,8 @@ import {
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { moveRoute, type MoveOutcome } from './move-route.ts';
+import { RecoveryRoute } from './recovery-route.ts';
+import { SWEEP_INTERVAL_MS } from './stores/limits.ts';
 import { turnRoute } from './turn-route.ts';
 import { StateWriter } from '../util/state-writer.ts';
 
@@ -56,6 +58,8 @@ export class ClubHost {
   readonly #options: ClubHostOptions;
   readonly #isNew: boolean;
   readonly #timer = setInterval(() => this.#setUpSoon(), RENEWAL_CHECK_MS).unref();
+  readonly #recoveryRoute: RecoveryRoute;
+  readonly #sweeps = setInterval(() => void this.#recoveryRoute.sweep(), SWEEP_INTERVAL_MS).unref();
   #state: ServerState;
   #stores: MailStores | null = null;
   #peer: Peer | null = null;
@@ -81,10 +85,16 @@ export class ClubHost {
       answer: (...request) => this.#stores?.route.answer(...request) === true,
       upgrade: (...request) => this.#stores?.route.upgrade(...request) === true,
     };
+    this.#recoveryRoute = new RecoveryRoute({
+      pass: this.#state.pass,
+      store: () => this.#stores?.thread ?? null,
+      invites: () => this.#peer?.devices ?? null,
+    });
     this.routes = [
       storesRoute,
       forwarderRoute(),
       moveRoute((request) => this.decideMove(request)),
+      this.#recoveryRoute,
       turnRoute(() => this.#state),
       this.#healthRoute(),
     ];
@@ -190,7 +200,7 @@ export class ClubHost {
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#timer);
+    for (const timer of [this.#timer, this.#sweeps]) clearInterval(timer);
     await this.#stores?.close();
   }
 

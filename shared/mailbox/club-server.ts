@@ -12,6 +12,8 @@ export const RELAY_PATH = '/lockstep-relay/';
 export const FORWARDER_PATH = '/push';
 /** Takes a {@link MoveRequest} as JSON, by PUT. The answer is 204, or 409 for a refusal. */
 export const MOVE_PATH = '/move';
+/** A passkey's file id follows, in hex. A GET answers with the file; a PUT takes the pass as a bearer token. */
+export const RECOVERY_PATH = '/lockstep-recovery/';
 /** The pass follows. A GET answers with a {@link TurnCredential} as JSON, or with 404 if the operator has set up no coturn. */
 export const TURN_PATH = '/lockstep-turn/';
 /** Coturn's port for STUN and TURN, over UDP and TCP, under the server's own name. */

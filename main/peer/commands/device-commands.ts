@@ -8,6 +8,7 @@ import {
   type MemberDevice,
   type PeerError,
   type PeerKey,
+  type PersonKey,
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { encodeInvite, encodeKey, type SignedTerms } from '../../../shared/record/membership.ts';
@@ -42,6 +43,12 @@ export interface DeviceDescendants {
   readonly devices: readonly MemberDevice[];
   /** The open recovery invites that the device or its descendants have made, or joined with. */
   readonly invites: readonly InviteView[];
+}
+
+export interface RecoveryInviteState {
+  readonly person: PersonKey;
+  /** False once it is revoked, or its person removed. */
+  readonly isValid: boolean;
 }
 
 export class DeviceCommands {
@@ -87,6 +94,15 @@ export class DeviceCommands {
     return this.#deviceInvites()
       .filter(({ maker }) => group.isSelfPerson(maker))
       .map((invite) => membership.toInviteView(invite));
+  }
+
+  /** Any member's recovery invite; null if it is unknown. */
+  recoveryInvite(key: string): RecoveryInviteState | null {
+    const { group } = this.#deps;
+    const invite = group.roster.invites.get(key);
+    if (invite?.device !== 'recovery') return null;
+    const isValid = isInviteUsable(invite, wallNow()) && group.roster.isMakerEntitled(invite);
+    return { person: group.personOf(invite.maker), isValid };
   }
 
   /**

@@ -69,3 +69,17 @@ export const BLOB_READS = {
 export const TRANSFER_PROGRESS_MIN = { bytes: 64 * KIB, periodMs: 150_000 };
 /** The quota counts a smaller blob as this much, for its inode and its row. A client's smallest has 17 KiB. */
 export const BLOB_CHARGE_BYTES_MIN = 16 * KIB;
+
+/** The passkeys' recovery files get at most this share of the quota. None is ever dropped for another. */
+export const RECOVERY_QUOTA_SHARE = 0.1;
+/** One for each browser of a person. */
+export const RECOVERY_FILES_PER_PERSON = 4;
+/** A page reads its file at each start, and writes and reads it for each new group. */
+export const RECOVERY_REQUESTS_PER_SOURCE = { capacity: 450, rate: 2 };
+/** Each holds a file in memory. A further one replaces the oldest of the busiest address. */
+export const RECOVERY_TRANSFERS = {
+  atOnce: 64,
+  atOncePerSource: 32,
+  aSecond: 200,
+  aSecondPerSource: 100,
+};

@@ -8,7 +8,7 @@ import { type MailStores, type MailStoresOptions, openMailStores } from './mail-
 const HOST = '127.0.0.1';
 const QUOTA_BYTES = 2 ** 30;
 
-export interface LocalStores extends Omit<MailStores, 'route'> {
+export interface LocalStores extends Omit<MailStores, 'route' | 'thread'> {
   readonly port: number;
 }
 

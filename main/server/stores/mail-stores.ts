@@ -18,6 +18,7 @@ export interface MailStoresOptions extends StoreOptions {
 
 export interface MailStores {
   readonly route: Required<PageRoute>;
+  readonly thread: Pick<StoreThread, 'call'>;
   readonly usage: () => StoreUsage;
   /** Ends the open connections. The route takes no request afterwards. */
   readonly close: () => Promise<void>;
@@ -49,6 +50,7 @@ export async function openMailStores(
         (files.answer(request, response, client) || relay.answer(request, response)),
       upgrade: (...request) => closing === null && relay.upgrade(...request),
     },
+    thread,
     usage: () => thread.usage,
     close: () => (closing ??= close()),
   });

@@ -23,7 +23,8 @@ import { BlobTable } from './blob-table.ts';
 import type { BlossomToken } from './blossom-token.ts';
 import type { Submission } from './client-message.ts';
 import { EventTable } from './event-table.ts';
-import { DISK_RESERVE_BYTES, FILE_QUOTA_SHARE } from './limits.ts';
+import { DISK_RESERVE_BYTES, FILE_QUOTA_SHARE, RECOVERY_QUOTA_SHARE } from './limits.ts';
+import { type RecoveryRow, RecoveryTable } from './recovery-table.ts';
 
 const VERSION = 1;
 /** With `auto_vacuum` the file shrinks as letters expire, so the quota can count its size. */
@@ -58,6 +59,7 @@ export class StoreDatabase {
   readonly #db: SqlDatabase;
   readonly #events: EventTable;
   readonly #blobs: BlobTable;
+  readonly #recoveryFiles: RecoveryTable;
 
   constructor(options: StoreOptions) {
     const { folder } = options;
@@ -72,6 +74,7 @@ export class StoreDatabase {
     if (version === 0) this.#db.pragma(`user_version = ${VERSION}`);
     this.#events = new EventTable(this.#db);
     this.#blobs = new BlobTable(this.#db, join(folder, SERVED_BLOBS_FOLDER), now());
+    this.#recoveryFiles = new RecoveryTable(this.#db);
     for (const path of [folder, dirname(folder)]) fsyncPath(path);
   }
 
@@ -119,6 +122,28 @@ export class StoreDatabase {
     if (!isAuthentic(event)) return 'forged';
     this.#blobs.delete(key);
     return null;
+  }
+
+  listRecoveryFiles(): readonly RecoveryRow[] {
+    return this.#recoveryFiles.list();
+  }
+
+  readRecoveryFile(id: string): Uint8Array | null {
+    return this.#recoveryFiles.read(id);
+  }
+
+  /** A full server still replaces a file that doesn't grow. */
+  putRecoveryFile(row: RecoveryRow, content: Uint8Array): 'full' | 'stored' {
+    const growth = content.length - (this.#recoveryFiles.read(row.id)?.length ?? 0);
+    const isInShare =
+      this.#recoveryFiles.bytes + growth <= this.#options.quotaBytes * RECOVERY_QUOTA_SHARE;
+    if (growth > 0 && !(isInShare && this.#hasRoom('letters', growth))) return 'full';
+    this.#recoveryFiles.put(row, content);
+    return 'stored';
+  }
+
+  deleteRecoveryFile(id: string): void {
+    this.#recoveryFiles.delete(id);
   }
 
   deleteExpired(): void {
