@@ -16,6 +16,7 @@ const TOLERATED = [
   /webkitGetAsEntry in .*\/dropped-files\.ts/,
   // The failure is reported to the user.
   /ClipboardItem in .*\/(bridge\.ts|icon-hints\.tsx)/,
+  /^\.results in .*\/webauthn\.ts/,
   // Finish that nobody misses.
   /\.(imageSmoothingQuality|caret-animation|selection|starting-style|text-wrap\.pretty) /,
   /\.(scrollbar-gutter|scrollbar-width|overflow-clip-margin) /,

@@ -48,6 +48,8 @@ export interface Machine {
   readonly kind: 'laptop' | 'phone';
   /** Whether this is a page from the club server. */
   readonly isServed: boolean;
+  /** The id of that server's group. */
+  readonly servedGroup?: () => string | null | undefined;
   readonly folder: string;
   readonly host: string;
   readonly logger: Logger;
@@ -119,6 +121,9 @@ export class App {
       kind: kind === 'phone' ? 'phone' : 'computer',
       defaultName: name,
       pages: null,
+      homeServer: isServed
+        ? { origin: SERVER_ORIGIN, isOwnGroup: (group) => group === machine.servedGroup?.() }
+        : undefined,
     });
     const { manager, user } = this.#groups;
     const controller = this.#openWindow(capabilities);

@@ -220,6 +220,7 @@ export class Club {
       name,
       kind,
       isServed: kind === 'phone' && this.server !== null,
+      servedGroup: () => this.server?.origin,
       owner: this.person(name.slice(0, name.indexOf('.'))),
       folder: join(this.#folder, name),
       host: `192.0.2.${this.devices.size + 1}`,

@@ -10,7 +10,7 @@ import type { PeerEvent } from '../../main/peer/peer-event.ts';
 import { pinDatabase } from '../../main/peer/storage/sqlite-log-store.ts';
 import type { Logger } from '../../main/util/logger.ts';
 import { LIMITATION } from '../../shared/features.ts';
-import { MOVE_PATH, type MoveRequest } from '../../shared/mailbox/club-server.ts';
+import { clubServersIn, MOVE_PATH, type MoveRequest } from '../../shared/mailbox/club-server.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { must } from '../../shared/util/assert.ts';
@@ -21,6 +21,8 @@ import {
   blobs,
   downOrigins,
   fakeServices,
+  realRoutes,
+  recoveryStore,
   relayAt,
   routes,
   SERVER_HOST,
@@ -29,6 +31,7 @@ import {
   setServerPass,
 } from './services.ts';
 import { MOVE_STATUS } from '../../main/server/move-route.ts';
+import { RecoveryRoute } from '../../main/server/recovery-route.ts';
 import { ok } from '../../shared/util/result.ts';
 import { StateWriter } from '../../main/util/state-writer.ts';
 
@@ -64,6 +67,11 @@ export class Server {
     return this.#run?.headless.peer()?.status() ?? null;
   }
 
+  /** The id of its group before any fork, hex. */
+  get origin(): string | null {
+    return this.#origin;
+  }
+
   async start(): Promise<void> {
     if (this.isUp) return;
     const logger = this.#logger;
@@ -85,6 +93,9 @@ export class Server {
       SERVER_ORIGIN + MOVE_PATH,
       (body) => MOVE_STATUS[host.decideMove(JSON.parse(body) as MoveRequest)],
     );
+    const { pass } = must(clubServersIn([host.relayUrl])[0], 'the relay has a pass');
+    const invites = () => headless.peer()?.devices ?? null;
+    realRoutes.set(SERVER_ORIGIN, new RecoveryRoute({ pass, store: recoveryStore, invites }));
     host.openStores = () => Promise.resolve(ok(null));
     setServerPass(host.relayUrl);
     const isKilled = (): boolean => this.#isKilled;

@@ -1,9 +1,14 @@
 /** The club's relays and file servers on the host: two public ones of each, and those of the club server. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { parseStoredFile } from '../../main/peer/keys/stored-file.ts';
 import { FakeRelay } from '../../main/peer/mailbox/nostr/testing/fake-relays.ts';
 import type { PeerOptions } from '../../main/peer/peer-options.ts';
+import type { PageRoute } from '../../main/platform/pages/page-route.ts';
 import { BLOB_KEPT_MS } from '../../main/server/stores/limits.ts';
+import type { StoreDatabase } from '../../main/server/stores/store-database.ts';
+import type { StoreThread } from '../../main/server/stores/store-thread.ts';
+import { RECOVERY_PATH } from '../../shared/mailbox/club-server.ts';
 import { must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { ok } from '../../shared/util/result.ts';
@@ -22,6 +27,8 @@ const KEPT_MS = 14 * DAY_MS;
 export const downOrigins = new Set<string>();
 /** The club server's other routes by URL. Each returns its status code. */
 export const routes = new Map<string, (body: string) => number>();
+/** The club server's routes that run as they are. */
+export const realRoutes = new Map<string, PageRoute>();
 /** By URL. */
 export const blobs = new Map<string, { readonly bytes: Uint8Array; readonly until: number }>();
 
@@ -34,6 +41,8 @@ export function startServices(): void {
   blobs.clear();
   const serverOf = (origin: string): ReturnType<typeof createServer> =>
     createServer((request, response) => {
+      const route = downOrigins.has(origin) ? undefined : realRoutes.get(origin);
+      if (route?.answer?.(request, response, SERVER_HOST) === true) return;
       serveFiles(origin, request, response).catch(() => response.destroy());
     });
   for (const origin of [...FILE_SERVERS, SERVER_ORIGIN])
@@ -54,6 +63,30 @@ export function setServerPass(relayUrl: string): void {
   for (const [url, other] of relays) if (other === relay) relays.delete(url);
   relays.set(relayUrl, relay);
   relays.set(relayUrl.replace(SERVER_RELAY, `ws://127.0.0.1:${SERVER_PORT}`), relay);
+}
+
+/** The club server's table of recovery files. They are among the {@link blobs}, and so in each snapshot and backup. */
+export function recoveryStore(): Pick<StoreThread, 'call'> {
+  const prefix = SERVER_ORIGIN + RECOVERY_PATH;
+  const methods: Partial<StoreDatabase> = {
+    listRecoveryFiles: () =>
+      [...blobs]
+        .filter(([url]) => url.startsWith(prefix))
+        .map(([url, { bytes }]) => ({
+          id: url.slice(prefix.length),
+          invite: parseStoredFile(bytes).invite,
+        })),
+    readRecoveryFile: (id) => blobs.get(prefix + id)?.bytes ?? null,
+    putRecoveryFile({ id }, bytes) {
+      blobs.set(prefix + id, { bytes, until: Infinity });
+      return 'stored';
+    },
+    deleteRecoveryFile: (id) => void blobs.delete(prefix + id),
+  };
+  return {
+    call: (method, args) =>
+      Promise.resolve(Reflect.apply(must(methods[method], method), null, args)),
+  };
 }
 
 /** Keeps a peer from the user's folder, and counts its pushes. `pushed` gets the endpoint of each. */

@@ -227,6 +227,7 @@ export class UserServices implements GroupListener, DraftListener {
   beforeShutdown(): Promise<void> | undefined {
     this.#jobs.close();
     this.leaving.close();
+    this.#services.loaded?.recovery.close();
     return this.devices.loaded?.close();
   }
 }
@@ -263,6 +264,7 @@ function summaryOf(status: PeerStatus): string {
     status.natTraversal === 'off',
   ];
   return JSON.stringify([
+    status.groupName,
     direct,
     mailbox?.state,
     relays,

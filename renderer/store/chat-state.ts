@@ -56,6 +56,7 @@ export type DialogState =
   | { readonly kind: 'bookmarks' | 'profile' }
   | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
+  | { readonly kind: 'restore-passkey' }
   | { readonly kind: 'pins' | 'group-info' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }

@@ -20,7 +20,21 @@ export function restoreFileOf(name: string, start: Uint8Array): RestoreFile {
   return isBackup ? { kind: 'backup', name } : { kind: 'recovery', name, bytes: start };
 }
 
+/** The length of the output of WebAuthn's PRF extension. */
+export const PRF_BYTES = 32;
+
+export interface PasskeyView {
+  /** `on`: the club server has returned the current file. */
+  readonly state: 'off' | 'saving' | 'on';
+  /** The names of the groups that a passkey that is on doesn't open. */
+  readonly misses?: readonly string[];
+  /** The user in the server's group. A new passkey with this id replaces the earlier one in the keychain. */
+  readonly user: { readonly id: string; readonly name: string };
+}
+
 export interface RecoveryView {
+  /** Only on a club server's page, for a member of its group. */
+  readonly passkey?: PasskeyView;
   /**
    * The recovery file that this device has made or was restored from, with the names of the groups that it `opens`.
    * Null if there is none, or if it no longer opens any.

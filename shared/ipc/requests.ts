@@ -51,6 +51,7 @@ import {
 import {
   type BackupStatus,
   type NewRecoveryFile,
+  PRF_BYTES,
   RECOVERY_FILE_BYTES_MAX,
   type RecoveryPreview,
   type RestoreFile,
@@ -275,6 +276,10 @@ export const PEOPLE_REQUESTS = {
 };
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
+const prfOutput = v.pipe(
+  bytes(PRF_BYTES),
+  v.check(({ length }) => length === PRF_BYTES),
+);
 
 /** The recovery file; handled by main/user/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
@@ -283,7 +288,7 @@ export const RECOVERY_REQUESTS = {
   makeRecoveryFile: appRequest({}, orError<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others. Otherwise revokes the new one, which must never have left the app. */
   finishRecoveryFile: appRequest({ wasSaved: v.boolean() }, noResult),
-  /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
+  /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. Its passkey stays. */
   revokeRecoveryFiles: appRequest({ keepsOwn: v.boolean() }, noResult),
   dismissRecoveryNotice: appRequest(
     { notice: v.picklist(['offer', 'sole-admin', 'refused']), group: v.optional(group) },
@@ -304,6 +309,14 @@ export const RECOVERY_REQUESTS = {
     },
     orError<null>,
   ),
+  /** Begins to keep a recovery file for a new passkey on the page's club server. Progress shows in `RecoveryView.passkey`. */
+  setUpPasskey: appRequest({ output: prfOutput }, orError<null>),
+  /** Revokes the invites of this device's passkey. */
+  endPasskey: appRequest({}, orError<null>),
+  /** Fetches a passkey's file from the page's club server, and previews it. */
+  readPasskeyFile: appRequest({ output: prfOutput }, orError<RecoveryPreview>),
+  /** Like `restoreFromFile`. */
+  restoreFromPasskey: appRequest({ output: prfOutput, retiresOthers: v.boolean() }, orError<null>),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
   reopenAsNewDevice: groupRequest({}, orError<null>),
 };

@@ -82,6 +82,9 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   finishRecoveryFile: cutBy('replace-recovery-file'),
   revokeRecoveryFiles: cutBy('revoke-recovery-files'),
   restoreFromFile: cutBy('recover'),
+  setUpPasskey: cutBy('set-up-passkey'),
+  endPasskey: cutBy('end-passkey'),
+  restoreFromPasskey: cutBy('recover-by-passkey'),
   reopenAsNewDevice: cutBy('reopen-as-new-device'),
 
   setReach: cutBy('anywhere'),
@@ -118,6 +121,7 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   readFilePart: READS,
   readInvite: READS,
   readRecoveryFile: READS,
+  readPasskeyFile: READS,
   checkRecovery: READS,
   getBackupStatus: READS,
   getBackupProgress: READS,

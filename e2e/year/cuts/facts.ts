@@ -38,6 +38,7 @@ function factsOfUser({ devices, direct, people, recovery }: AppView): Facts {
     ...(people?.invitations ?? []).map(({ groupNames }) => `is invited to ${groupNames.join()}`),
     ...(people?.sent ?? []).map(({ to }) => `has invited ${to.name}`),
     ...(people?.warnings ?? []).map(({ name }) => `is warned of ${name}`),
+    recovery?.passkey?.state === 'on' && 'has a passkey',
     recovery?.file?.opens && `has a recovery file for ${recovery.file.opens.join()}`,
   ];
 }

@@ -3,7 +3,7 @@ import { type InviteView, isCurrentMember, isInviteUsable } from '../../../share
 import { wallNow } from '../../util/clock.ts';
 import { type ActiveMembership, revokeDeviceInvites } from '../common/active-membership.ts';
 import { stayedOutAtOf } from '../common/staying-out.ts';
-import type { KnownRecoveryFile } from './recovery-file-store.ts';
+import type { HomeServer, KnownRecoveryFile } from './recovery-file-store.ts';
 
 /** Whether a recovery file could restore this group. A restored device needs another device to admit it and send it the history. */
 export function isCoverable({ status }: ActiveMembership): boolean {
@@ -14,6 +14,14 @@ export function isCoverable({ status }: ActiveMembership): boolean {
       isCurrentMember(member) &&
       (member.learner !== true || hasMailbox),
   );
+}
+
+/** The server's own group, whose recovery invite vouches for a passkey's file. */
+export function homeGroupIn(
+  all: readonly ActiveMembership[],
+  server: HomeServer | undefined,
+): ActiveMembership | undefined {
+  return all.find((group) => server?.isOwnGroup(group.origin) === true && isCoverable(group));
 }
 
 function isValidRecoveryInvite(invite: InviteView): boolean {
@@ -33,6 +41,18 @@ export function revokeRecoveryInvites(
     group,
     (invite) => isValidRecoveryInvite(invite) && shouldRevoke(invite.key),
   );
+}
+
+/** Revokes every recovery invite that none of these files has. */
+export async function revokeUnknownInvites(
+  all: readonly ActiveMembership[],
+  kept: readonly KnownRecoveryFile[],
+): Promise<void> {
+  for (const group of all)
+    await revokeRecoveryInvites(
+      group,
+      (key) => !kept.some((file) => holdsInvite(file, group.origin, key)),
+    );
 }
 
 /** Whether the file has this invite to the group `id`, directly or through a recovery note. */

@@ -11,6 +11,7 @@ import {
   type RecoveryContent,
   type RecoveryProblem,
 } from './recovery-file.ts';
+import type { PasskeyState } from './recovery-file-store.ts';
 
 function problemText(problem: RecoveryProblem): string {
   const { problems } = t.recovery;
@@ -19,24 +20,37 @@ function problemText(problem: RecoveryProblem): string {
   return problems[problem.kind];
 }
 
+/** Where a recovery file is, and what opens it. */
+export type RecoverySource =
+  | { readonly kind: 'words'; readonly file: Uint8Array; readonly words: string }
+  | { readonly kind: 'passkey'; readonly output: Uint8Array; readonly origin: string | undefined };
+
+export type UnlockedFile = RecoveryContent & { readonly passkey?: PasskeyState };
+
 export async function unlockRecoveryFile(
-  file: Uint8Array,
-  words: string,
-): Promise<Result<RecoveryContent, PeerError>> {
-  const content = await openRecoveryFile(file, words);
-  return content.ok ? content : notReady(problemText(content.error));
+  source: RecoverySource,
+): Promise<Result<UnlockedFile, PeerError>> {
+  if (source.kind === 'words') {
+    const content = await openRecoveryFile(source.file, source.words);
+    return content.ok ? content : notReady(problemText(content.error));
+  }
+  const { problems } = t.recovery.passkey;
+  if (source.origin === undefined) return notReady(problems.noClub);
+  const { openPasskeyFile } = await import('./passkey-file.ts');
+  const content = await openPasskeyFile(source.output, source.origin);
+  return content.ok ? content : notReady(problems[content.error]);
 }
 
-/** With `words` null, only checks that the file is a complete recovery file, and returns no preview. */
+/** Checks that the file is a complete recovery file. */
+export function checkRecoveryFile(file: Uint8Array): Result<null, PeerError> {
+  const read = readRecoveryFile(file);
+  return read.ok ? ok(null) : notReady(problemText(read.error));
+}
+
 export async function previewRecoveryFile(
-  file: Uint8Array,
-  words: string | null,
-): Promise<Result<RecoveryPreview | null, PeerError>> {
-  if (words === null) {
-    const read = readRecoveryFile(file);
-    return read.ok ? ok(null) : notReady(problemText(read.error));
-  }
-  const content = await unlockRecoveryFile(file, words);
+  source: RecoverySource,
+): Promise<Result<RecoveryPreview, PeerError>> {
+  const content = await unlockRecoveryFile(source);
   if (!content.ok) return content;
   const { groups, madeAt } = content.value;
   const usesInternet = groups.some(leadsToInternet);

@@ -13,7 +13,12 @@ import { notReady } from '../../groups/error-text.ts';
 import { groupTitleOf } from '../../groups/group-title.ts';
 import { rankedForDelivery, type ActiveMembership } from '../common/active-membership.ts';
 import { stayedOutAtOf } from '../common/staying-out.ts';
-import { holdsInvite, isCoverable, revokeRecoveryInvites } from './coverage.ts';
+import {
+  holdsInvite,
+  isCoverable,
+  revokeRecoveryInvites,
+  revokeUnknownInvites,
+} from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.ts';
@@ -57,15 +62,14 @@ export class RecoveryFileMaker {
     return ok({ text, words, opens: groups.map(({ title }) => title) });
   }
 
-  /** Called once the user has saved the new file. Revokes all other files. */
+  /** Called once the user has saved the new file. Revokes all other files, except that of this device's passkey. */
   async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     Object.assign(this.#deps.recoveryStore.data, { file: draft, unconfirmed: [] });
     this.#draft = null;
     this.#deps.recoveryStore.save();
-    for (const group of all)
-      await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
+    await revokeUnknownInvites(all, this.#deps.recoveryStore.files);
   }
 
   /** Revokes the new file. Call it only if that can't have left the app. */
@@ -105,7 +109,7 @@ export class RecoveryFileMaker {
   }
 }
 
-async function makeRecoveryEntry(
+export async function makeRecoveryEntry(
   { session, origin, peer, status }: ActiveMembership,
   { devices }: RecoveryContext,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {

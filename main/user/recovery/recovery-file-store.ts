@@ -1,4 +1,6 @@
-/** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
+/** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds nothing that opens a group. */
+import type { PeerError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
@@ -26,6 +28,39 @@ const file = v.object({
   withheld: v.optional(v.array(v.string())),
 });
 
+const storedEntry = v.object({
+  /** A recovery note, base64. */
+  sealed: v.string(),
+  /** Outside `sealed`, so that a new name needs no new invite. */
+  title: v.string(),
+  /** The key of its invite, and that invite's voucher for the file. */
+  invite: v.string(),
+  voucher: v.string(),
+  /** The first version of the file that has it. */
+  since: v.number(),
+  /** The group's relays when the link was made. */
+  relays: v.optional(v.array(v.string())),
+});
+
+/** See passkey-file.ts. The id and the keys are hex. */
+const passkey = v.object({
+  /** That of the club server. A passkey works under no other host name. */
+  origin: v.string(),
+  id: v.string(),
+  sealingKey: v.string(),
+  signingKey: v.string(),
+  /** By group id. */
+  entries: v.record(v.string(), storedEntry),
+  /** Raised with each change of `entries`. */
+  version: v.number(),
+  /** The version that the server has returned last. */
+  readBack: v.optional(v.number()),
+  /** A device that was restored later writes the file. This one adds its groups by notes, as to any recovery file. */
+  isTakenOver: v.optional(v.boolean()),
+});
+
+const passkeyFile = v.object({ ...file.entries, passkey });
+
 const progress = v.object({
   title: v.string(),
   /** The key of the invite that was found last. */
@@ -52,6 +87,9 @@ const schema = v.object({
   file: v.nullable(file),
   /** Newer files, oldest first, that the user may have saved but has not confirmed. They work like `file`. */
   unconfirmed: v.optional(v.array(file)),
+  passkeyFile: v.optional(passkeyFile),
+  /** The files of ended passkeys, until their invites are revoked. */
+  endedFiles: v.optional(v.array(file)),
   restoring: v.nullable(restoring),
   /** The titles of the groups that have refused the file, until the user dismisses the notice. */
   refused: v.array(v.string()),
@@ -67,6 +105,8 @@ const schema = v.object({
 });
 
 export type KnownRecoveryFile = v.InferOutput<typeof file>;
+export type PasskeyState = v.InferOutput<typeof passkey>;
+export type PasskeyFile = v.InferOutput<typeof passkeyFile>;
 export type GroupProgress = v.InferOutput<typeof progress>;
 export type RestoreInProgress = v.InferOutput<typeof restoring>;
 type RecoveryState = v.InferOutput<typeof schema>;
@@ -77,10 +117,19 @@ interface NoteService {
   readonly applyRecovered: (group: ActiveMembership, read: ReadRecovered) => Promise<void>;
 }
 
+/** The club server that a page came from. */
+export interface HomeServer {
+  readonly origin: string;
+  /** Whether the server is a member of the group with this id. */
+  readonly isOwnGroup: (origin: string) => boolean;
+}
+
 /** What the parts of the recovery service share. */
 export interface RecoveryContext extends ServiceDeps {
   readonly devices: Pick<LazyDeviceService, 'load' | 'loaded' | 'tryLoad'>;
   readonly noteServices: readonly NoteService[];
+  /** Without one, there are no passkeys. */
+  readonly homeServer?: HomeServer | undefined;
   readonly recoveryStore: RecoveryFileStore;
 }
 
@@ -95,7 +144,28 @@ export class RecoveryFileStore extends JsonDocument<RecoveryState> {
 
   /** All files that this device keeps up to date. */
   get files(): readonly KnownRecoveryFile[] {
-    const { file, unconfirmed = [] } = this.data;
-    return file === null ? unconfirmed : [file, ...unconfirmed];
+    const { file, passkeyFile, unconfirmed = [] } = this.data;
+    return [file ?? [], passkeyFile ?? [], unconfirmed].flat();
+  }
+
+  /** The refs of the groups that a restored file must not get. */
+  get withheld(): string[] {
+    const { data } = this;
+    return (data.file ?? data.passkeyFile ?? data).withheld ?? [];
+  }
+
+  /** Ends the present passkey, in one write. */
+  replacePasskey(next: PasskeyFile | undefined): Promise<Result<null, PeerError>> {
+    const { endedFiles, passkeyFile } = this.data;
+    this.setPasskey(next);
+    return this.saveDurably(() => Object.assign(this.data, { endedFiles, passkeyFile }));
+  }
+
+  /** Like {@link replacePasskey}, without saving. */
+  setPasskey(next: PasskeyFile | undefined): void {
+    const { endedFiles = [], passkeyFile: last } = this.data;
+    if (last !== undefined && last.box !== next?.box)
+      this.data.endedFiles = [...endedFiles, v.parse(file, last)];
+    this.data.passkeyFile = next;
   }
 }

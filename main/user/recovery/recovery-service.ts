@@ -1,10 +1,14 @@
 /** Answers the requests about the recovery file, and reconciles after each change in a group. */
+import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
+import type { PasskeyView, RecoveryView } from '../../../shared/ipc/recovery.ts';
 import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
+import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { notReady } from '../../groups/error-text.ts';
 import { allActiveMemberships, type ActiveMembership } from '../common/active-membership.ts';
@@ -12,13 +16,16 @@ import { Reconciler } from '../common/reconciler.ts';
 import {
   admitsTo,
   holdsInvite,
+  homeGroupIn,
   isRevokedIn,
   isCoverable,
   lacksTheNo,
   recoveryInvitesIn,
   restorableGroups,
-  revokeRecoveryInvites,
+  revokeUnknownInvites,
 } from './coverage.ts';
+import type { RecoverySource } from './file-preview.ts';
+import type { PasskeyKeeper } from './passkey-keeper.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
 import {
   type KnownRecoveryFile,
@@ -31,6 +38,8 @@ export class RecoveryService {
   readonly #deps: RecoveryContext;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
+  readonly #keeper: () => Promise<PasskeyKeeper>;
+  readonly #retry = new Alarm(() => this.reconciler.reconcile());
   #view: RecoveryView | null = null;
   #boxes: Readonly<Record<GroupRef, readonly string[]>> = {};
 
@@ -48,6 +57,16 @@ export class RecoveryService {
     this.#maker = lazy(
       async () => new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(this.#deps),
     );
+    const retryIn = (ms: number): void => {
+      if (!deps.manager.isShutDown) this.#retry.within(ms);
+    };
+    this.#keeper = lazy(
+      async () => new (await import('./passkey-keeper.ts')).PasskeyKeeper(this.#deps, retryIn),
+    );
+  }
+
+  close(): void {
+    this.#retry.clear();
   }
 
   get view(): RecoveryView | null {
@@ -95,11 +114,23 @@ export class RecoveryService {
       const { data } = this.#deps.recoveryStore;
       if (!keepsOwn) data.file = null;
       data.unconfirmed = [];
-      for (const group of this.#joinedGroups()) {
-        await revokeRecoveryInvites(group, (key) => !holdsInvite(data.file, group.origin, key));
-      }
+      await revokeUnknownInvites(this.#joinedGroups(), this.#deps.recoveryStore.files);
     });
     return null;
+  }
+
+  setUpPasskey({ output }: Args<'setUpPasskey'>): Promise<ResponseTo<'setUpPasskey'>> {
+    return this.reconciler.command(async () =>
+      (await this.#keeper()).begin(output, this.#joinedGroups()),
+    );
+  }
+
+  endPasskey(): Promise<ResponseTo<'endPasskey'>> {
+    return this.reconciler.command(async () => {
+      const ended = await this.#deps.recoveryStore.replacePasskey(undefined);
+      if (ended.ok) await (await this.#keeper()).reconcile(this.#joinedGroups());
+      return ended;
+    });
   }
 
   async dismissRecoveryNotice({
@@ -117,14 +148,35 @@ export class RecoveryService {
   }
 
   async readRecoveryFile(args: Args<'readRecoveryFile'>): Promise<ResponseTo<'readRecoveryFile'>> {
-    const { previewRecoveryFile } = await import('./file-preview.ts');
-    return previewRecoveryFile(args.file, args.words);
+    const { file, words } = args;
+    const { checkRecoveryFile, previewRecoveryFile } = await import('./file-preview.ts');
+    return words === null
+      ? checkRecoveryFile(file)
+      : previewRecoveryFile({ kind: 'words', file, words });
   }
 
-  async restoreFromFile(args: Args<'restoreFromFile'>): Promise<ResponseTo<'restoreFromFile'>> {
-    const { beginsLocally = false, file, retiresOthers, words } = args;
+  async readPasskeyFile(args: Args<'readPasskeyFile'>): Promise<ResponseTo<'readPasskeyFile'>> {
+    return (await import('./file-preview.ts')).previewRecoveryFile(this.#sourceOf(args.output));
+  }
+
+  restoreFromFile(args: Args<'restoreFromFile'>): Promise<ResponseTo<'restoreFromFile'>> {
+    return this.#restore({ kind: 'words', file: args.file, words: args.words }, args);
+  }
+
+  restoreFromPasskey(args: Args<'restoreFromPasskey'>): Promise<ResponseTo<'restoreFromPasskey'>> {
+    return this.#restore(this.#sourceOf(args.output), args);
+  }
+
+  #sourceOf(output: Uint8Array): RecoverySource {
+    return { kind: 'passkey', output, origin: this.#deps.homeServer?.origin };
+  }
+
+  async #restore(
+    source: RecoverySource,
+    { beginsLocally = false, retiresOthers }: Omit<Args<'restoreFromFile'>, 'file' | 'words'>,
+  ): Promise<ResponseTo<'restoreFromFile'>> {
     const { unlockRecoveryFile } = await import('./file-preview.ts');
-    const content = await unlockRecoveryFile(file, words);
+    const content = await unlockRecoveryFile(source);
     if (!content.ok) return content;
     return this.reconciler.command(async () => {
       const joinedIds = new Set(this.#joinedGroups().map(({ origin }) => origin));
@@ -135,9 +187,7 @@ export class RecoveryService {
       const isOwn = isOwnFile(content.value, this.#joinedGroups());
       if (!isOwn && !(await devices.load()).linking.withholdGroups())
         return notReady(t.devices.request.alreadyLinked);
-      const withheld = isOwn
-        ? ((recoveryStore.data.file ?? recoveryStore.data).withheld ?? [])
-        : manager.list().map(({ ref }) => ref);
+      const withheld = isOwn ? recoveryStore.withheld : manager.list().map(({ ref }) => ref);
       const choices = { beginsLocally, retires: retiresOthers };
       const isStored = await beginRestore(this.#deps, content.value, choices, withheld);
       return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
@@ -183,7 +233,14 @@ export class RecoveryService {
   async #reconcileNow(): Promise<void> {
     if (this.needsReconcile)
       await (await import('./restorer.ts')).advanceRestore(this.#deps, this.#joinedGroups());
-    for (const file of this.#deps.recoveryStore.files) await this.#addNewerGroups(file);
+    const { data, files } = this.#deps.recoveryStore;
+    const { endedFiles = [], passkeyFile } = data;
+    for (const file of files)
+      if (file !== passkeyFile || passkeyFile.passkey.isTakenOver === true)
+        await this.#addNewerGroups(file);
+    await this.#updateBoxes();
+    if (passkeyFile === undefined && endedFiles.length === 0) return;
+    await (await this.#keeper()).reconcile(this.#joinedGroups());
     await this.#updateBoxes();
   }
 
@@ -223,6 +280,28 @@ export class RecoveryService {
     }
   }
 
+  #passkeyView(all: readonly ActiveMembership[]): PasskeyView | undefined {
+    const { homeServer, recoveryStore } = this.#deps;
+    const home = homeGroupIn(all, homeServer);
+    if (home === undefined) return undefined;
+    const { status } = home;
+    const user = { id: personKeyOf(status), name: selfMemberOf(status)?.name ?? '' };
+    const passkey = recoveryStore.data.passkeyFile?.passkey;
+    if (passkey === undefined || passkey.origin !== homeServer?.origin) {
+      // A server that was removed from its group hears of no new invite.
+      const hasServer = status.members.some(
+        (member) =>
+          hasFeature(member.features ?? 0, LIMITATION.oneGroup) && isCurrentMember(member),
+      );
+      return hasServer ? { user, state: 'off' } : undefined;
+    }
+    const isStored = passkey.readBack === passkey.version || passkey.isTakenOver === true;
+    if (!isStored) return { user, state: 'saving' };
+    const restorable = this.#restorableIds(recoveryStore.data.passkeyFile ?? null, all);
+    const missed = all.filter(({ origin }) => !restorable.has(origin));
+    return { user, state: 'on', misses: missed.map(({ session }) => session.card().name).sort() };
+  }
+
   #updateView(): void {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
@@ -233,7 +312,9 @@ export class RecoveryService {
     const namesOf = (groups: readonly ActiveMembership[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
+    const passkey = this.#passkeyView(all);
     const view: RecoveryView = {
+      ...(passkey && { passkey }),
       file: file === null || restorable.size === 0 ? null : { madeAt: file.madeAt, opens },
       coverable: namesOf(all.filter(isCoverable)),
       uncovered: namesOf(all.filter((group) => !isCoverable(group))),

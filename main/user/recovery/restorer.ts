@@ -3,9 +3,17 @@
  * file from recovery notes, takes over the user's choices from the other notes, and retires the user's earlier devices, which thereby stop being voters.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { truncateToBytes } from '../../../shared/markup/truncate.ts';
+import {
+  isFormerMember,
+  isLive,
+  type MemberDevice,
+  NAME_BYTES_MAX,
+} from '../../../shared/model.ts';
 import { devicesOf, selfMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
+import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -13,6 +21,7 @@ import { inviteKeyOf, onlyTheNo, withProvenance } from '../devices/device-note.t
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { UNKNOWN_CHOICE_AT } from '../common/staying-out.ts';
 import { holdsInvite, recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
+import type { UnlockedFile } from './file-preview.ts';
 import { applyRecoveredNotes } from './recovered-notes.ts';
 import { leadsToInternet, type RecoveryContent, type RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
@@ -29,7 +38,7 @@ const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 /** Starts a restore. False if it could not be saved. */
 export async function beginRestore(
   deps: RecoveryContext,
-  { groups, madeAt, secret }: RecoveryContent,
+  { groups, madeAt, passkey, secret }: UnlockedFile,
   choices: Pick<RestoreInProgress, 'beginsLocally' | 'retires'>,
   withheld: GroupRef[],
 ): Promise<boolean> {
@@ -38,10 +47,19 @@ export async function beginRestore(
   // An earlier attempt that has found nobody in the local network must not stand in the way.
   for (const { inviteLink, ref, stayedOutAt } of settingsStore.joins()) {
     const session = stayedOutAt === UNKNOWN_CHOICE_AT ? manager.get(ref) : null;
-    if (session !== null && groups.some(({ link }) => link === inviteLink))
+    if (
+      session !== null &&
+      groups.some(({ link }) => inviteKeyOf(link) === inviteKeyOf(inviteLink ?? ''))
+    )
       await manager.removeAndStop(session);
   }
-  data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
+  const file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
+  if (passkey === undefined) data.file = file;
+  else {
+    const { putEntry } = await import('./passkey-file.ts');
+    for (const entry of groups) putEntry(passkey, file.box, entry);
+    recoveryStore.setPasskey({ ...file, passkey });
+  }
   data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
   data.refused = [];
   return joinGroups(deps, groups, []);
@@ -105,8 +123,11 @@ async function joinGroups(
   entries: readonly RecoveryEntry[],
   carriers: readonly string[],
 ): Promise<boolean> {
-  const { file, restoring } = recoveryStore.data;
+  const { restoring } = recoveryStore.data;
   if (restoring === null) return false;
+  // The user may have made another file meanwhile.
+  const box = x25519PublicKeyOf(bytesOfHex(restoring.secret));
+  const file = recoveryStore.files.find((known) => known.box === box);
   // Keep only the last entry for each group, because it has the newest addresses.
   const newest = new Map(entries.map((entry) => [entry.group, entry]));
   const offers = [];
@@ -120,9 +141,7 @@ async function joinGroups(
       ? Object.assign(known, { invite, earlierInvites })
       : { title, invite, earlierInvites, isDone: false };
     recoveryStore.data.refused = recoveryStore.data.refused.filter((one) => one !== known?.title);
-    // The user may have made another file meanwhile.
-    const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
-    if (isSameFile)
+    if (file !== undefined)
       file.groups[group] = {
         invites: [...earlierInvites, invite],
         carriers: [...carriers],
@@ -131,11 +150,19 @@ async function joinGroups(
     // A group that worked in one network may work from anywhere by now, and the user may have said no to that.
     const mayGoOut = leadsToInternet(entry) && (carriers.length > 0 || !restoring.beginsLocally);
     const stayedOutAt = entry.stayedOutAt ?? (mayGoOut ? undefined : UNKNOWN_CHOICE_AT);
-    offers.push({ group, invite: link, name, offeredBy, ...onlyTheNo(stayedOutAt) });
+    offers.push({ group, invite: titledLinkOf(entry), name, offeredBy, ...onlyTheNo(stayedOutAt) });
   }
   // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
   if (carriers.length === 0 && !recoveryStore.save()) return false;
   return offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save());
+}
+
+/** A waiting join shows its link's group name, which a chat of two lacks. */
+function titledLinkOf({ link, title }: RecoveryEntry): string {
+  const parsed = parseDeviceLink(link);
+  // The round trip replaces lone surrogates, which no link can hold.
+  const groupName = truncateToBytes(decodeUtf8(encodeUtf8(title)) ?? '', NAME_BYTES_MAX);
+  return parsed.ok ? formatInvite({ ...parsed.value, groupName }) : link;
 }
 
 /** Resolves with true once this group is restored. */

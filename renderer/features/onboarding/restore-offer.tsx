@@ -1,7 +1,24 @@
 /** Offers a restore to a member without their data, who tends to try an invitation first. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { allowsPasskeys } from '../recovery/passkey-support.ts';
+
+/** On a club's page that has no group, also below an invitation. The passkey may be on another phone. */
+export function PasskeyDoor() {
+  const { openDialog } = useActions();
+  const isEmptyClubPage = useChat(
+    ({ app }) => app.capabilities.relays === 'club' && app.groups.length === 0,
+  );
+  if (!isEmptyClubPage || !allowsPasskeys()) return null;
+  return (
+    <div className="start-form">
+      <Button className="start-go" onClick={() => openDialog({ kind: 'restore-passkey' })}>
+        {t.recovery.passkey.door}
+      </Button>
+    </div>
+  );
+}
 
 /** Comes before the form of a moved club's invitation, because joining makes a new person. */
 export function MovedClubQuestion({ onNew }: { readonly onNew: () => void }) {

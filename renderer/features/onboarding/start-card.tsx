@@ -29,7 +29,7 @@ import { NearbyGroups } from '../invite/nearby.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
 import { InvitationField, LocalPageHint, ReachHint, useParsedInvite } from './invitation-field.tsx';
 import { InvitedHead } from './invited-head.tsx';
-import { MovedClubQuestion, RestoreOffer } from './restore-offer.tsx';
+import { MovedClubQuestion, PasskeyDoor, RestoreOffer } from './restore-offer.tsx';
 import { StartChoice } from './start-choice.tsx';
 import {
   bindField,
@@ -146,6 +146,7 @@ export function StartCard(props: StartCardProps) {
             )}
           </form>
         )}
+        <PasskeyDoor />
       </div>
       {!(asksIfMember && isPrefilled) && (
         <OtherModes

@@ -1,6 +1,6 @@
 /** The banners about the recovery file: the offer to make one, and the groups that have refused a restore. */
 import { LifeBuoy } from 'lucide-react';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -15,6 +15,9 @@ import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { tryStorage } from '../../store/site-storage.ts';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
+import { noteDismissal, useOfferDismissals } from './offer-dismissals.ts';
+import { useCanMakePasskey } from './passkey-support.ts';
+import { useMakePasskey } from './use-make-passkey.ts';
 
 /** How long after joining a group the recovery file is offered. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * DAY_MS;
@@ -26,15 +29,16 @@ const SHOWN_FOR_MS = HOUR_MS;
 const REPEAT_AFTER_MS = 90 * DAY_MS;
 const SHOWN_AT_KEY = 'lockstep recovery offered';
 
-function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
-  const { devices, groups, recovery } = app;
-  if (recovery?.file !== null || recovery.isOfferDismissed || recovery.coverable.length === 0)
-    return false;
-  const isOnlyDevice = (devices?.list.length ?? 1) === 1;
+function isUnprotected({ app: { devices, recovery } }: ChatState): boolean {
+  if (recovery?.file !== null || recovery.coverable.length === 0) return false;
+  return (devices?.list.length ?? 1) === 1 && (recovery.passkey?.state ?? 'off') === 'off';
+}
+
+function isFileDue({ app, status }: ChatState, isTouch: boolean): boolean {
   const administered = isTouch && isAdmin(status) ? selectedGroup(app) : null;
   return (
-    isOnlyDevice &&
-    groups.some(
+    app.recovery?.isOfferDismissed !== true &&
+    app.groups.some(
       (group) =>
         Date.now() - group.joinedAt >=
         (group === administered ? PHONE_ADMIN_AFTER_MS : OFFER_AFTER_MS),
@@ -42,15 +46,36 @@ function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
   );
 }
 
-/** Offers a recovery file while the user has only this device, and the window has room beside the messages. */
+/**
+ * Offers a passkey, or else a recovery file, while the user has only this device, and the window has room beside the messages. A passkey
+ * takes one tap, so it is offered as soon as no other banner waits.
+ */
 export function RecoveryPrompt() {
+  const { dismissRecoveryNotice } = useActions();
   const isTouch = useIsTouch();
   const hasRoom = useMediaQuery('(min-height: 480px)');
-  const isDue = useChat((state) => isOffered(state, isTouch) && !wasIgnoredRecently());
-  if (!isDue || !hasRoom) return null;
+  const canMakePasskey = useCanMakePasskey();
+  const { isAtRisk, wasDismissed } = useOfferDismissals();
+  const [isTapped, setTapped] = useState(false);
+  const hasPasskey = useChat(({ app }) => (app.recovery?.passkey?.state ?? 'off') !== 'off');
+  const isDue = useChat((state) => {
+    const isFirstDue = canMakePasskey ? !wasDismissed : isFileDue(state, isTouch);
+    return isUnprotected(state) && (isAtRisk || (isFirstDue && !wasIgnoredRecently()));
+  });
+  if (!(isDue || (isTapped && hasPasskey)) || !hasRoom) return null;
+  const close = (): void => {
+    setTapped(false);
+    if (!isDue) return;
+    noteDismissal();
+    void dismissRecoveryNotice({ notice: 'offer' });
+  };
   return (
     <Banner kind="recovery">
-      <RecoveryHint />
+      <RecoveryHint
+        {...{ canMakePasskey, isAtRisk }}
+        onTap={() => setTapped(true)}
+        onClose={close}
+      />
     </Banner>
   );
 }
@@ -64,19 +89,43 @@ function wasIgnoredRecently(): boolean {
   return ms > SHOWN_FOR_MS && ms < REPEAT_AFTER_MS;
 }
 
-function RecoveryHint() {
-  const { dismissRecoveryNotice, openDialog } = useActions();
+function RecoveryHint(props: {
+  readonly canMakePasskey: boolean;
+  readonly isAtRisk: boolean;
+  /** The hint must stay, to tell how the passkey's set-up has ended. */
+  readonly onTap: () => void;
+  readonly onClose: () => void;
+}) {
+  const { openDialog } = useActions();
+  const state = useChat(({ app }) => app.recovery?.passkey?.state ?? 'off');
+  const { isUnsupported, make, problem } = useMakePasskey();
   const isVisible = useIsVisible();
   useEffect(() => {
-    if (isVisible && Math.abs(msSinceShown()) > SHOWN_FOR_MS)
+    // An accepted offer returns if the passkey is ended elsewhere.
+    if (state !== 'off') tryStorage(() => localStorage.removeItem(SHOWN_AT_KEY));
+    else if (isVisible && Math.abs(msSinceShown()) > SHOWN_FOR_MS)
       tryStorage(() => localStorage.setItem(SHOWN_AT_KEY, String(Date.now())));
-  }, [isVisible]);
+  }, [isVisible, state]);
+  const { passkey } = t.recovery;
+  const usesPasskey = props.canMakePasskey && !isUnsupported;
+  const offer = usesPasskey ? passkey.offer : t.recovery.offer;
+  const accept = (): void => {
+    if (!usesPasskey) return openDialog({ kind: 'recovery' });
+    props.onTap();
+    make();
+  };
   return (
-    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ notice: 'offer' })}>
-      {t.recovery.offer}{' '}
-      <Button look="link" onClick={() => openDialog({ kind: 'recovery' })}>
-        {t.recovery.make}
-      </Button>
+    <ComposerHint Icon={LifeBuoy} onClose={props.onClose}>
+      {state === 'off' ? (
+        <>
+          {problem ?? (props.isAtRisk ? `${passkey.atRisk} ${offer}` : offer)}{' '}
+          <Button look="link" onClick={accept}>
+            {usesPasskey ? passkey.turnOn : t.recovery.make}
+          </Button>
+        </>
+      ) : (
+        passkey.states[state]
+      )}
     </ComposerHint>
   );
 }

@@ -1,13 +1,55 @@
-/** The part of *My devices* that lists the groups that the user's recovery file can restore. */
+/** The part of *My devices* about the passkey, and the groups that the user's recovery file can restore. */
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
+import { noteDismissal } from './offer-dismissals.ts';
+import { useCanMakePasskey } from './passkey-support.ts';
+import { useMakePasskey } from './use-make-passkey.ts';
 import './recovery.css';
 
 export function RecoverySection() {
+  return (
+    <>
+      <PasskeySection />
+      <FileSection />
+    </>
+  );
+}
+
+function PasskeySection() {
+  const { endPasskey } = useActions();
+  const { misses = [], state } = useChat(({ app }) => app.recovery?.passkey) ?? {};
+  const canMake = useCanMakePasskey();
+  const making = useMakePasskey();
+  const ending = useCommand();
+  const title = useId();
+  if (state === undefined || (state === 'off' && !canMake)) return null;
+  const texts = t.recovery.passkey;
+  return (
+    <section className="recovery" aria-labelledby={title}>
+      <h3 className="section-title" id={title}>
+        {texts.title}
+      </h3>
+      <p role="status">{texts.states[state]}</p>
+      {misses.length > 0 && <p className="field-hint">{texts.misses(misses.map(sanitizeLine))}</p>}
+      <div className="recovery-buttons">
+        <Button
+          onClick={state === 'off' ? making.make : () => void ending.run(endPasskey, noteDismissal)}
+        >
+          {state === 'off' ? texts.turnOn : texts.turnOff}
+        </Button>
+      </div>
+      <FieldError message={making.problem ?? ending.problem} />
+    </section>
+  );
+}
+
+function FileSection() {
   const { checkRecovery, revokeRecoveryFiles, openDialog } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const title = useId();

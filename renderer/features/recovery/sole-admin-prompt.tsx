@@ -32,6 +32,7 @@ export function asksSoleAdmin(
     return false;
   // The first day has enough questions.
   if (now < joinedAt + DAY_MS || recovery.file?.opens.includes(name) === true) return false;
+  if (recovery.passkey?.misses?.includes(name) === false) return false;
   const self = personKeyOf(status);
   const people = humansOf(status).filter(isCurrentMember);
   return (

@@ -79,6 +79,9 @@ const SIMPLE_DIALOGS = {
   recovery: lazy(async () => ({
     default: (await import('../recovery/make-dialog.tsx')).MakeRecoveryFileDialog,
   })),
+  'restore-passkey': lazy(async () => ({
+    default: (await import('../recovery/restore-passkey-dialog.tsx')).RestorePasskeyDialog,
+  })),
 };
 
 export function DialogOutlet() {

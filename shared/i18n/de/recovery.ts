@@ -81,6 +81,40 @@ export const recovery = {
       equal:
         'Ein Admin kann Leute hereinlassen und entfernen, auch dich. Wähle jemanden, dem du vertraust.',
     },
+    passkey: {
+      title: 'Passkey',
+      offer: 'Komm wieder hinein, falls dieses Handy alles vergisst.',
+      atRisk: 'Dieser Browser hat nicht zugesagt, deine Gruppen zu behalten.',
+      turnOn: 'Passkey nutzen',
+      turnOff: 'Ausschalten',
+      states: {
+        off: 'Löscht dieser Browser deine Gruppen oder hast du ein neues Handy, bringt dich ein Passkey zurück. Wer deine Passkeys nutzen kann, kann dann du sein.',
+        saving: 'Dein Passkey ist noch nicht bereit. Warten auf den Server des Vereins …',
+        on: 'Dein Passkey ist an. Um zurückzukommen, öffne diese Adresse und tippe auf „Ich war schon hier“.',
+      },
+      misses: (groups: readonly string[]) => `Zurzeit öffnet er ${and(groups)} nicht.`,
+      door: 'Ich war schon hier',
+      comeBack: 'Mit deinem Passkey zurückkommen',
+      opens: (groups: readonly string[]) => `Dein Passkey öffnet ${and(groups)}.`,
+      checking: 'Deine Gruppen werden gesucht …',
+      needsMember:
+        'Der Verein öffnet sich sofort, jede andere Gruppe und jeder Chat, sobald ein Mitglied online ist.',
+      question: 'Hast du deine Gruppen noch auf einem anderen Handy oder Computer?',
+      lostHint:
+        'Wenn nicht, werden deine früheren Geräte gesperrt, und deine Rettungsdateien und anderen Passkeys gelten nicht mehr.',
+      lost: 'Nein, verloren oder gelöscht',
+      kept: 'Ja, auch dort behalten',
+      again: 'Noch einmal versuchen',
+      problems: {
+        declined: 'Es wurde kein Passkey verwendet.',
+        unsupported:
+          'Die Passkeys dieses Browsers können das nicht. Nimm stattdessen eine Rettungsdatei.',
+        noClub: 'Ein Passkey geht nur auf der Seite eures Vereinsservers.',
+        unreachable: 'Der Server des Vereins antwortet nicht. Versuch es später noch einmal.',
+        missing:
+          'Dieser Passkey öffnet hier nichts. Vielleicht wurde er ausgeschaltet, oder du wurdest entfernt oder gesperrt. Ein Admin kann dich zurückholen.',
+      },
+    },
     title: 'Rettungsdatei',
     offer: 'Verlierst du dieses Gerät, bringt dich eine Rettungsdatei zurück in deine Gruppen.',
     explained:
@@ -88,7 +122,8 @@ export const recovery = {
     coversLater: 'Sie gilt auch für Gruppen, denen du später beitrittst.',
     make: 'Rettungsdatei erstellen',
     makeAnother: 'Neue erstellen',
-    replaces: 'Frühere Dateien gelten nicht mehr, sobald du diese speicherst.',
+    replaces:
+      'Frühere Dateien und Passkeys von deinen anderen Geräten gelten nicht mehr, sobald du diese speicherst.',
     wouldOpen: (groups: readonly string[]) => `Sie wird ${and(groups)} öffnen.`,
     opens: (day: string, groups: readonly string[]) =>
       `Die Datei vom ${day} öffnet ${and(groups)}.`,
@@ -96,10 +131,10 @@ export const recovery = {
       `${and(groups)} kann sie nicht zurückbringen: Noch hat kein anderer Computer eine Kopie.`,
     nothingToOpen: 'Eine Rettungsdatei braucht eine Gruppe, von der noch jemand eine Kopie hat.',
     end: 'Ungültig machen',
-    others: 'Eine Datei, die nicht von diesem Gerät stammt, öffnet einige deiner Gruppen.',
+    others: 'Eine Datei oder ein Passkey von einem anderen Gerät öffnet einige deiner Gruppen.',
     unconfirmed:
       'Du hast eine Datei erstellt, aber nicht bestätigt, dass sie gespeichert ist. Wenn du sie hast, gilt sie.',
-    endOthers: 'Diese Datei ungültig machen',
+    endOthers: 'Diese ungültig machen',
     words: {
       title: 'Deine sechs Wörter',
       explained:
@@ -130,7 +165,7 @@ export const recovery = {
       isIn: 'Dieses Gerät ist schon in den Gruppen dieser Datei.',
       notSaved: 'Das ließ sich auf diesem Gerät nicht speichern. Ist sein Speicher voll?',
       refused: (groups: readonly string[]) =>
-        `Die Rettungsdatei öffnet ${and(groups)} nicht mehr. Vielleicht bist du ausgetreten oder hast eine neuere Datei erstellt. Ein Mitglied kann dich wieder einladen.`,
+        `Deine Rettungsdatei oder dein Passkey öffnet ${and(groups)} nicht mehr. Vielleicht bist du ausgetreten oder hast eine neuere Datei erstellt. Ein Mitglied kann dich wieder einladen.`,
     },
     problems: {
       'no-file': 'Das ist weder ein Backup noch eine Rettungsdatei von Lockstep.',

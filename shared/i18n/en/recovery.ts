@@ -75,6 +75,39 @@ export const recovery = {
       add: 'Add a second admin',
       equal: 'An admin can let people in and remove them, also you. Pick somebody whom you trust.',
     },
+    passkey: {
+      title: 'Passkey',
+      offer: 'Get back in if this phone forgets.',
+      atRisk: 'This browser has not promised to keep your groups.',
+      turnOn: 'Use a passkey',
+      turnOff: 'Turn it off',
+      states: {
+        off: 'If this browser erases your groups, or you get a new phone, a passkey brings you back. Whoever can use your passkeys can then be you.',
+        saving: 'Your passkey is not ready yet. Waiting for the club’s server…',
+        on: 'Your passkey is on. To come back, open this address and tap “I was here before”.',
+      },
+      misses: (groups: readonly string[]) => `At present it does not open ${and(groups)}.`,
+      door: 'I was here before',
+      comeBack: 'Come back with your passkey',
+      opens: (groups: readonly string[]) => `Your passkey opens ${and(groups)}.`,
+      checking: 'Looking for your groups…',
+      needsMember:
+        'The club opens at once, and each other group or chat once one of its members is online.',
+      question: 'Do you still have your groups on another phone or computer?',
+      lostHint:
+        'If not, your earlier devices are locked out, and your recovery files and other passkeys stop working.',
+      lost: 'No, they are lost or erased',
+      kept: 'Yes, keep them there too',
+      again: 'Try again',
+      problems: {
+        declined: 'No passkey was used.',
+        unsupported: 'The passkeys of this browser can’t do this. Use a recovery file instead.',
+        noClub: 'A passkey works only on the page of your club’s server.',
+        unreachable: 'The club’s server does not answer. Try again later.',
+        missing:
+          'This passkey opens nothing here. It may have been turned off, or you were removed or locked out. An admin can bring you back.',
+      },
+    },
     title: 'Recovery file',
     offer: 'If you lose this device, a recovery file brings you back into your groups.',
     explained:
@@ -82,14 +115,15 @@ export const recovery = {
     coversLater: 'It also covers groups that you join later.',
     make: 'Make a recovery file',
     makeAnother: 'Make a new one',
-    replaces: 'Earlier files stop working when you save this one.',
+    replaces:
+      'Earlier files, and passkeys from your other devices, stop working when you save this one.',
     wouldOpen: (groups: readonly string[]) => `It will open ${and(groups)}.`,
     opens: (day: string, groups: readonly string[]) => `The file of ${day} opens ${and(groups)}.`,
     uncovered: (groups: readonly string[]) =>
       `It can’t bring back ${and(groups)}: no other computer has a copy yet.`,
     nothingToOpen: 'A recovery file needs a group in which somebody else has a copy.',
     end: 'Make it invalid',
-    others: 'A file that was not made on this device opens some of your groups.',
+    others: 'A file or passkey that was not made on this device opens some of your groups.',
     unconfirmed:
       'You have made a file, and not confirmed that it is saved. If you have it, it works.',
     endOthers: 'Make that one invalid',
@@ -123,7 +157,7 @@ export const recovery = {
       isIn: 'This device is already in the groups of this file.',
       notSaved: 'This could not be saved on this device. Is its storage full?',
       refused: (groups: readonly string[]) =>
-        `The recovery file no longer opens ${and(groups)}. You may have left, or made a newer file. A member can invite you again.`,
+        `Your recovery file or passkey no longer opens ${and(groups)}. You may have left, or made a newer file. A member can invite you again.`,
     },
     problems: {
       'no-file': 'This is neither a backup nor a recovery file of Lockstep.',

@@ -1,5 +1,6 @@
 /** Generates valid arguments for any request from its schema, so that tests cover all requests without listing them. */
 import { assert } from '../../util/assert.ts';
+import { PRF_BYTES } from '../recovery.ts';
 import { type RequestName, REQUESTS } from '../requests.ts';
 import * as v from 'valibot';
 
@@ -29,8 +30,8 @@ function validFields(
     const literal = 'literal' in schema ? [schema.literal] : [];
     const bare = 'wrapped' in schema ? (schema.wrapped as v.GenericSchema) : schema;
     const inner = 'entries' in bare ? [validFields(bare.entries as never, preferred)] : [];
-    const bytes = new Uint8Array(9);
-    const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, bytes, [], null];
+    const bytes = [new Uint8Array(9), new Uint8Array(PRF_BYTES)];
+    const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, ...bytes, [], null];
     const values = [preferred[field], ...choices, ...literal, ...inner, ...simple];
     const fitting = values.filter((value) => value !== undefined && v.is(schema, value));
     assert(fitting.length > 0, `no value fits ${field}`);

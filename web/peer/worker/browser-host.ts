@@ -35,7 +35,13 @@ import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { withMembershipBackup } from './membership-store.ts';
 import { isMetered } from './metered.ts';
-import { isServedGroup, leadsToServer, ownClubRelays, ownServersOf } from './own-server.ts';
+import {
+  homeServerOf,
+  isServedGroup,
+  leadsToServer,
+  ownClubRelays,
+  ownServersOf,
+} from './own-server.ts';
 import { PagePushes } from './page-pushes.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
@@ -384,6 +390,7 @@ export class BrowserHost {
       // A browser resolves names itself. The request for a TURN credential passes the SSRF guard.
       ice: { stunServers: stunServers ?? [], resolve: (name) => Promise.resolve([name]) },
       pages: null,
+      homeServer: clubServer === null ? undefined : homeServerOf(clubServer, location.origin),
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, relays: reachableRelaysOf(pageInfo), retention },
     });

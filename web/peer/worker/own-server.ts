@@ -5,6 +5,7 @@ import type { SettingsStore } from '../../../main/groups/settings/settings-store
 import type { ParsedInviteLink } from '../../../main/peer/keys/invite.ts';
 import { servedGroupHashOf } from '../../../main/peer/network/pages/served-group.ts';
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
+import type { HomeServer } from '../../../main/user/recovery/recovery-file-store.ts';
 import { bytesOfHex } from '../../../main/util/bytes.ts';
 import { clubServersIn, RELAY_PATH, relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 
@@ -25,6 +26,11 @@ export function ownClubRelays(settingsStore: SettingsStore, origin: string): rea
   return clubServersIn(knownClubRelays(settingsStore))
     .filter((club) => club.origin === origin)
     .map(relayUrlOf);
+}
+
+/** `clubServer`: see `PageInfo.clubServer`. */
+export function homeServerOf(clubServer: string, origin: string): HomeServer {
+  return { origin, isOwnGroup: (group) => servedGroupHashOf(bytesOfHex(group)) === clubServer };
 }
 
 /** Whether an invite's group uses the club server at `origin`. Its page's Content Security Policy allows no other server. */

@@ -1,6 +1,6 @@
 /** Taps that change which devices a person has in her groups. */
 import type { DevicesView } from '../../../../shared/ipc/devices.ts';
-import type { NewRecoveryFile } from '../../../../shared/ipc/recovery.ts';
+import { type NewRecoveryFile, PRF_BYTES } from '../../../../shared/ipc/recovery.ts';
 import { must } from '../../../../shared/util/assert.ts';
 import { isOwing, type Tap } from '../tap.ts';
 import type { Visit } from '../visit.ts';
@@ -8,6 +8,7 @@ import type { Scene } from '../worlds.ts';
 import { restoreForm, saveRecoveryFile } from './steps.ts';
 
 const NEW_PHONE = 'Ben.phone2';
+const PASSKEY = { output: new Uint8Array(PRF_BYTES).fill(7) };
 
 async function devicesAt(visit: Visit): Promise<DevicesView> {
   return must((await visit.ask('getApp', {})).devices, 'the app lists its devices');
@@ -54,6 +55,16 @@ function restoreOnNewPhone(scene: Scene, saved: NewRecoveryFile | null): Promise
 
 function restoreFromOldFile(scene: Scene): Promise<unknown> {
   return restoreOnNewPhone(scene, scene.club.person('Ben').recoveryFile);
+}
+
+async function withPasskey(scene: Scene): Promise<void> {
+  await scene.visit('Ben', (visit) => visit.ask('setUpPasskey', PASSKEY));
+  await scene.settle();
+}
+
+function restoreByPasskey(scene: Scene): Promise<unknown> {
+  const form = { ...PASSKEY, retiresOthers: false };
+  return scene.visit(NEW_PHONE, (visit) => visit.app.ask('restoreFromPasskey', form));
 }
 
 export const DEVICE_TAPS = {
@@ -139,6 +150,39 @@ export const DEVICE_TAPS = {
     request: 'restoreFromFile',
     args: ({ club }) => ({ ...restoreForm(club.person('Ben').recoveryFile), retiresOthers: true }),
     // The groups show as joining until a member has answered.
+    looksDone: () => false,
+    witnesses: ['Ada', 'Cleo'],
+  },
+  'set-up-passkey': {
+    by: 'Ben',
+    hasNoFile: true,
+    worlds: ['server'],
+    request: 'setUpPasskey',
+    args: () => PASSKEY,
+    looksDone: (screen) => screen.app.recovery?.passkey?.state === 'on',
+    probe: restoreByPasskey,
+  },
+  'end-passkey': {
+    by: 'Ben',
+    hasNoFile: true,
+    worlds: ['server'],
+    prepare: withPasskey,
+    request: 'endPasskey',
+    args: () => ({}),
+    probe: restoreByPasskey,
+  },
+  'recover-by-passkey': {
+    by: NEW_PHONE,
+    hasNoFile: true,
+    worlds: ['server'],
+    async prepare(scene) {
+      await withPasskey(scene);
+      scene.device(NEW_PHONE);
+    },
+    request: 'restoreFromPasskey',
+    args: () => ({ ...PASSKEY, retiresOthers: true }),
+    // The server's welcome rings a phone that has closed the page.
+    isRungFor: true,
     looksDone: () => false,
     witnesses: ['Ada', 'Cleo'],
   },

@@ -1,0 +1,187 @@
+/**
+ * Keeps a passkey's file on the club server equal to the user's groups. Each step follows from `recovery.json`, the groups and the stored
+ * version, so a kill at any moment is made up for at the next start. The server deletes a file once its invite is revoked.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { clubServersIn } from '../../../shared/mailbox/club-server.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { backoffMs } from '../../../shared/util/backoff.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { notReady } from '../../groups/error-text.ts';
+import { groupTitleOf } from '../../groups/group-title.ts';
+import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { ActiveMembership } from '../common/active-membership.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
+import { inviteKeyOf } from '../devices/device-note.ts';
+import {
+  admitsTo,
+  holdsInvite,
+  homeGroupIn,
+  isCoverable,
+  isRevokedIn,
+  recoveryInvitesIn,
+  revokeRecoveryInvites,
+} from './coverage.ts';
+import { download, newPasskey, putEntry, upload } from './passkey-file.ts';
+import { makeRecoveryEntry } from './recovery-file-maker.ts';
+import type { PasskeyFile, RecoveryContext } from './recovery-file-store.ts';
+
+/** The first attempt may reach the server before the invite's record does. */
+const RETRY_MS = { first: 500, max: 5 * 60_000 };
+
+export class PasskeyKeeper {
+  readonly #deps: RecoveryContext;
+  readonly #retryIn: (ms: number) => void;
+  /** What the last download since the start has confirmed. A restored or replaced server may have lost what an earlier run saw. */
+  #confirmed: unknown = null;
+  #failures = 0;
+
+  constructor(deps: RecoveryContext, retryIn: (ms: number) => void) {
+    this.#deps = deps;
+    this.#retryIn = retryIn;
+  }
+
+  /** Stores the intent, and ends this device's earlier passkey, which the new one replaces in the keychain. */
+  async begin(
+    output: Uint8Array,
+    all: readonly ActiveMembership[],
+  ): Promise<Result<null, PeerError>> {
+    const { homeServer, recoveryStore } = this.#deps;
+    if (homeServer === undefined || homeGroupIn(all, homeServer) === undefined)
+      return notReady(t.recovery.passkey.problems.noClub);
+    const { passkey, secret } = newPasskey(output, homeServer.origin);
+    const box = x25519PublicKeyOf(bytesOfHex(secret));
+    if (box === recoveryStore.data.passkeyFile?.box) return ok(null);
+    return recoveryStore.replacePasskey({ madeAt: wallNow(), box, groups: {}, passkey });
+  }
+
+  async reconcile(all: readonly ActiveMembership[]): Promise<void> {
+    const { homeServer, recoveryStore } = this.#deps;
+    const file = recoveryStore.data.passkeyFile;
+    const home = homeGroupIn(all, homeServer);
+    // A backup has brought it into the app or onto a site, where it counts as another device's.
+    if (homeServer === undefined) recoveryStore.data.passkeyFile = undefined;
+    // Without the server's group this device may have been retired, and the file be its successor's.
+    if (file !== undefined && home !== undefined) {
+      const hasMoved = file.passkey.origin !== homeServer?.origin;
+      if (hasMoved || isRevokedIn(file, home)) await recoveryStore.replacePasskey(undefined);
+      else if (file.passkey.isTakenOver !== true) {
+        await this.#follow(file, all);
+        await this.#store(file, home);
+      }
+    }
+    await this.#revokeEnded(all);
+  }
+
+  async #follow(file: PasskeyFile, all: readonly ActiveMembership[]): Promise<void> {
+    const { passkey } = file;
+    for (const group of all) {
+      const { origin, session, status } = group;
+      const [entry, title] = [passkey.entries[origin], groupTitleOf(status)];
+      if (
+        entry !== undefined &&
+        title !== null &&
+        title !== entry.title &&
+        status.progress === null
+      ) {
+        entry.title = title;
+        passkey.version += 1;
+      }
+      if (!this.#needsEntry(file, group)) continue;
+      const made = await makeRecoveryEntry(group, this.#deps);
+      if (made === null) continue;
+      const invites = [...(file.groups[origin]?.invites ?? []), made.invite];
+      file.groups[origin] = { invites, carriers: [], stayedOutAt: stayedOutAtOf(session.settings) };
+      putEntry(passkey, file.box, made.entry, relayUrlsOf(status));
+      this.#deps.recoveryStore.save();
+    }
+    for (const [origin, { invite }] of Object.entries(passkey.entries)) {
+      if (this.#isInOrJoining(origin, invite)) continue;
+      delete passkey.entries[origin];
+      passkey.version += 1;
+    }
+  }
+
+  #needsEntry(file: PasskeyFile, group: ActiveMembership): boolean {
+    const { origin, session, status } = group;
+    if (file.withheld?.includes(session.ref) === true || status.progress !== null) return false;
+    if (isRevokedIn(file, group) || !isCoverable(group)) return false;
+    const entry = file.passkey.entries[origin];
+    const progress = this.#deps.recoveryStore.data.restoring?.groups[origin];
+    if (progress?.isDone === false && progress.isRead !== true) return entry === undefined;
+    if (entry === undefined || !admitsTo(file, group)) return true;
+    // A link names the group's relays, and says whether the user stays out.
+    const relays = relayUrlsOf(status);
+    entry.relays ??= [...relays];
+    const wasOut = file.groups[origin]?.stayedOutAt !== undefined;
+    const isOut = stayedOutAtOf(session.settings) !== undefined;
+    return wasOut !== isOut || (relays.length > 0 && !isDeepEqual(relays, entry.relays));
+  }
+
+  #isInOrJoining(origin: string, invite: string): boolean {
+    const { manager, recoveryStore, settingsStore } = this.#deps;
+    return (
+      manager.membershipsIn(origin).length > 0 ||
+      recoveryStore.data.restoring?.groups[origin]?.isDone === false ||
+      settingsStore.joins().some(({ inviteLink }) => inviteKeyOf(inviteLink ?? '') === invite)
+    );
+  }
+
+  async #store(file: PasskeyFile, home: ActiveMembership): Promise<void> {
+    const { passkey } = file;
+    const vouching = passkey.entries[home.origin];
+    const server = clubServersIn(relayUrlsOf(home.status)).find(
+      ({ origin }) => origin === passkey.origin,
+    );
+    if (vouching === undefined || server === undefined) return;
+    const wanted = [passkey.id, passkey.version, server.pass];
+    if (isDeepEqual(wanted, this.#confirmed)) return;
+    // A version that has left the device must never get other content.
+    const isSaved = (await this.#deps.recoveryStore.saveDurably()).ok;
+    if (isSaved && passkey.readBack !== passkey.version)
+      await upload(file, passkey, vouching, server.pass);
+    const stored = await download(passkey);
+    if (stored.ok && stored.value.version >= passkey.version) {
+      if (stored.value.version > passkey.version) this.#yieldToSuccessor(file, home);
+      else passkey.readBack = passkey.version;
+      this.#confirmed = wanted;
+      this.#failures = 0;
+      return;
+    }
+    if (stored.ok || stored.error === 'missing') passkey.readBack = undefined;
+    this.#retryIn(backoffMs(this.#failures++, RETRY_MS.first, RETRY_MS.max));
+  }
+
+  #yieldToSuccessor({ groups, passkey }: PasskeyFile, home: ActiveMembership): void {
+    for (const [origin, { since }] of Object.entries(passkey.entries)) {
+      // The server may lack this entry. A group that only carries itself is not restorable, and so gets a note.
+      if (since > (passkey.readBack ?? 0) && origin !== home.origin && groups[origin] !== undefined)
+        groups[origin].carriers = [origin];
+    }
+    Object.assign(passkey, { entries: {}, isTakenOver: true });
+    this.#retryIn(0);
+  }
+
+  /** Forgets an ended file once each of its groups has been open, and has revoked it. */
+  async #revokeEnded(all: readonly ActiveMembership[]): Promise<void> {
+    const { manager, recoveryStore } = this.#deps;
+    const { data } = recoveryStore;
+    for (const file of data.endedFiles ?? []) {
+      const isDoneIn = (origin: string): boolean => {
+        const open = all.filter((group) => group.origin === origin);
+        return (
+          open.length === manager.membershipsIn(origin).length &&
+          !open.flatMap(recoveryInvitesIn).some(({ key }) => holdsInvite(file, origin, key))
+        );
+      };
+      for (const group of all)
+        await revokeRecoveryInvites(group, (key) => holdsInvite(file, group.origin, key));
+      if (Object.keys(file.groups).every(isDoneIn))
+        data.endedFiles = data.endedFiles?.filter((other) => other !== file);
+    }
+  }
+}
