@@ -83,7 +83,8 @@ mac:
   entitlementsInherit: build/entitlements.mac.plist
   # Without these macOS keeps programs from everybody in the same network, and from the microphone.
   extendInfo:
-    NSMicrophoneUsageDescription: Lockstep records voice messages when you press the microphone.
+    NSMicrophoneUsageDescription: Lockstep records voice messages when you press the microphone, and sends your voice in calls.
+    NSCameraUsageDescription: Lockstep sends your picture when you switch the camera on in a call.
     NSLocalNetworkUsageDescription: Lockstep talks with the computers of your group in this network.
     NSBonjourServices: [_lockstep._tcp]
 win:

@@ -46,11 +46,16 @@ const rendererConfig = {
     sourcemap: true,
     license,
     rolldownOptions: {
-      input: [`${root}renderer/index.html`, `${root}renderer/inspector.html`],
+      input: [
+        `${root}renderer/index.html`,
+        `${root}renderer/inspector.html`,
+        `${root}renderer/call.html`,
+      ],
       output: {
         codeSplitting: splitByPrograms({
           app: `${root}renderer/index.html`,
           inspector: `${root}renderer/inspector.html`,
+          call: `${root}renderer/call.html`,
         }),
       },
     },

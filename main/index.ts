@@ -29,6 +29,7 @@ import { APP_ID, dataFolder } from './app/app-id.ts';
 import { createBackupHandlers } from './app/backup/backup-requests.ts';
 import { BackupRunner } from './app/backup/backup-runner.ts';
 import { WeeklyBackups } from './app/backup/weekly-backups.ts';
+import { lazyCallWindow } from './app/calls/lazy-call-window.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
@@ -105,6 +106,7 @@ import { endSpareWorkers } from './platform/workers/worker-thread.ts';
 import { computerName } from './platform/computer-name.ts';
 import type { PeerStatus } from '../shared/status/peer.ts';
 import type { IceOptions } from './user/call-servers.ts';
+import type { CallWindow } from './user/calls/call-service.ts';
 import { assembleGroups } from './user/assemble.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -240,7 +242,9 @@ function boot(
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const isVisible = (): boolean => !window.isDestroyed() && window.isVisible();
-  const services = openGroups(line, settingsStore, views, { isFocused, isVisible, emit, toFront });
+  const callWindow = lazyCallWindow({ chat: window, dist, icon, logger, preload, settingsStore });
+  const mainWindow = { isFocused, isVisible, emit, toFront, callWindow };
+  const services = openGroups(line, settingsStore, views, mainWindow);
   const { manager, discovery, pages, quota, controller } = services;
   endInvitingWithRenderer(window, discovery);
   const tray = openTray(settingsStore, toFront);
@@ -326,6 +330,7 @@ interface MainWindow {
   readonly isVisible: () => boolean;
   readonly emit: (event: RendererEvent) => void;
   readonly toFront: () => void;
+  readonly callWindow: CallWindow;
 }
 
 /** Opens the user's groups and starts local discovery. */
@@ -380,6 +385,7 @@ function openGroups(
     forgetInvite,
     mailServerProvider,
     ice: iceOptions(),
+    callWindow: window.callWindow,
     pages,
     kind: 'computer',
     defaultName: computerName(),

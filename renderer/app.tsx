@@ -3,6 +3,7 @@ import { useEffect, useInsertionEffect, useState } from 'react';
 import { assertNever } from '../shared/util/assert.ts';
 import { language as activeLanguage } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
+import { CallSlot } from './features/calls/call-slots.tsx';
 import { DropZone } from './features/composer/drop-zone.tsx';
 import { StillSending } from './features/mailbox/still-sending.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
@@ -43,6 +44,7 @@ export function App({ onReload = reload }: { readonly onReload?: () => void }) {
   return (
     <TouchMode>
       <Reload value={onReload}>
+        <CallSlot />
         <Layout />
       </Reload>
     </TouchMode>

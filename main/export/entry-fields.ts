@@ -94,6 +94,8 @@ export function payloadFields(payload: Payload): {
       const { asAdmin, isCancelled: cancelled, message, occurrence, schedule } = payload;
       return { schedules: { message, occurrence, ...isoScheduleOf(schedule), cancelled, asAdmin } };
     }
+    case 'call':
+      return { call: { outcome: payload.outcome, seconds: payload.seconds } };
     case 'seat-notice':
       return {
         movedUp: { message: payload.message, occurrence: payload.occurrence, who: payload.who },

@@ -5,7 +5,7 @@ export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;
 
 /** A channel names the service that reads a note. Its number is sealed with the content, and never changes its meaning. */
-export const NOTE_CHANNELS = { devices: 1, direct: 2, recovery: 3, people: 4 } as const;
+export const NOTE_CHANNELS = { devices: 1, direct: 2, recovery: 3, people: 4, calls: 5 } as const;
 export type NoteChannel = keyof typeof NOTE_CHANNELS;
 
 export interface Note {

@@ -21,6 +21,8 @@ import type { GroupSession } from '../groups/session/group-session.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep, wallNow } from '../util/clock.ts';
 import type { CallServerFinderDeps } from './call-servers.ts';
+import type { CallServiceDeps } from './calls/call-service.ts';
+import { LazyCallService } from './calls/lazy-call-service.ts';
 import { documentExists } from './common/document-exists.ts';
 import { forward, type LazyHandlers, LazyService } from './common/lazy-service.ts';
 import { OpenWindows } from './common/windows.ts';
@@ -36,14 +38,16 @@ import type { Services, ServicesDeps } from './services.ts';
 /** Delay from the first open group to loading the services, so that the first screen renders first; milliseconds. */
 const LOAD_DELAY_MS = 1_000;
 
-export type UserServicesDeps = Omit<
-  CallServerFinderDeps & DeviceServiceDeps & ServicesDeps,
-  'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
->;
+export type UserServicesDeps = CallServiceDeps &
+  Omit<
+    CallServerFinderDeps & DeviceServiceDeps & ServicesDeps,
+    'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
+  >;
 
 export class UserServices implements GroupListener, DraftListener {
   readonly windows = new OpenWindows();
   readonly leaving: Leaving;
+  readonly calls: LazyCallService;
   readonly devices: LazyDeviceService;
   readonly direct: LazyHandlers<typeof DIRECT_REQUESTS>;
   readonly people: LazyHandlers<typeof PEOPLE_REQUESTS>;
@@ -62,6 +66,7 @@ export class UserServices implements GroupListener, DraftListener {
   constructor(deps: UserServicesDeps) {
     const { logger, settingsStore } = deps;
     this.#deps = deps;
+    this.calls = new LazyCallService(deps);
     const jobs = (this.#jobs = new JobList({
       ...deps,
       onChange: () => deps.manager.notifyChanged(),
@@ -102,7 +107,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   view(): Pick<
     AppView,
-    'devices' | 'direct' | 'leaving' | 'owed' | 'people' | 'recovery' | 'servedGroups'
+    'calls' | 'devices' | 'direct' | 'leaving' | 'owed' | 'people' | 'recovery' | 'servedGroups'
   > {
     const { loaded } = this.#services;
     const direct = unlessEmpty(loaded?.direct.view);
@@ -111,10 +116,12 @@ export class UserServices implements GroupListener, DraftListener {
     const refs = this.#deps.manager.list().map(({ ref }) => ref);
     const servedGroups = refs.filter((ref) => this.#deps.pages?.isServing(ref) === true);
     const { owed } = this;
+    const calls = this.calls.view;
     const leaving = this.leaving.waiting;
     return {
       devices: this.devices.view(),
       ...(owed && { owed }),
+      ...(calls && { calls }),
       ...(leaving.length > 0 && { leaving }),
       ...(direct && { direct }),
       ...(people && { people }),
@@ -173,8 +180,10 @@ export class UserServices implements GroupListener, DraftListener {
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.#services.loaded?.direct.onGroupEvent(ref, event);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#deps.manager.get(ref)?.peerHandle?.newestInstance;
-    if (peer === undefined) return;
+    const session = this.#deps.manager.get(ref);
+    const peer = session?.peerHandle?.newestInstance;
+    if (session === null || peer === undefined) return;
+    this.calls.listen(session);
     const summary = summaryOf(event.payload);
     if (summary === this.#summaries.get(peer)) return;
     this.#summaries.set(peer, summary);
@@ -198,6 +207,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
   onStateChanged(): void {
+    this.calls.onStateChanged();
     this.devices.scheduleReconcile();
     void this.leaving.resume();
     if (this.#services.loaded === null) return;
@@ -221,6 +231,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   onRemoved(ref: GroupRef): void {
     this.devices.loaded?.forget(ref);
+    this.calls.onStateChanged();
     this.#services.loaded?.reconcile();
   }
 
@@ -228,7 +239,8 @@ export class UserServices implements GroupListener, DraftListener {
     this.#jobs.close();
     this.leaving.close();
     this.#services.loaded?.recovery.close();
-    return this.devices.loaded?.close();
+    const closing = [this.calls.close() ?? [], this.devices.loaded?.close() ?? []].flat();
+    return closing.length === 0 ? undefined : Promise.all(closing).then(() => undefined);
   }
 }
 

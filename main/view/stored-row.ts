@@ -68,6 +68,7 @@ const KINDS = [
   'appointment',
   'seat-notice',
   'reach',
+  'call',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

@@ -15,6 +15,7 @@
  */
 import { app } from './de/app.ts';
 import { archive } from './de/archive.ts';
+import { calls } from './de/calls.ts';
 import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
 import { devices } from './de/devices.ts';
@@ -52,6 +53,7 @@ export const german = {
   ...invite,
   ...inspector,
   ...status,
+  ...calls,
   ...conversation,
   ...delivery,
   ...devices,

@@ -5,6 +5,7 @@
  */
 import { app } from './en/app.ts';
 import { archive } from './en/archive.ts';
+import { calls } from './en/calls.ts';
 import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
 import { devices } from './en/devices.ts';
@@ -41,6 +42,7 @@ export const english = {
   ...invite,
   ...inspector,
   ...status,
+  ...calls,
   ...conversation,
   ...delivery,
   ...devices,

@@ -111,6 +111,9 @@ export function rowAsText(
       return t.rows.appointed(nameOf(row.author), nameOf(row.who));
     case 'seat-notice':
       return t.rows.movedUp(nameOf(row.who));
+    case 'call':
+      if (row.outcome === 'held') return t.calls.row.held(row.seconds);
+      return row.outcome === 'missed' ? t.calls.row.missed(nameOf(row.author)) : t.calls.row.failed;
     case 'departure':
       return t.rows.departed(nameOf(row.author));
     case 'forked':

@@ -26,6 +26,7 @@ import type { UiCommand } from '../ui-commands.ts';
 import type { Inferred } from '../util/inferred.ts';
 import type { ListNotice, SkippedRows, Unread } from '../view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
+import type { CallsView } from './calls.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { PeopleView } from './people.ts';
@@ -272,6 +273,8 @@ export interface AppView {
   readonly direct?: DirectView;
   /** Absent if there is no invitation to a group, received or sent, and no warning. */
   readonly people?: PeopleView;
+  /** Absent if there is no call, and nothing to say about the last one. */
+  readonly calls?: CallsView;
   /** Present while anything that the user has done, in any group, has yet to leave this device. */
   readonly owed?: Debt;
   /** The groups that the user has left, and whose data stays because nobody can be reached. Absent if there is none. */

@@ -28,6 +28,7 @@ import { err, ok, type Result } from '../util/result.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
+import { callReport, type CallSession } from './calls.ts';
 import type {
   AppView,
   FileUsage,
@@ -343,6 +344,23 @@ export const DEVICE_REQUESTS = {
   retireDevices: appRequest({ ids: listOf(shortString, 256) }, orError<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
   retireSelf: appRequest({ isOn: v.boolean() }, noResult),
+};
+
+/** The requests of a call's media layer. In the app only the call's window may make them. */
+export const CALL_MEDIA_REQUESTS = {
+  /** The call that this device is in, as soon as its version differs from `after`. Null if there is none. */
+  watchCall: appRequest({ after: v.nullable(positiveInteger) }, orNull<CallSession>),
+  reportCall: appRequest({ report: callReport }, noResult),
+};
+
+/** Calls; handled by main/user/calls/call-service.ts. Their state and their problems show in `AppView.calls`. */
+export const CALL_REQUESTS = {
+  ...CALL_MEDIA_REQUESTS,
+  /** Joins the group's call. Without `mustExist` it begins one if there is none. */
+  startCall: groupRequest({ mustExist: v.boolean() }, noResult),
+  declineCall: groupRequest({}, noResult),
+  leaveCall: appRequest({}, noResult),
+  dismissCallProblem: appRequest({}, noResult),
 };
 
 /** Queries across all groups; handled by main/groups/overview/message-listings.ts. */
@@ -787,6 +805,7 @@ export const REQUESTS = {
   ...DIRECT_REQUESTS,
   ...PEOPLE_REQUESTS,
   ...RECOVERY_REQUESTS,
+  ...CALL_REQUESTS,
   ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,

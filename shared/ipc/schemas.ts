@@ -158,6 +158,8 @@ export const settings = v.strictObject({
   nearby: v.boolean(),
   /** Shows the invite requests of people who ask to join. */
   inviteRequests: v.optional(v.boolean(), true),
+  /** The user has been told, before the first call, who learns their address. */
+  knowsCalls: v.optional(v.boolean()),
   /** Spell checking in the composer. */
   spelling: v.boolean(),
   /** Offers a link preview when the user types a link. The site is contacted only after a click. */

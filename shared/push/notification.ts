@@ -99,6 +99,11 @@ export function directPush(
   news: DirectNews,
 ): Uint8Array {
   const { direct, navigate, notice, previews } = subscription;
+  if (news.kind === 'calling')
+    return declarativePush(
+      { ...subscription, notice: subscription.calling ?? notice },
+      { groupName: '', author: previews ? author : '', text: '', isDirect: true },
+    );
   // The addressee of an invitation has no chat to open yet.
   const address =
     news.kind === 'invited' || news.kind === 'added'

@@ -50,6 +50,8 @@ const SKEW_MS = 2_000;
  */
 export type DirectNews = { readonly chat: string } & (
   | { readonly kind: 'invited' | 'accepted' }
+  /** The chat rings. This one is pushed through the chat itself. */
+  | { readonly kind: 'calling'; readonly until: number }
   /** An invitation to the group `chat`, which is no direct chat. */
   | { readonly kind: 'added' }
   | { readonly kind: 'answered'; readonly text: string }

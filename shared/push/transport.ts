@@ -9,6 +9,8 @@ export interface SealedPush {
   readonly topic: string;
   /** Base64url of at most {@link PUSH_BYTES_MAX} bytes. */
   readonly body: string;
+  /** For how many seconds the push service keeps it, if not for a day. */
+  readonly ttl?: number | undefined;
 }
 
 export const PUSH_BYTES_MAX = 4_096;
@@ -31,9 +33,15 @@ export function pushHeadersOf({
   authorization,
   endpoint,
   topic,
+  ttl,
 }: SealedPush): Record<string, string> {
   const isGoogle = /\/(?:fcm\/send|wp)\//.test(endpoint);
-  return { ...PUSH_HEADERS, authorization, ...(!isGoogle && { topic }) };
+  return {
+    ...PUSH_HEADERS,
+    authorization,
+    ...(ttl !== undefined && { ttl: String(ttl) }),
+    ...(!isGoogle && { topic }),
+  };
 }
 
 /** The push service's HTTP status. `forbidden`: the endpoint is no push service's, and was not contacted. */

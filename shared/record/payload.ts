@@ -18,6 +18,7 @@ import {
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
+import { type CallSummary, decodeCallSummary } from './call.ts';
 import {
   decodeEdit,
   type AppAnnouncement,
@@ -134,6 +135,7 @@ export type Payload =
   /** Schedules a list of the same author, or, with `asAdmin`, changes any event. */
   | ({ readonly kind: 'schedule'; readonly asAdmin: boolean } & ScheduleChange)
   | ({ readonly kind: 'seat-notice' } & SeatNotice)
+  | ({ readonly kind: 'call' } & CallSummary)
   | ({ readonly kind: 'topic-assignment' } & TopicAssignment)
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
@@ -372,6 +374,8 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return withKind('mailbox', decodeRelayChoice(content));
     case types.FILE_SERVERS:
       return withKind('file-servers', decodeFileServerChoice(content));
+    case types.CALL:
+      return withKind('call', decodeCallSummary(content));
     case types.REACH:
       return withKind('reach', decodeReach(content));
     case types.BLOB_POINTER:

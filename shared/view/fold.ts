@@ -43,6 +43,8 @@ export interface FoldState {
   readonly groupName: string;
   /** Absent until an admin has said where the group works. */
   readonly isAnywhere?: boolean;
+  /** The last call that has a row. */
+  readonly lastCall?: number;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
   /** Only admins may change the group info. Absent until an admin first sets this. */
@@ -231,6 +233,8 @@ function foldMessage(
         ? addRow(state, entry, { kind: 'appointment', who })
         : null;
     }
+    case 'call':
+      return foldCall(state, entry, payload);
     case 'seat-notice':
       return state.people[signed.author]?.wasVoter === true ? addRow(state, entry, payload) : null;
     case 'learner':
@@ -322,6 +326,16 @@ function foldReach(
   state.isAnywhere = isAnywhere;
   state.hasMailbox = isAnywhere;
   return addRow(state, entry, { kind: 'reach', isAnywhere });
+}
+
+function foldCall(
+  state: BatchState,
+  entry: PersonEntry,
+  payload: PayloadOfKind<'call'>,
+): FoldUpdate | null {
+  if (payload.call === state.lastCall) return null;
+  state.lastCall = payload.call;
+  return addRow(state, entry, payload);
 }
 
 function foldInfo(

@@ -46,7 +46,7 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'seat-notice'>
+  | PayloadOfKind<'call' | 'departure' | 'group-info' | 'group-name' | 'seat-notice'>
   /** The author made this person an admin. */
   | { readonly kind: 'appointment'; readonly who: PersonKey }
   /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person; with `isInherited`, that person has their seats. */

@@ -39,6 +39,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   closing: 'list',
   schedule: 'list',
   'seat-notice': 'list',
+  call: 'other',
   'topic-assignment': 'topic',
   move: 'topic',
   topic: 'topic',

@@ -8,6 +8,7 @@ import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 import { encodeInfoChange, encodePicture } from '../../../shared/record/group-info.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeCallSummary } from '../../../shared/record/call.ts';
 import {
   encodeEdit,
   encodeFeatures,
@@ -315,6 +316,8 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
       return encodeClosing(payload);
     case 'schedule':
       return encodeScheduleChange(payload);
+    case 'call':
+      return encodeCallSummary(payload);
     case 'seat-notice':
       return encodeSeatNotice(payload);
     case 'topic-assignment':

@@ -12,6 +12,7 @@ import {
   type MediaAccessPermissionRequest,
   type OnBeforeRequestListenerDetails,
   protocol,
+  type Session,
   session,
   shell,
   systemPreferences,
@@ -36,6 +37,8 @@ const FILES_ORIGIN = `${SCHEME}://files`;
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 
 export const INSPECTOR_URL = `${PAGE_ORIGIN}/inspector.html`;
+
+export const CALL_URL = `${PAGE_ORIGIN}/call.html`;
 
 /** The renderer's only worker: the HEIC decoder. */
 const HEIC_WORKER_URL = `${PAGE_ORIGIN}/heic-worker.js`;
@@ -95,8 +98,13 @@ export function registerPageScheme(): void {
 }
 
 /** Items 7 and 18: serves the built renderer with content types and the CSP, and serves attachments. */
-export function serveRenderer(folder: string, findFile: FindFile, logger: Logger): void {
-  protocol.handle(SCHEME, async (request) => {
+export function serveRenderer(
+  folder: string,
+  findFile: FindFile,
+  logger: Logger,
+  to: Session = session.defaultSession,
+): void {
+  to.protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {
       const answer = await serveAttachment(url, request.headers.get('range'), findFile);
@@ -193,8 +201,8 @@ function denyWebRtc(contents: WebContents): void {
 }
 
 /** Cancels every network request of a renderer, as a second line of defence behind the CSP. */
-export function denyNetwork(logger: Logger): void {
-  session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
+export function denyNetwork(logger: Logger, to: Session = session.defaultSession): void {
+  to.webRequest.onBeforeRequest((details, answer) => {
     if (isAllowedRequest(details)) return answer({});
     logger.warn('page-network-refused', { url: redactUrl(details.url) });
     answer({ cancel: true });
@@ -208,8 +216,8 @@ function isAllowedRequest({ resourceType, url }: OnBeforeRequestListenerDetails)
 }
 
 /** Renderers cannot download files; the main process writes exports. */
-export function denyDownloads(logger: Logger): void {
-  session.defaultSession.on('will-download', (event, item) => {
+export function denyDownloads(logger: Logger, to: Session = session.defaultSession): void {
+  to.on('will-download', (event, item) => {
     event.preventDefault();
     logger.warn('download-refused', { url: redactUrl(item.getURL()) });
   });
@@ -286,7 +294,7 @@ interface Question {
  * Asks for confirmation, one dialog at a time. This is the fallback for screen readers, which activate controls without
  * a click.
  */
-async function confirm({ agree, question, ...more }: Question): Promise<boolean> {
+export async function confirm({ agree, question, ...more }: Question): Promise<boolean> {
   if (isAsking) return false;
   isAsking = true;
   try {

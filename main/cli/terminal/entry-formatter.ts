@@ -157,6 +157,10 @@ export class EntryFormatter {
       case 'schedule':
       case 'seat-notice':
         return this.#listRecordText(payload);
+      case 'call':
+        return payload.outcome === 'held'
+          ? ` ended a call of ${payload.seconds} s`
+          : ` ended a ${payload.outcome} call`;
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':

@@ -135,6 +135,8 @@ export const groupSchema = v.object({
   ),
   /** The user has opened this direct chat again, although these members of other groups are locked out. */
   openDespite: v.optional(v.array(key)),
+  /** This device's notes of calls from this time on may still hold addresses. */
+  inCallSince: v.optional(number),
   /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
   blocked: v.optional(v.array(key)),
   closing: v.optional(closingSchema),

@@ -276,6 +276,7 @@ export function fakeMessages(
     react: answer,
     deleteMessage: answer,
     hideMessage: answer,
+    summariseCall: answer,
   };
 }
 

@@ -24,6 +24,7 @@ import {
   TEXT_BYTES_MAX,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { type CallSummary, encodeCallSummary } from '../../../shared/record/call.ts';
 import {
   encodeEdit,
   encodeFile,
@@ -39,6 +40,7 @@ import {
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
+  CALL,
   EDIT,
   FILE,
   HIDING,
@@ -287,6 +289,11 @@ export class MessageCommands {
     if (isControlRecord(message.body) || isAmendment(message.body))
       return badCommand('wrong-kind', 'an admin can delete only a whole message');
     return adminDeletions.delete(message, tap);
+  }
+
+  /** Writes the line that the conversation keeps of a call. */
+  summariseCall(summary: CallSummary): Promise<SendOutcome> {
+    return this.#deps.outbox.send(CALL, encodeCallSummary(summary));
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until it is deleted. */

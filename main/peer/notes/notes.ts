@@ -29,6 +29,8 @@ export interface NoteRecipients {
 export interface NoteQuery {
   /** Final notes before this entry are skipped. */
   readonly from?: Seq;
+  /** Notes with an earlier timestamp are skipped unopened. */
+  readonly since?: number;
   /** Opens notes with this X25519 private key, in place of the device's. */
   readonly secret?: Uint8Array;
 }
@@ -155,14 +157,14 @@ export class Notes implements MessageListener {
     }
   }
 
-  #opener(channel: NoteChannel, { secret }: NoteQuery): Opener {
+  #opener(channel: NoteChannel, { secret, since = 0 }: NoteQuery): Opener {
     const sealer =
       secret === undefined
         ? this.#sealer
         : lazy(async () => new (await import('../sealing/note-sealer.ts')).NoteSealer(secret));
     return async (message, seq) => {
       const { author, body, id, sentAt } = message;
-      const record = decodeRecord(body);
+      const record = sentAt < since ? null : decodeRecord(body);
       const opened = record && (await sealer()).open(author, record.content);
       if (opened?.channel !== NOTE_CHANNELS[channel]) return null;
       if (!this.#deps.history.hasValidSignature(message)) return null;

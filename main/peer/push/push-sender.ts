@@ -1,4 +1,5 @@
 /** Runs the `PushScheduler` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
+import { RING_MS } from '../../../shared/calls/limits.ts';
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { PostJob } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
@@ -322,6 +323,9 @@ export class PushSender implements MailPushSender {
     const { direct, groupName, members } = this.#deps.status.current();
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
     const payload = payloadOfPush(push, { author, groupName, isDirect: direct !== undefined });
-    return pushRequestFor(subscriber.subscription, payload, tagOfPush(push));
+    const request = pushRequestFor(subscriber.subscription, payload, tagOfPush(push));
+    if (shown.kind !== 'direct' || shown.news.kind !== 'calling') return request;
+    const ringsMs = Math.min(RING_MS, shown.news.until - wallNow());
+    return { ...request, ttl: Math.max(0, Math.floor(ringsMs / 1_000)) };
   }
 }

@@ -27,6 +27,8 @@ export interface PushRequest {
   readonly topic: string;
   /** The address of the subscriber's page. Its origin is the contact that push services demand. */
   readonly page: string;
+  /** See {@link SealedPush.ttl}. */
+  readonly ttl?: number;
 }
 
 /** The push topic is a keyed hash of the notification's tag, so it is equal for all senders and meaningless to the push service. */
@@ -140,14 +142,15 @@ export class WebPushClient {
   }
 
   /** Null if an address or a key is invalid, or the payload too long. */
-  #seal({ page, payload, target, topic }: PushRequest, now: number): SealedPush | null {
+  #seal({ page, payload, target, topic, ttl }: PushRequest, now: number): SealedPush | null {
     const { endpoint, vapidKey } = target;
     const audience = originOf(endpoint);
     const contact = originOf(page);
     if (audience === null || contact === null || payload.length > PAYLOAD_BYTES_MAX) return null;
     try {
       const authorization = this.#tokenFor(vapidKey, audience, contact, now);
-      return { endpoint, authorization, topic, body: base64UrlOf(encryptPush(target, payload)) };
+      const body = base64UrlOf(encryptPush(target, payload));
+      return { endpoint, authorization, topic, body, ...(ttl !== undefined && { ttl }) };
     } catch {
       return null;
     }

@@ -45,6 +45,12 @@ const sealedPush = v.object(
     endpoint: text,
     authorization: v.pipe(text, v.regex(/^vapid [ -~]{1,4000}$/, 'must be a VAPID header')),
     topic: v.pipe(text, v.regex(/^[\w-]{1,32}$/, 'must be 1 to 32 characters of base64url')),
+    ttl: v.optional(
+      v.message(
+        v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(86_400)),
+        'must be 0 to 86400 seconds',
+      ),
+    ),
     body: v.pipe(
       text,
       v.maxLength(Math.ceil((PUSH_BYTES_MAX * 4) / 3), `must have at most ${PUSH_BYTES_MAX} bytes`),

@@ -43,6 +43,7 @@ const ROUTES = [
   toApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
   toApp(ipc.PEOPLE_REQUESTS, (handlers) => handlers.user.people),
   toApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
+  toApp(ipc.CALL_REQUESTS, (handlers) => handlers.user.calls.requests),
   toApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
   toApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
   toSession(ipc.GROUP_REQUESTS, (session) => session),

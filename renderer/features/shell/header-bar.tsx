@@ -9,6 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
+import { CallButton } from '../calls/call-slots.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
@@ -62,6 +63,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         )}
       </div>
       <TraceSubscribersButton />
+      <CallButton />
       <IconButton
         Icon={Search}
         label={t.common.search}

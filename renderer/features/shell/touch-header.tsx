@@ -10,6 +10,7 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
+import { CallButton } from '../calls/call-slots.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
@@ -45,6 +46,7 @@ export function TouchHeader(props: {
         />
       </div>
       <TraceSubscribersButton />
+      <CallButton />
       <IconButton
         Icon={Search}
         label={t.common.search}

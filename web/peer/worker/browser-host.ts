@@ -152,7 +152,11 @@ export class BrowserHost {
       demands: () =>
         manager
           .list()
-          .map((session) => (this.#push.needsPage(session) ? 'needed' : demandOf(session))),
+          .map((session) =>
+            this.#push.needsPage(session) || user.calls.view?.own === session.ref
+              ? 'needed'
+              : demandOf(session),
+          ),
     });
     const controller = new WindowController({
       drafts,

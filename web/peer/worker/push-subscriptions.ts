@@ -108,6 +108,7 @@ export class PushSubscriptions implements GroupListener {
               admitted: t.joining.isIn,
               waiting: t.notifications.waiting,
               direct: t.direct.pushed,
+              calling: t.calls.incoming,
               personal: t.rows.personal,
               ...(leadHours > 0 && { reminder }),
             };

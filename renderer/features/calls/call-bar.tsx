@@ -1,0 +1,107 @@
+/** The strip above the whole chat: rings, the user's call, a call to join, and why a call has ended. */
+import { Phone, PhoneIncoming, PhoneOff } from 'lucide-react';
+import { type ReactNode, useEffect } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { CallProblem } from '../../../shared/ipc/calls.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
+import { DismissButton } from '../../ui/icon-button.tsx';
+import { CallPanel } from './call-panel.tsx';
+import { useFirstCall, useStartCall } from './call-slots.tsx';
+import { playRingtone } from './ringtone.ts';
+
+export function CallBar() {
+  const actions = useActions();
+  const start = useStartCall();
+  const { calls, capabilities, groups, selected } = useChat(({ app }) => app);
+  const { ongoing = [], own = null, problem = null, rings = [] } = calls ?? {};
+  const nameOf = (group: GroupRef): string => groups.find(({ ref }) => ref === group)?.name ?? '';
+  const isRinging = own === null && rings.some(({ isSilent }) => !isSilent);
+  useEffect(() => (isRinging ? playRingtone() : undefined), [isRinging]);
+  const joinable = ongoing.find(({ group }) => group === selected);
+  return (
+    <div className="call-bar">
+      {rings.map(({ group }) => (
+        <Line key={group} role="alert" icon={<PhoneIncoming size={16} aria-hidden />}>
+          <p>
+            {t.calls.rings(nameOf(group))} {own !== null && t.calls.problems['other-call']}
+          </p>
+          <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
+          {own === null && (
+            <Button look="primary" onClick={() => start({ group, mustExist: true })}>
+              {t.calls.answer}
+            </Button>
+          )}
+        </Line>
+      ))}
+      {problem !== null && (
+        <Line role="alert" isProblem icon={<PhoneOff size={16} aria-hidden />}>
+          <p>{describeProblem(problem.kind, nameOf(problem.group))}</p>
+          <DismissButton onClick={() => void actions.dismissCallProblem()} />
+        </Line>
+      )}
+      {joinable !== undefined && (
+        <Line role="status" icon={<Phone size={16} aria-hidden />}>
+          <p>{t.calls.ongoing(joinable.names)}</p>
+          <Button look="primary" onClick={() => start({ group: joinable.group, mustExist: true })}>
+            {t.calls.join}
+          </Button>
+        </Line>
+      )}
+      {own !== null && capabilities.host === 'browser' && <CallPanel key={own} bridge={actions} />}
+      {own !== null && capabilities.host === 'desktop' && (
+        <Line role="status" icon={<Phone size={16} aria-hidden />}>
+          <p>{t.calls.named(nameOf(own))}</p>
+          <Button onClick={() => start({ group: own, mustExist: true })}>{t.calls.show}</Button>
+          <Button look="alarm" onClick={() => void actions.leaveCall()}>
+            {t.calls.leave}
+          </Button>
+        </Line>
+      )}
+      <FirstCallDialog />
+    </div>
+  );
+}
+
+function describeProblem(kind: CallProblem, name: string): string {
+  const text = t.calls.problems[kind];
+  return typeof text === 'string' ? text : text(name);
+}
+
+function Line(props: {
+  readonly role: 'alert' | 'status';
+  readonly isProblem?: boolean;
+  readonly icon: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className="call-line" role={props.role} data-problem={props.isProblem}>
+      {props.icon}
+      {props.children}
+    </div>
+  );
+}
+
+function FirstCallDialog() {
+  const { saveSettings, startCall } = useActions();
+  const settings = useChat(({ app }) => app.settings);
+  const { asked } = useFirstCall();
+  if (asked === null) return null;
+  const { address, agree, experimental, title } = t.calls.first;
+  return (
+    <ConfirmDialog
+      title={title}
+      label={agree}
+      onConfirm={() => {
+        void saveSettings({ ...settings, knowsCalls: true });
+        void startCall(asked);
+      }}
+      onClose={() => useFirstCall.setState({ asked: null })}
+    >
+      <p>{address}</p>
+      <p>{experimental}</p>
+    </ConfirmDialog>
+  );
+}

@@ -1,0 +1,61 @@
+/** What every window has of calls: the button, and the place where the rest loads. */
+import { Phone } from 'lucide-react';
+import { lazy } from 'react';
+import { create } from 'zustand';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Args } from '../../../shared/ipc/requests.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
+
+const CallBar = lazy(async () => ({ default: (await import('./call-bar.tsx')).CallBar }));
+
+/** The user's first call, while it waits for their yes. */
+export const useFirstCall = create<{ readonly asked: Args<'startCall'> | null }>(() => ({
+  asked: null,
+}));
+
+export function useStartCall(): (args: Args<'startCall'>) => void {
+  const { startCall } = useActions();
+  const isAsked = useChat(
+    ({ app }) => app.settings.knowsCalls !== true && app.capabilities.records,
+  );
+  return (args) => (isAsked ? useFirstCall.setState({ asked: args }) : void startCall(args));
+}
+
+export function CallButton() {
+  const start = useStartCall();
+  const group = useChat((state) => (canCall(state) ? state.app.selected : null));
+  if (group === null) return null;
+  return (
+    <IconButton
+      Icon={Phone}
+      label={t.calls.start}
+      onClick={() => start({ group, mustExist: false })}
+    />
+  );
+}
+
+function canCall({ status }: ChatState): boolean {
+  const self = selfMemberOf(status);
+  if (status === null || self === null || !isCurrentMember(self)) return false;
+  return (
+    status.closed === undefined &&
+    personsOf(status.members).filter(isCurrentMember).length > 1
+  );
+}
+
+export function CallSlot() {
+  // A cached screen has the calls of an earlier visit.
+  const hasCalls = useChat(({ app, isCached }) => app.calls !== undefined && !isCached);
+  const isAsking = useFirstCall(({ asked }) => asked !== null);
+  if (!hasCalls && !isAsking) return null;
+  return (
+    <OnDemand>
+      <CallBar />
+    </OnDemand>
+  );
+}

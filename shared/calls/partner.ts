@@ -1,0 +1,127 @@
+/** This device's connection to one other device of a call. A new link is set up beside the old one, which may yet recover. */
+import type { PeerKey } from '../model.ts';
+
+/** The first attempt gets this long, and each further one twice as long as the one before. */
+const ATTEMPT_MS = 10_000;
+/** Each attempt leaves four records in the log. */
+const FAILURES_MAX = 3;
+/** A link that is not up this long after the exchange of descriptions is reported as having no path. */
+const NO_PATH_MS = 6_000;
+/** A device that has answered no offer for this long is dropped. */
+const LOST_MS = 30_000;
+
+/** One `RTCPeerConnection`. The media layer opens and closes connections until it has exactly the listed ones. */
+export interface Link {
+  readonly id: string;
+  readonly role: 'offer' | 'answer';
+  /** The other side's description; null until it has answered. */
+  readonly remote: string | null;
+}
+
+export type PartnerState = 'connecting' | 'connected' | 'reconnecting' | 'no-path' | 'silent';
+
+interface Attempt extends Link {
+  readonly number: number;
+  readonly deadline: number;
+  remote: string | null;
+  /** When this side had both descriptions. */
+  exchangedAt: number | null;
+}
+
+export class Partner {
+  readonly device: PeerKey;
+  readonly session: number;
+  #current: Link | null = null;
+  #isUp = false;
+  #attempt: Attempt | null = null;
+  #failures = 0;
+  #offerAt: number;
+  #unansweredSince: number | null = null;
+  #hasNoPath = false;
+
+  /** The device that has joined later offers at once. The other does so only if no offer comes. */
+  constructor(device: PeerKey, session: number, offersFirst: boolean, now: number) {
+    this.device = device;
+    this.session = session;
+    this.#offerAt = offersFirst ? now : now + ATTEMPT_MS;
+  }
+
+  get isUp(): boolean {
+    return this.#isUp;
+  }
+
+  get hasGivenUp(): boolean {
+    return !this.#isUp && this.#attempt === null && this.#failures >= FAILURES_MAX;
+  }
+
+  get links(): readonly Link[] {
+    const links = [this.#current ?? [], this.#attempt ?? []].flat();
+    return links.map(({ id, remote, role }) => ({ id, role, remote }));
+  }
+
+  /** The link whose description is still needed by the other side. */
+  get attempt(): Pick<Attempt, 'id' | 'number' | 'role'> | null {
+    return this.#attempt;
+  }
+
+  stateAt(now: number): PartnerState {
+    if (this.#isUp) return 'connected';
+    if (now - (this.#unansweredSince ?? now) >= ATTEMPT_MS) return 'silent';
+    if (this.#hasNoPath) return 'no-path';
+    return this.#current === null ? 'connecting' : 'reconnecting';
+  }
+
+  isLostAt(now: number): boolean {
+    return !this.#isUp && now - (this.#unansweredSince ?? now) >= LOST_MS;
+  }
+
+  /** Ends an overdue attempt, and offers if that is due. `nextNumber` numbers the offer. */
+  advance(now: number, nextNumber: () => number): void {
+    if (!this.#isUp && now - (this.#attempt?.exchangedAt ?? now) >= NO_PATH_MS)
+      this.#hasNoPath = true;
+    if (this.#attempt !== null && now >= this.#attempt.deadline) {
+      // The offerer's turn comes first, so that the next offers don't cross.
+      this.#offerAt = this.#attempt.role === 'offer' ? now : now + ATTEMPT_MS / 2;
+      this.#attempt = null;
+      if (!this.#isUp) this.#failures++;
+    }
+    if (this.#isUp || this.#attempt !== null || this.hasGivenUp || now < this.#offerAt) return;
+    this.#begin('offer', nextNumber(), null, now);
+    this.#unansweredSince ??= now;
+  }
+
+  /** If two offers cross, that of the lower key wins. */
+  handleOffer(number: number, sdp: string, self: PeerKey, now: number): void {
+    this.#unansweredSince = null;
+    if (this.#attempt?.role !== 'offer' || this.device < self)
+      this.#begin('answer', number, sdp, now);
+  }
+
+  handleAnswer(number: number, sdp: string, now: number): void {
+    this.#unansweredSince = null;
+    const attempt = this.#attempt;
+    if (attempt?.role !== 'offer' || attempt.number !== number || attempt.remote !== null) return;
+    attempt.remote = sdp;
+    attempt.exchangedAt = now;
+  }
+
+  handleDescribed(now: number): void {
+    if (this.#attempt?.role === 'answer') this.#attempt.exchangedAt = now;
+  }
+
+  handleLinkState(id: string, isUp: boolean, now: number): void {
+    if (isUp && id === this.#attempt?.id) [this.#current, this.#attempt] = [this.#attempt, null];
+    if (id !== this.#current?.id) return;
+    this.#isUp = isUp;
+    this.#offerAt = now;
+    this.#failures = 0;
+    this.#unansweredSince = null;
+    this.#hasNoPath = false;
+  }
+
+  #begin(role: Link['role'], number: number, remote: string | null, now: number): void {
+    const id = `${this.device} ${this.session} ${role} ${number}`;
+    const deadline = now + ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX);
+    this.#attempt = { id, role, number, remote, deadline, exchangedAt: null };
+  }
+}

@@ -1,0 +1,53 @@
+/** What the chat and the media layer know of calls. */
+import * as v from 'valibot';
+import type { CallEnding, PartnerView } from '../calls/call-machine.ts';
+import { SDP_LENGTH_MAX } from '../calls/call-note.ts';
+import type { GroupRef } from './contract.ts';
+
+/** Why the media layer could not begin or go on. */
+const MEDIA_FAILURES = ['refused', 'no-microphone', 'unsupported', 'crashed'] as const;
+
+export type CallProblem = CallEnding | (typeof MEDIA_FAILURES)[number] | 'other-call';
+
+export interface CallsView {
+  /** The group whose call this device is in. */
+  readonly own: GroupRef | null;
+  /** The chats of two that ring. A muted one `isSilent`. */
+  readonly rings: readonly { readonly group: GroupRef; readonly isSilent: boolean }[];
+  /** The groups' calls that the user can join. */
+  readonly ongoing: readonly { readonly group: GroupRef; readonly names: readonly string[] }[];
+  /** Shown until the user dismisses it, or calls again. */
+  readonly problem: { readonly group: GroupRef; readonly kind: CallProblem } | null;
+}
+
+export interface CallPartner extends PartnerView {
+  readonly name: string;
+  readonly colour: number;
+}
+
+/** The call that this device is in. */
+export interface CallSession {
+  /** Grows with each change. */
+  readonly version: number;
+  readonly group: GroupRef;
+  readonly title: string;
+  /** The other person of a chat of two has not answered yet. */
+  readonly isCalling: boolean;
+  readonly partners: readonly CallPartner[];
+}
+
+const link = v.pipe(v.string(), v.maxLength(256));
+
+export const callReport = v.variant('kind', [
+  /** The microphone is open. */
+  v.strictObject({ kind: v.literal('ready') }),
+  v.strictObject({ kind: v.literal('failed'), failure: v.picklist(MEDIA_FAILURES) }),
+  v.strictObject({
+    kind: v.literal('described'),
+    link,
+    sdp: v.pipe(v.string(), v.maxLength(SDP_LENGTH_MAX)),
+  }),
+  v.strictObject({ kind: v.picklist(['up', 'down', 'goodbye']), link }),
+]);
+
+export type CallReport = v.InferOutput<typeof callReport>;
