@@ -93,6 +93,7 @@ export class Partner {
   /** If two offers cross, that of the lower key wins. */
   handleOffer(number: number, sdp: string, self: PeerKey, now: number): void {
     this.#unansweredSince = null;
+    if (this.#attempt?.role === 'answer' && !this.#isUp) this.#failures++;
     if (this.#attempt?.role !== 'offer' || this.device < self)
       this.#begin('answer', number, sdp, now);
   }

@@ -28,8 +28,9 @@ export interface PushedMessage {
 
 /** The tag that the page gives the same notification (notifications.ts), so that it can correct and withdraw it. */
 export function tagOfPush({ shown, subscriber }: DuePush): string {
-  if (shown.kind === 'direct') return shown.news.chat;
   const { tag } = subscriber.subscription;
+  if (shown.kind === 'direct')
+    return shown.news.kind === 'calling' ? tagOf(tag, 'call') : shown.news.chat;
   if (shown.kind === 'admission') return tagOf(tag, 'admission');
   if (shown.personal?.kind === 'appointment') return tagOf(tag, 'appointment');
   if (shown.personal?.kind === 'approval-request') return tagOf(tag, 'request');

@@ -59,7 +59,7 @@ const subscription = v.object({
       notice: text(64),
     }),
   ),
-  /** The localised “Is calling”. */
+  /** The localised “Incoming call”. */
   calling: v.optional(text(64)),
   /** The localised “You are an admin now” and “The seat is yours now”. */
   personal: v.optional(v.object({ appointment: text(64), 'seat-notice': text(64) })),

@@ -19,7 +19,7 @@ export const calls = {
       experimental: 'Anrufe sind noch experimentell.',
       agree: 'Weiter',
     },
-    incoming: 'Ruft an',
+    incoming: 'Eingehender Anruf',
     missed: 'Verpasster Anruf',
     started: (name: string) => `${name} hat einen Anruf gestartet`,
     rings: (name: string) => `${name} ruft an.`,

@@ -18,7 +18,7 @@ export const calls = {
       experimental: 'Calls are still experimental.',
       agree: 'Continue',
     },
-    incoming: 'Is calling',
+    incoming: 'Incoming call',
     missed: 'Missed call',
     started: (name: string) => `${name} has started a call`,
     rings: (name: string) => `${name} is calling.`,

@@ -1,0 +1,52 @@
+/** People who call, with false devices, in a club whose server runs in their own network namespace. */
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import { t } from '../../shared/i18n/texts.ts';
+import { SimulatedInternet } from '../processes/internet.ts';
+import type { AppDriver } from './electron-app.ts';
+
+/** A microphone that beeps, and a camera with a test picture. */
+export const FALSE_DEVICES = '--use-fake-device-for-media-stream';
+
+/** WebRTC ignores loopback, and needs a default route. */
+export const isInHome: boolean = process.env['LOCKSTEP_TEST_HOME'] === '1';
+
+/** Runs Node with these arguments in a home of the simulated internet, which has no way out. Resolves with its output. */
+export async function runInHome(args: readonly string[]): Promise<string> {
+  const internet = await SimulatedInternet.open(new Map([[1, 'router']]));
+  const [command = '', ...wrap] = internet.wrapOf(1);
+  const cwd = fileURLToPath(new URL('../..', import.meta.url));
+  const env = { ...process.env, NO_COLOR: '1', LOCKSTEP_TEST_HOME: '1' };
+  return new Promise<string>((resolve) => {
+    execFile(command, [...wrap, process.execPath, ...args], { cwd, env }, (_, out, errors) =>
+      resolve(out + errors),
+    );
+  }).finally(() => internet.close());
+}
+
+export function press(page: Page, name: string): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).last().click();
+}
+
+/** Presses these buttons in the app, and returns the call's window. */
+export async function openCall(app: AppDriver, ...names: readonly string[]): Promise<Page> {
+  const opened = app.electron.waitForEvent('window');
+  for (const name of names) await press(app.page, name);
+  return opened;
+}
+
+/** The buttons that lead into somebody's first call. */
+export function firstCall(button: string): readonly string[] {
+  return [button, t.calls.first.agree];
+}
+
+/** A person's tile in a call's panel, in the state that the selector names. */
+export function tileOf(page: Page, name: string, selector = '[data-state=connected]') {
+  return page.locator(`.call-tile${selector}`).filter({ hasText: name });
+}
+
+/** Waits for the beep of this person's microphone, which the panel measures in the decoded sound. */
+export function hears(page: Page, name: string): Promise<void> {
+  return tileOf(page, name, '[data-speaking=true]').waitFor();
+}

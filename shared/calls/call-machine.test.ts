@@ -1,0 +1,241 @@
+import { describe, expect, test } from 'vitest';
+import { CALL_DEVICES_MAX, PRESENCE_MS, RING_MS } from './limits.ts';
+import { CallWorld } from './testing/call-world.ts';
+
+const kindsIn = (world, kind) => world.notes.filter(({ note }) => note.kind === kind);
+
+function talking(keys, outside = [], options = {}) {
+  const world = new CallWorld([...keys, ...outside], options);
+  for (const key of keys) {
+    world.join(key);
+    world.run(1_000);
+  }
+  return world;
+}
+
+describe('in a group', () => {
+  test('the joiner offers once to each, and every description is erased', () => {
+    const world = talking(['a', 'b', 'c'], ['d']);
+    expect(world.statesAt('a')).toEqual({ b: 'connected', c: 'connected' });
+    expect(kindsIn(world, 'offer').map(({ from }) => from)).toEqual(['b', 'c', 'c']);
+    expect(world.devices.flatMap(({ unerased }) => [...unerased])).toEqual([]);
+    expect(world.machine('d').present).toEqual(['a', 'b', 'c']);
+    expect(world.statesAt('d')).toEqual({});
+  });
+
+  test('two who begin at once meet in one call, which gets its line when they leave at once', () => {
+    const world = new CallWorld(['a', 'b']);
+    world.machine('b').join(world.now - 5, false);
+    world.join('a');
+    world.run(60_000);
+    expect(world.statesAt('a')).toEqual({ b: 'connected' });
+    for (const key of ['a', 'b']) world.machine(key).leave(world.now);
+    world.run(1_000);
+    const [first] = world.summaries;
+    expect(world.summaries).toEqual([first, first]);
+    expect(first).toMatchObject({ outcome: 'held', seconds: 60 });
+  });
+
+  test('of two crossing offers the lower key’s wins, and the old link stays until then', () => {
+    const world = talking(['b', 'a']);
+    world.hasPath = () => false;
+    world.run(1_000);
+    expect(kindsIn(world, 'offer').slice(1).map(({ from }) => from)).toEqual(['b', 'a']);
+    expect(kindsIn(world, 'answer').slice(1).map(({ from }) => from)).toEqual(['b']);
+    expect(world.machine('a').partnersAt(world.now)).toMatchObject([
+      { state: 'reconnecting', links: { length: 2 } },
+    ]);
+    world.hasPath = () => true;
+    world.run(500);
+    expect(world.machine('a').partnersAt(world.now)).toMatchObject([
+      { state: 'connected', links: { length: 1 } },
+    ]);
+  });
+
+  test('a call outlasts the end of all notes, and a short break of its link', () => {
+    const world = talking(['a', 'b']);
+    world.loss = 1;
+    world.run(2 * PRESENCE_MS);
+    world.hasPath = () => false;
+    world.run(5_000);
+    world.hasPath = () => true;
+    world.run(PRESENCE_MS);
+    expect(world.statesAt('a')).toEqual({ b: 'connected' });
+  });
+
+  test('an hour of talking takes 30 renewals of each device', () => {
+    const world = talking(['a', 'b']);
+    const before = world.notes.length;
+    world.run(3_600_000);
+    expect(world.notes.length - before).toBe(60);
+  });
+
+  test('a crashed device is unlisted everywhere in half a minute, and one that was alone when its presence expires', () => {
+    const world = talking(['a', 'b'], ['c']);
+    world.crash('b');
+    world.run(31_000);
+    expect([world.statesAt('a'), world.machine('c').present]).toEqual([{}, ['a']]);
+    world.crash('a');
+    world.run(PRESENCE_MS);
+    expect(world.machine('c').isIdle).toBe(true);
+  });
+
+  test('a device that was dropped while it was offline comes back', () => {
+    const world = talking(['a', 'b'], ['c']);
+    world.hasPath = () => false;
+    world.delayMsMax = 150_000;
+    world.run(40_000);
+    expect(kindsIn(world, 'lost')).not.toEqual([]);
+    world.hasPath = () => true;
+    world.delayMsMax = 0;
+    world.run(150_000);
+    expect(world.statesAt('a')).toEqual({ b: 'connected' });
+    expect(world.machine('c').present).toEqual(['a', 'b']);
+  });
+
+  test('without a path both say so within 10 s, and stop trying', () => {
+    const world = new CallWorld(['a', 'b']);
+    world.hasPath = () => false;
+    world.join('a', 'b');
+    world.run(8_000);
+    expect([world.statesAt('a'), world.statesAt('b')]).toEqual([{ b: 'no-path' }, { a: 'no-path' }]);
+    world.run(500_000);
+    expect(kindsIn(world, 'offer').length).toBeLessThanOrEqual(6);
+    expect(world.statesAt('a')).toEqual({ b: 'no-path' });
+  });
+
+  test('of two who take the last place at once, one is told that the call is full', () => {
+    const world = talking(['c', 'd', 'e', 'f', 'g'], ['a', 'b', 'h']);
+    world.join('a', 'b');
+    world.run(1_000);
+    world.join('h');
+    world.run(1_000);
+    expect(world.devices.filter(({ endings }) => endings[0] === 'full').map(({ key }) => key)).toEqual(['b', 'h']);
+    expect(Object.values(world.statesAt('a'))).toEqual(Array(5).fill('connected'));
+  });
+
+  test('a removed device is hung up on at once', () => {
+    const world = talking(['a', 'b', 'c']);
+    world.remove('c');
+    expect(world.statesAt('a')).toEqual({ b: 'connected' });
+    world.run(60_000, () => expect(world.statesAt('a')).toEqual({ b: 'connected' }));
+  });
+
+  test('the call of a device that is alone ends after ten minutes', () => {
+    const world = talking(['a'], ['b']);
+    world.run(600_000);
+    expect([world.device('a').endings, world.machine('b').present]).toEqual([['alone'], []]);
+  });
+});
+
+describe('in a chat of two', () => {
+  const calling = () => talking(['a'], ['a2', 'b', 'b2'], { isDirect: true });
+  const ringing = (world) =>
+    world.devices.filter(({ machine }) => machine?.callerAt(world.now)).map(({ key }) => key);
+
+  test('the other person’s devices ring for a minute, and a late answer finds the call over', () => {
+    const world = calling();
+    world.run(RING_MS - 2_000);
+    expect(ringing(world)).toEqual(['b', 'b2']);
+    world.run(2_000);
+    world.machine('b').join(world.now, true);
+    world.run(100);
+    expect(ringing(world)).toEqual([]);
+    expect([world.device('a').endings, world.device('b').endings]).toEqual([['unanswered'], ['over']]);
+    expect(world.summaries).toMatchObject([{ outcome: 'missed' }]);
+  });
+
+  test('an answer stops all rings for good, and leaving ends the call for both', () => {
+    const world = calling();
+    world.machine('b').join(world.now, true);
+    world.run(5_000);
+    world.machine('b').leave(world.now);
+    world.run(5_000, () => expect(ringing(world)).toEqual([]));
+    expect(world.device('a').endings).toEqual([null]);
+    expect(new Set(world.summaries.map(({ call }) => call)).size).toBe(1);
+    expect(world.summaries[0]).toMatchObject({ outcome: 'held', seconds: 5 });
+  });
+
+  test('declining stops all rings and tells the caller, who can ring again', () => {
+    const world = calling();
+    world.machine('b2').decline(world.now);
+    world.run(500);
+    expect([ringing(world), world.device('a').endings]).toEqual([[], ['declined']]);
+    world.join('a');
+    world.run(500);
+    expect(ringing(world)).toEqual(['b', 'b2']);
+  });
+
+  test('calling back a caller that has crashed rings it', () => {
+    const world = calling();
+    world.crash('a');
+    world.run(RING_MS);
+    world.start('a');
+    world.join('b');
+    world.run(500);
+    expect(world.machine('b').isCalling).toBe(true);
+    expect(world.machine('a').callerAt(world.now)).toBe('b');
+  });
+
+  test('a note that comes after its minute does not ring, nor does a blocked person’s', () => {
+    const world = new CallWorld(['a', 'b'], { isDirect: true });
+    const here = { kind: 'here', call: 1, session: 1, renewal: 0 };
+    world.machine('b').handleNote('a', here, world.now - RING_MS, world.now);
+    world.remove('b');
+    world.machine('a').handleNote('b', here, world.now, world.now);
+    expect(ringing(world)).toEqual([]);
+  });
+
+  test.for([
+    ['lost', (world) => (world.run(1_000), world.crash('b'))],
+    ['no-path', (world) => (world.hasPath = () => false)],
+  ])('the call ends as %s', ([ending, harm]) => {
+    const world = calling();
+    world.join('b');
+    harm(world);
+    world.run(120_000);
+    expect(world.device('a').endings).toEqual([ending]);
+  });
+});
+
+describe('under lost and late notes, crashes, broken paths and removals', () => {
+  const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
+
+  test.for(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) => {
+    const world = new CallWorld(KEYS, { seed });
+    const { random } = world;
+    const removed = new Set();
+    const members = () => world.devices.filter(({ key, machine }) => machine && !removed.has(key));
+    const checkSafety = () => {
+      for (const { machine } of members()) {
+        const partners = machine.partnersAt(world.now);
+        const isSafe = partners.length < (machine.isJoined ? CALL_DEVICES_MAX : 1);
+        if (!isSafe || partners.some(({ device }) => removed.has(device))) expect.unreachable();
+      }
+    };
+    Object.assign(world, { loss: 0.2, delayMsMax: random.pick([200, 3_000, 20_000]) });
+    for (let step = 0; step < 30; step++) {
+      const { key, machine } = random.pick(world.devices);
+      const roll = random.unit();
+      if (machine === null) world.start(key);
+      else if (roll < 0.6) world.join(key);
+      else if (roll < 0.75) machine.leave(world.now);
+      else if (roll < 0.85) world.crash(key);
+      else if (roll < 0.97) world.hasPath = (a, b) => a !== key && b !== key;
+      else world.remove(key), removed.add(key);
+      world.run(random.pick([0, 100, 2_000, 8_000]), checkSafety);
+    }
+
+    Object.assign(world, { loss: 0, delayMsMax: 200, hasPath: () => true });
+    world.run(PRESENCE_MS + 60_000, checkSafety);
+    const joined = members().filter(({ machine }) => machine.isJoined).map(({ key }) => key);
+    expect(joined.length).toBeLessThanOrEqual(CALL_DEVICES_MAX);
+    for (const { key, machine, unerased } of members()) {
+      const others = joined.filter((other) => other !== key);
+      expect(machine.present.toSorted()).toEqual(others);
+      const states = machine.isJoined ? others.map((other) => [other, 'connected']) : [];
+      expect(world.statesAt(key)).toEqual(Object.fromEntries(states));
+      expect([...unerased]).toEqual([]);
+    }
+  });
+});
