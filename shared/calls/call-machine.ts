@@ -335,7 +335,7 @@ export class CallMachine {
       if (aloneMs >= ALONE_MS) return this.#end('alone', now);
     } else if (!stay.wasAccompanied) {
       if (aloneMs >= RING_MS) return this.#end('unanswered', now);
-    } else if (others.every(({ hasGivenUp }) => hasGivenUp))
+    } else if (others.every(({ isPausing }) => isPausing))
       return this.#end(stay.trouble ?? (stay.connectedAt === null ? 'over' : null), now);
     if (now - stay.renewedAt >= RENEWAL_MS) this.#renew(stay, now);
   }

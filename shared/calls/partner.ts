@@ -3,8 +3,9 @@ import type { PeerKey } from '../model.ts';
 
 /** The first attempt gets this long, and each further one twice as long as the one before. */
 const ATTEMPT_MS = 10_000;
-/** Each attempt leaves four records in the log. */
+/** After this many failures in a row, each attempt waits for a pause: it leaves four records in the log. */
 const FAILURES_MAX = 3;
+const PAUSE_MS = 120_000;
 /** A link that is not up this long after the exchange of descriptions is reported as having no path. */
 const NO_PATH_MS = 6_000;
 /** A device that has answered no offer for this long is dropped. */
@@ -50,7 +51,7 @@ export class Partner {
     return this.#isUp;
   }
 
-  get hasGivenUp(): boolean {
+  get isPausing(): boolean {
     return !this.#isUp && this.#attempt === null && this.#failures >= FAILURES_MAX;
   }
 
@@ -84,8 +85,9 @@ export class Partner {
       this.#offerAt = this.#attempt.role === 'offer' ? now : now + ATTEMPT_MS / 2;
       this.#attempt = null;
       if (!this.#isUp) this.#failures++;
+      if (this.#failures >= FAILURES_MAX) this.#offerAt += PAUSE_MS;
     }
-    if (this.#isUp || this.#attempt !== null || this.hasGivenUp || now < this.#offerAt) return;
+    if (this.#isUp || this.#attempt !== null || now < this.#offerAt) return;
     this.#begin('offer', nextNumber(), null, now);
     this.#unansweredSince ??= now;
   }
@@ -122,7 +124,7 @@ export class Partner {
 
   #begin(role: Link['role'], number: number, remote: string | null, now: number): void {
     const id = `${this.device} ${this.session} ${role} ${number}`;
-    const deadline = now + ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX);
+    const deadline = now + ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX - 1);
     this.#attempt = { id, role, number, remote, deadline, exchangedAt: null };
   }
 }

@@ -11,8 +11,8 @@ const GATHERING_MS = 1_500;
 const STRAGGLERS_MS = 100;
 /** A link without sound for this long is down. Browsers take several times as long to notice. */
 const SILENCE_MS = 2_000;
-/** The level from which a voice counts as speaking; 1 is full scale. */
-const SPEAKING_LEVEL = 0.02;
+/** The energy between two measurements from which a voice counts as speaking: half a second at 2 % of full scale. */
+const SPEAKING_ENERGY = 0.5 * 0.02 ** 2;
 /** The smoothed share of lost packets from which a line is bad. */
 const BAD_LOSS = 0.1;
 
@@ -61,7 +61,7 @@ export class MediaLink {
   readonly #player = new Audio();
   #sending: Sending;
   #hasRemote = false;
-  #heard = { at: 0, received: 0, lost: 0, loss: 0 };
+  #heard = { at: 0, received: 0, lost: 0, loss: 0, energy: 0 };
 
   constructor(link: Link, servers: CallServers, sending: Sending, owner: MediaLinkOwner) {
     this.#id = link.id;
@@ -116,15 +116,16 @@ export class MediaLink {
       stats.push(one),
     );
     const inbound = stats.find(({ type }) => type === 'inbound-rtp');
-    const { audioLevel = 0, packetsLost: lost = 0, packetsReceived: received = 0 } = inbound ?? {};
+    const { packetsLost: lost = 0, packetsReceived: received = 0 } = inbound ?? {};
+    const energy = inbound?.totalAudioEnergy ?? 0;
     const [before, now] = [this.#heard, performance.now()];
     const [newlyLost, isHeard] = [Math.max(0, lost - before.lost), received > before.received];
     const share = isHeard ? newlyLost / (newlyLost + received - before.received) : 0;
     const loss = 0.75 * before.loss + 0.25 * share;
     const at = isHeard || this.receiving.isPaused ? now : before.at;
-    this.#heard = { at, received, lost, loss };
+    this.#heard = { at, received, lost, loss, energy };
     this.#setUp(this.#connection.connectionState === 'connected' && now - at < SILENCE_MS);
-    const isSpeaking = isHeard && audioLevel > SPEAKING_LEVEL;
+    const isSpeaking = energy - before.energy > SPEAKING_ENERGY;
     const isLineBad = loss > BAD_LOSS;
     if (isSpeaking !== this.receiving.isSpeaking || isLineBad !== this.receiving.isLineBad)
       this.#receive({ isSpeaking, isLineBad });

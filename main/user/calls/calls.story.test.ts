@@ -1,0 +1,172 @@
+/** Calls between whole apps. The media layer is a stand-in whose links come up once they have both descriptions. */
+import { expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { until } from '../../peer/testing/peers.ts';
+import { TestApp } from '../devices/testing/apps.ts';
+import {
+  answer,
+  contactIn,
+  invitersAt,
+  meet,
+  peerIn,
+  untilChatting,
+  writeTo,
+} from '../direct/testing/chats.ts';
+
+const ADDRESS = '192.168.7.7';
+/** Brings up the link with this description. */
+const answerers = new Map();
+
+/** With `connects: false` the links stay half open. */
+async function call(app, title, { connects = true } = {}) {
+  const { reportCall, startCall, watchCall } = app.user.calls.requests;
+  await startCall({ group: app.group(title).ref, mustExist: false });
+  await reportCall({ report: { kind: 'ready' } });
+  void (async () => {
+    for (let session = await watchCall({ after: null }); session !== null;) {
+      for (const { id: link, remote, role } of session.partners.flatMap(({ links }) => links)) {
+        const sdp = `${ADDRESS} ${app.name} ${link}`;
+        const connect = () => reportCall({ report: { kind: 'up', link } });
+        answerers.set(sdp, connect);
+        await reportCall({ report: { kind: 'described', link, sdp } });
+        if (connects && role === 'offer' && remote !== null)
+          await Promise.all([connect(), answerers.get(remote)()]);
+      }
+      session = await watchCall({ after: session.version });
+    }
+  })();
+}
+
+async function partnersOf(app) {
+  const session = await app.user.calls.requests.watchCall({ after: null });
+  return session?.partners.map(({ name, state }) => `${name} ${state}`).toSorted() ?? null;
+}
+
+async function addressesAt(app, title) {
+  const notes = await peerIn(app, title).notes.read('calls');
+  return notes.filter(({ content }) => decodeUtf8(content).includes(ADDRESS)).length;
+}
+
+const callsOf = (app) => app.user.view().calls;
+const notified = (app) =>
+  [...app.ringing.values()].filter(({ tag }) => tag.endsWith(' call')).map(({ body }) => body);
+const linesOf = (app, title) =>
+  app
+    .group(title)
+    .snapshot()
+    .conversation.rows.flatMap((row) => (row.kind === 'call' ? row.outcome : []));
+
+async function openChoir(...names) {
+  const apps = [];
+  for (const name of names) apps.push(await TestApp.open(name));
+  await meet('Choir', ...apps);
+  return apps;
+}
+
+async function openChat() {
+  const [ada, ben] = await openChoir('Ada', 'Ben');
+  await writeTo(ada, 'Choir', 'Ben');
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  await answer(ben, 'accept');
+  await untilChatting(ada, ben, []);
+  return [ada, ben];
+}
+
+test('a group’s call notifies unless it is muted, and leaves one line and no address', async () => {
+  const [ada, ben, cleo] = await openChoir('Ada', 'Ben', 'Cleo');
+  cleo.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
+  await call(ada, 'Choir');
+  await until(() => expect(notified(ben)).toEqual([t.calls.started('Ada')]));
+  await call(ben, 'Choir');
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  await until(() => expect(callsOf(cleo).ongoing[0].names).toEqual(['Ada', 'Ben']));
+  await until(() => expect([notified(ben), notified(cleo)]).toEqual([[], []]));
+  for (const app of [ada, ben]) await expect.poll(() => addressesAt(app, 'Choir')).toBe(0);
+  await Promise.all([ada, ben].map((app) => app.user.calls.requests.leaveCall({})));
+  await until(() => expect([callsOf(cleo), linesOf(cleo, 'Choir')]).toEqual([undefined, ['held']]));
+  await until(() => expect(ada.group('Choir').settings.inCallSince).toBeUndefined());
+  await ada.untilSettled('Choir');
+  expect(linesOf(ada, 'Choir')).toEqual(['held']);
+});
+
+test('two of five call without a quorum', async () => {
+  const [ada, ben, ...others] = await openChoir('Ada', 'Ben', 'Cleo', 'Dan', 'Eve');
+  await until(() => expect(ada.status('Choir').voters).toHaveLength(5));
+  await Promise.all(others.map((app) => app.kill()));
+  const { commit } = ada.status('Choir');
+  for (const app of [ada, ben]) await call(app, 'Choir');
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  expect(ada.status('Choir').commit).toBe(commit);
+});
+
+test('the start after a crash deletes the addresses, and ends the stay', async () => {
+  const [ada, ben, cleo] = await openChoir('Ada', 'Ben', 'Cleo');
+  for (const app of [ada, ben]) await call(app, 'Choir', { connects: false });
+  await expect.poll(() => addressesAt(ada, 'Choir')).toBe(2);
+  await ben.kill();
+  await ben.start();
+  await until(() => expect(callsOf(cleo).ongoing[0].names).toEqual(['Ada']));
+  await ada.user.calls.requests.leaveCall({});
+  await expect.poll(() => addressesAt(ada, 'Choir')).toBe(0);
+  expect(callsOf(ben)?.own ?? null).toBeNull();
+});
+
+test('an app that starts during a call can join it, and quitting leaves it', async () => {
+  const [ada, ben] = await openChoir('Ada', 'Ben', 'Cleo');
+  await call(ada, 'Choir');
+  await until(() => expect(callsOf(ben).ongoing).toHaveLength(1));
+  await ben.quit();
+  await ben.start();
+  await until(() => expect(callsOf(ben).ongoing).toHaveLength(1));
+  await ada.quit();
+  await until(() => expect(callsOf(ben)).toBeUndefined());
+});
+
+test('everybody hangs up on a removed member within a second', async () => {
+  const [ada, ben, cleo] = await openChoir('Ada', 'Ben', 'Cleo');
+  for (const app of [ada, ben, cleo]) await call(app, 'Choir');
+  await expect.poll(() => partnersOf(ben)).toEqual(['Ada connected', 'Cleo connected']);
+  const removedAt = Date.now();
+  const { who } = contactIn(ada, 'Choir', 'Cleo');
+  await peerIn(ada, 'Choir').membership.removeMember({ who, revokesInvites: false });
+  await expect.poll(() => partnersOf(ben)).toEqual(['Ada connected']);
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  expect(Date.now() - removedAt).toBeLessThan(1_000);
+  await until(() => expect(callsOf(cleo).problem.kind).toBe('not-member'));
+});
+
+test('a ring that ends unanswered becomes a missed call, and a second call is refused', async () => {
+  const [ada, ben] = await openChat();
+  await call(ada, 'Ben');
+  await until(() => expect(notified(ben)).toEqual([t.calls.incoming]));
+  await ada.user.calls.requests.startCall({ group: ada.group('Choir').ref, mustExist: false });
+  expect(callsOf(ada)).toMatchObject({
+    own: ada.group('Ben').ref,
+    problem: { kind: 'other-call' },
+  });
+  await ada.user.calls.requests.leaveCall({});
+  await until(() =>
+    expect([notified(ben), linesOf(ben, 'Ada')]).toEqual([[t.calls.missed], ['missed']]),
+  );
+  await ben.user.calls.requests.startCall({ group: ben.group('Ada').ref, mustExist: true });
+  expect(callsOf(ben)).toMatchObject({ own: null, problem: { kind: 'over' } });
+});
+
+test('a block ends the call at once, and nothing of that person rings', async () => {
+  const [ada, ben] = await openChat();
+  await call(ada, 'Ben');
+  await until(() => expect(callsOf(ben).rings).toHaveLength(1));
+  await call(ben, 'Ada');
+  await expect.poll(() => partnersOf(ben)).toEqual(['Ada connected']);
+  const blockedAt = Date.now();
+  await ben.direct.block(contactIn(ben, 'Choir', 'Ada'));
+  await expect.poll(() => partnersOf(ben)).toBeNull();
+  expect(Date.now() - blockedAt).toBeLessThan(1_000);
+  await ada.user.calls.requests.leaveCall({});
+  await call(ada, 'Choir');
+  await ada.untilSettled('Choir');
+  await until(() => expect(ben.status('Choir').commit).toBe(ada.status('Choir').commit));
+  await ben.user.calls.requests.startCall({ group: ben.group('Choir').ref, mustExist: true });
+  expect(callsOf(ben)).toMatchObject({ rings: [], ongoing: [], problem: { kind: 'over' } });
+});
