@@ -13,6 +13,7 @@ const ON_DEMAND = {
   relays: /mailbox\/nostr\/(?:pool|relay-session)|mailbox\/running-mailbox|node_modules\/ws\//,
   'curves and ciphers': /@noble\/(?:curves|ciphers)/,
   WebRTC: /webrtc\/webrtc-process/,
+  calls: /\/(?:call-machine|call-service|call-window|call-media|call-bar)\.tsx?$/,
   'Web Push': /web-push\//,
   DHT: /node_modules\/hyperdht/,
   'page server': /pages\/page-server/,

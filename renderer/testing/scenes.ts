@@ -1,4 +1,5 @@
 /** The scenes of the gallery, also used for screenshots. */
+import type { CallsView } from '../../shared/ipc/calls.ts';
 import { LIMITATION } from '../../shared/features.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
@@ -778,6 +779,11 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     ...talk(1234),
     app: appView({ groups: [groupCard({ blocked: [keyOf(3)] })] }),
   }),
+  'call-ring': () => withCalls({ rings: [{ group: groupCard().ref, isSilent: true }] }),
+  'call-to-join': () =>
+    withCalls({ ongoing: [{ group: groupCard().ref, names: ['Ben', 'Mara'] }] }),
+  'call-second': () =>
+    withCalls({ own: groupCard().ref, problem: { group: groupCard().ref, kind: 'other-call' } }),
   'dialog-block': () => ({ ...talk(12), dialog: { kind: 'block', who: keyOf(2) } }),
   succeeded: () => ({
     ...talk(1234, { status: status({ closed: 'succeeded' }) }),
@@ -985,6 +991,11 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   left: () => ({ snapshot: snapshot({ status: null, phase: { kind: 'ended', error: null } }) }),
   ...Object.fromEntries(Object.entries(DIALOGS).map(([name, scene]) => [`dialog-${name}`, scene])),
 };
+
+function withCalls(calls: Partial<CallsView>): Scene {
+  const none = { own: null, rings: [], ongoing: [], problem: null };
+  return { ...talk(12), app: appView({ calls: { ...none, ...calls } }) };
+}
 
 /** Names of all scenes, for scripts that visit each. */
 export const SCENE_NAMES: readonly string[] = Object.keys(SCENES);

@@ -7,7 +7,7 @@ import type { GroupRef } from './contract.ts';
 /** Why the media layer could not begin or go on. */
 const MEDIA_FAILURES = ['refused', 'no-microphone', 'unsupported', 'crashed'] as const;
 
-export type CallProblem = CallEnding | (typeof MEDIA_FAILURES)[number] | 'other-call';
+export type CallProblem = CallEnding | (typeof MEDIA_FAILURES)[number] | 'confined' | 'other-call';
 
 export interface CallsView {
   /** The group whose call this device is in. */

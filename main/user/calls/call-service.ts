@@ -35,7 +35,11 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
   readonly #calls = new Map<GroupRef, GroupCall>();
   readonly #ticker = new Alarm(() => this.#tick());
   /** Set from the tap on. The machine joins once the microphone is open. */
-  #own: { readonly call: GroupCall; readonly mustExist: boolean } | null = null;
+  #own: {
+    readonly call: GroupCall;
+    readonly mustExist: boolean;
+    readonly isConfined: boolean;
+  } | null = null;
   #problem: CallsView['problem'] = null;
   #session: CallSession | null = null;
   #version = 0;
@@ -78,7 +82,10 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     call.machine.tick(wallNow());
     const kind = this.#own === null ? call.machine.obstacleAt(wallNow(), mustExist) : 'other-call';
     this.#problem = kind && { group, kind };
-    const own = kind === null ? (this.#own = { call, mustExist }) : null;
+    const own =
+      kind === null
+        ? (this.#own = { call, mustExist, isConfined: isConfined(call.session) })
+        : null;
     this.#settle();
     const end = (hasCrashed: boolean): void => {
       if (own === this.#own) this.#leave(hasCrashed ? 'crashed' : null);
@@ -134,8 +141,10 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     this.#callIn(ref)?.cleanUp().catch(failed);
   }
 
-  /** A member may have been removed or blocked. */
+  /** A member may have been removed or blocked, or the user may have chosen to stay out. */
   onStateChanged(): void {
+    if (this.#own?.isConfined === false && isConfined(this.#own.call.session))
+      this.#leave('confined');
     for (const [ref, call] of this.#calls)
       if (!call.machine.isIdle || call === this.#own?.call)
         call.updatePermitted(this.#deps.manager.get(ref) === call.session);
@@ -240,6 +249,11 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
 
 function isDirect({ directChat }: GroupSession): boolean {
   return directChat.isDirect;
+}
+
+/** A call that began before this held may use servers and public addresses. */
+function isConfined({ lastStatus }: GroupSession): boolean {
+  return lastStatus?.staysOut === true || lastStatus?.reach?.isAnywhere === false;
 }
 
 function nameOf({ lastStatus }: GroupSession, device: PeerKey): string {

@@ -136,6 +136,15 @@ test('everybody hangs up on a removed member within a second', async () => {
   await until(() => expect(callsOf(cleo).problem.kind).toBe('not-member'));
 });
 
+test('choosing to stay out ends the call', async () => {
+  const [ada] = await openChoir('Ada', 'Ben');
+  await call(ada, 'Choir');
+  await ada.group('Choir').reach.setStaysOut({ isOut: true });
+  await until(() =>
+    expect(callsOf(ada)).toMatchObject({ own: null, problem: { kind: 'confined' } }),
+  );
+});
+
 test('a ring that ends unanswered becomes a missed call, and a second call is refused', async () => {
   const [ada, ben] = await openChat();
   await call(ada, 'Ben');

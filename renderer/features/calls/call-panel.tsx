@@ -34,23 +34,6 @@ export function CallPanel(props: { readonly bridge: CallBridge; readonly isWindo
       <p className="call-title" role="timer">
         <bdi>{t.calls.named(title)}</bdi>
       </p>
-      <ul className="call-tiles">
-        {partners.map((partner) => (
-          <Tile key={partner.device} partner={partner} />
-        ))}
-        {video !== null && picture === 'camera' && (
-          <li className="call-tile" data-picture="own">
-            <Picture track={video} />
-            <span className="call-name">{t.calls.you}</span>
-          </li>
-        )}
-      </ul>
-      <div className="call-sentences" role="status">
-        {sentencesOf(screen).map((sentence) => (
-          <p key={sentence}>{sentence}</p>
-        ))}
-      </div>
-      {showsDevices && <Devices local={media.local} />}
       <div className="call-controls">
         <IconButton
           Icon={isMuted ? MicOff : Mic}
@@ -85,6 +68,23 @@ export function CallPanel(props: { readonly bridge: CallBridge; readonly isWindo
           <PhoneOff size={16} aria-hidden />
           {t.calls.leave}
         </Button>
+      </div>
+      {showsDevices && <Devices local={media.local} />}
+      <ul className="call-tiles">
+        {partners.map((partner) => (
+          <Tile key={partner.device} partner={partner} />
+        ))}
+        {video !== null && picture === 'camera' && (
+          <li className="call-tile" data-picture="own">
+            <Picture track={video} />
+            <span className="call-name">{t.calls.you}</span>
+          </li>
+        )}
+      </ul>
+      <div className="call-sentences" role="status">
+        {sentencesOf(screen).map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
       </div>
     </section>
   );

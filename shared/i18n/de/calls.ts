@@ -84,6 +84,7 @@ export const calls = {
     },
     problems: {
       alone: 'Der Anruf ist beendet, weil du 10 Minuten allein darin warst.',
+      confined: 'Der Anruf ist beendet, weil du diese Gruppe jetzt nur noch in deinem Netz nutzt.',
       crashed: 'Ein Fehler auf diesem Computer hat den Anruf beendet. Ruf noch einmal an.',
       declined: (name: string) => `${name} hat den Anruf abgelehnt.`,
       full: 'Der Anruf ist voll: Er fasst sechs Geräte.',

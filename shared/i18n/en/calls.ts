@@ -79,6 +79,7 @@ export const calls = {
     },
     problems: {
       alone: 'The call has ended, because you were alone in it for 10 minutes.',
+      confined: 'The call has ended, because you now use this group only within your network.',
       crashed: 'The call has ended because of an error on this computer. Call again.',
       declined: (name: string) => `${name} has declined the call.`,
       full: 'The call is full: it takes six devices.',
