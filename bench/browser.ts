@@ -17,7 +17,7 @@ import { untilIdle } from '../e2e/usage.ts';
 import { root } from '../scripts/lib/paths.mjs';
 import { t } from '../shared/i18n/texts.ts';
 import { english } from '../web/peer/i18n/en.ts';
-import { type DistantHost, openDistantHost } from './distant-host.ts';
+import { type DistantHost, openDistantHost } from './page/distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { FLING_PIXELS, lateShareOf, scrollUp, withStaticRows } from './scrolling.ts';
 import { readBenchOptions } from './options.ts';

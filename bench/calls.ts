@@ -6,20 +6,20 @@
  * Options: --runs N, --seconds N for the processor time, --voices N.
  */
 import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import {
+  CLUB_ORIGIN,
   FALSE_DEVICES,
   isInHome,
   openCall,
+  openChoir,
   press,
   runInHome,
   tileOf,
 } from '../e2e/app/call-steps.ts';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
-import { PeerProcess } from '../e2e/processes/peer-process.ts';
 import { processorMsOfAll } from '../e2e/usage.ts';
 import { t } from '../shared/i18n/texts.ts';
 import { percentilesOf } from './measure.ts';
@@ -51,27 +51,24 @@ const WATCH = `{
 
 if (isInHome) {
   const launcher = new AppLauncher();
-  await measure(launcher).finally(() => launcher.close());
+  try {
+    await measure(launcher);
+  } finally {
+    await launcher.close();
+  }
 } else {
   await import('./set-up.ts');
   console.log(await runInHome(process.argv.slice(1)));
 }
 
 async function measure(launcher: AppLauncher): Promise<void> {
-  const club = ['--json', '--data', join(launcher.folder, 'club'), '--group-name', 'Choir'];
-  const server = new PeerProcess({
-    args: [...club, '--serve', 'http://localhost:8601'],
-    home: launcher.folder,
-  });
-  launcher.onClose(async () => void (await server.kill()));
-  const ben = await openPhone(launcher, 'Ben', (await server.event('admin-invite')).link);
+  const { ada, link: adminLink } = await openChoir(launcher);
+  const ben = await openPhone(launcher, 'Ben', adminLink);
   const invite = (): Promise<string> =>
     ask(ben, '(await lockstep.makeInvite({ group, uses: 1, until: 0 })).value.link');
-  const args = ['--name', 'Ada', '--port', '0', '--mailbox', 'ws://127.0.0.1:9', FALSE_DEVICES];
-  const ada = await launcher.open({ args });
   await ada.joinByLink(await invite());
   await prepare(ada);
-  const address = (link: string): string => `http://localhost:8601/#${link.replace(/^.*?#/, '')}`;
+  const address = (link: string): string => `${CLUB_ORIGIN}/#${link.replace(/^.*?#/, '')}`;
   const cleo = await openPhone(launcher, 'Cleo', address(await invite()));
 
   const idleTextMs = await textMs(cleo);

@@ -408,8 +408,7 @@ function openGroups(
     version: app.getVersion(),
     capabilities: () => ({
       ...DESKTOP_CAPABILITIES,
-      hasFileServers:
-        mailServerProvider !== null && mailServerProvider.fileServers.candidates.length > 0,
+      hasFileServers: (mailServerProvider?.fileServers.candidates.length ?? 0) > 0,
     }),
     prefill: prefillFrom(line),
     update: () => updates.available,

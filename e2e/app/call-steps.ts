@@ -1,10 +1,14 @@
 /** People who call, with false devices, in a club whose server runs in their own network namespace. */
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
+import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import { SimulatedInternet } from '../processes/internet.ts';
-import type { AppDriver } from './electron-app.ts';
+import { PeerProcess } from '../processes/peer-process.ts';
+import type { AppDriver, AppLauncher } from './electron-app.ts';
 
 /** A microphone that beeps, and a camera with a test picture. */
 export const FALSE_DEVICES = '--use-fake-device-for-media-stream';
@@ -18,11 +22,31 @@ export async function runInHome(args: readonly string[]): Promise<string> {
   const [command = '', ...wrap] = internet.wrapOf(1);
   const cwd = fileURLToPath(new URL('../..', import.meta.url));
   const env = { ...process.env, NO_COLOR: '1', LOCKSTEP_TEST_HOME: '1' };
-  return new Promise<string>((resolve) => {
+  const output = await new Promise<string>((resolve) => {
     execFile(command, [...wrap, process.execPath, ...args], { cwd, env }, (_, out, errors) =>
       resolve(out + errors),
     );
-  }).finally(() => internet.close());
+  });
+  await internet.close();
+  return output;
+}
+
+export const CLUB_ORIGIN = 'http://localhost:8601';
+
+/** The server of the club “Choir”, the link of its first admin, and Ada's app, which has yet to join. */
+export async function openChoir(launcher: AppLauncher, env: Record<string, string> = {}) {
+  const data = join(launcher.folder, 'club');
+  const args = ['--json', '--data', data, '--group-name', 'Choir', '--serve', CLUB_ORIGIN];
+  const server = new PeerProcess({ args, home: launcher.folder, env });
+  launcher.onClose(async () => void (await server.kill()));
+  const { link } = await server.event('admin-invite');
+  const state = readFileSync(join(data, 'server', 'server.json'), 'utf8');
+  const relay = relayUrlOf({ origin: CLUB_ORIGIN, pass: JSON.parse(state).pass });
+  const ada = await launcher.open({
+    args: ['--name', 'Ada', '--port', '0', '--mailbox', relay, FALSE_DEVICES],
+    env,
+  });
+  return { ada, link, server };
 }
 
 export function press(page: Page, name: string): Promise<void> {

@@ -5,13 +5,14 @@ import { has } from '../../main/platform/testing/needs.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { english } from '../../web/peer/i18n/en.ts';
-import { PeerProcess } from '../processes/peer-process.ts';
 import {
+  CLUB_ORIGIN,
   FALSE_DEVICES,
   firstCall,
   hears,
   isInHome,
   openCall,
+  openChoir,
   press,
   runInHome,
   tileOf,
@@ -20,7 +21,6 @@ import { screenshots } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { openPhone } from './visiting-phone.ts';
 
-const ORIGIN = 'http://localhost:8601';
 const JOURNEY_MS = 480_000;
 const { calls } = t;
 
@@ -57,7 +57,11 @@ const liveTracks = (page) =>
   page.evaluate(() => tracks.filter((one) => one.readyState === 'live').map(({ kind }) => kind));
 const showsPicture = (page, name) =>
   expect
-    .poll(() => tileOf(page, name).locator('video').evaluate((video) => video.videoWidth))
+    .poll(() =>
+      tileOf(page, name)
+        .locator('video')
+        .evaluate((video) => video.videoWidth),
+    )
     .toBeGreaterThan(0);
 
 async function look(page, step) {
@@ -66,16 +70,14 @@ async function look(page, step) {
 
 async function journey() {
   const push = await MockPushService.start();
-  const args = ['--json', '--data', join(launcher.folder, 'club'), '--group-name', 'Choir'];
-  const env = { LOCKSTEP_PUSH: push.origin };
-  const server = new PeerProcess({ args: [...args, '--serve', ORIGIN], home: launcher.folder, env });
-  launcher.onClose(async () => void (await server.kill()));
-  const ada = await launcher.open({
-    args: ['--name', 'Ada', '--port', '0', '--mailbox', 'ws://127.0.0.1:9', FALSE_DEVICES],
-  });
+  const {
+    ada,
+    link: adminLink,
+    server,
+  } = await openChoir(launcher, { LOCKSTEP_PUSH: push.origin });
   const ben = await openPhone(launcher, { args: [FALSE_DEVICES], push });
   await ben.page.addInitScript(WATCH_MEDIA);
-  await ben.visit((await server.event('admin-invite')).link);
+  await ben.visit(adminLink);
   await ben.join('Ben');
   const { link } = await ben.page.evaluate(async () => {
     const { selected: group } = await lockstep.getApp({});
@@ -115,7 +117,14 @@ async function callInGroup(ada, ben) {
 
   // Each window of the app has only its own requests.
   const isRefused = (page, name, values) =>
-    page.evaluate(([one, all]) => lockstep[one](all).then(() => false, () => true), [name, values]);
+    page.evaluate(
+      ([one, all]) =>
+        lockstep[one](all).then(
+          () => false,
+          () => true,
+        ),
+      [name, values],
+    );
   expect(await isRefused(window, 'getApp', {})).toBe(true);
   expect(await isRefused(ada.page, 'watchCall', { after: null })).toBe(true);
 
@@ -146,7 +155,11 @@ async function callInGroup(ada, ben) {
   await reads(window, calls.showsScreen);
   await tileOf(ben.page, 'Ada', '[data-picture=screen]').waitFor();
   await expect
-    .poll(() => tileOf(ben.page, 'Ada').locator('video').evaluate((video) => video.videoWidth))
+    .poll(() =>
+      tileOf(ben.page, 'Ada')
+        .locator('video')
+        .evaluate((video) => video.videoWidth),
+    )
     .toBeGreaterThan(640);
   await look(ben.page, 'screen');
   await ben.press(calls.camera);
@@ -229,7 +242,7 @@ async function callInTwos(ada, ben, push) {
   await expect.poll(() => ben.rings()).toContain(calls.incoming);
   expect(Number(push.received.at(-1).headers.ttl)).toBeLessThanOrEqual(60);
   await press(ada.page, calls.leave);
-  await ben.visit(ORIGIN);
+  await ben.visit(CLUB_ORIGIN);
   const missed = calls.row.missed('Ada');
   await expect
     .poll(() => callRows(ben.app))

@@ -3,7 +3,7 @@
  * wall-clock time. The host calls {@link CallMachine.tick} while the machine is not idle, and executes {@link CallMachine.takeEffects}.
  */
 import type { PeerKey, PersonKey } from '../model.ts';
-import type { CallSummary } from '../record/call.ts';
+import type { CallSummary } from './call-summary.ts';
 import { HOUR_MS } from '../util/durations.ts';
 import type { CallNote, NoteOfKind } from './call-note.ts';
 import { CALL_DEVICES_MAX, PRESENCE_MS, RENEWAL_MS, RING_MS } from './limits.ts';

@@ -18,7 +18,7 @@ import {
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import { type CallSummary, decodeCallSummary } from './call.ts';
+import { type CallSummary, decodeCallSummary } from '../calls/call-summary.ts';
 import {
   decodeEdit,
   type AppAnnouncement,

@@ -187,7 +187,7 @@ export const REACH = define(106, 'admin', ['welcome']);
 export const APPROVAL_INVITE = define(107, 'custom', ['membership']);
 export const APPROVAL_REQUEST = define(108, 'custom', ['membership']);
 export const APPROVAL_ANSWER = define(109, 'custom', ['membership']);
-/** How a call went (call.ts). Several devices may write it for one call, and the first record counts. */
+/** How a call went (shared/calls/call-summary.ts). Several devices may write it for one call, and the first record counts. */
 export const CALL = define(118, 'member', ['bookkeeping']);
 /** A phone is reminded of an event (../reminders.ts). */
 export const REMINDER = define(119, 'member', ['bookkeeping']);

@@ -8,7 +8,7 @@ import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 import { encodeInfoChange, encodePicture } from '../../../shared/record/group-info.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeCallSummary } from '../../../shared/record/call.ts';
+import { encodeCallSummary } from '../../../shared/calls/call-summary.ts';
 import {
   encodeEdit,
   encodeFeatures,

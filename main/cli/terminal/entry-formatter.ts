@@ -158,9 +158,7 @@ export class EntryFormatter {
       case 'seat-notice':
         return this.#listRecordText(payload);
       case 'call':
-        return payload.outcome === 'held'
-          ? ` ended a call of ${payload.seconds} s`
-          : ` ended a ${payload.outcome} call`;
+        return ` ended a call: ${payload.outcome}, ${payload.seconds} s`;
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':
@@ -182,9 +180,7 @@ export class EntryFormatter {
       case 'departure':
         return ' has left the group for good';
       case 'invite':
-        return payload.device === undefined
-          ? ' made an invite'
-          : ' made an invite for another device';
+        return ` made an invite${payload.device === undefined ? '' : ' for another device'}`;
       case 'admission':
         return payload.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
       case 'revocation':

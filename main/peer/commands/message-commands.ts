@@ -24,7 +24,7 @@ import {
   TEXT_BYTES_MAX,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { type CallSummary, encodeCallSummary } from '../../../shared/record/call.ts';
+import { type CallSummary, encodeCallSummary } from '../../../shared/calls/call-summary.ts';
 import {
   encodeEdit,
   encodeFile,

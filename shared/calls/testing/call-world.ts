@@ -1,5 +1,5 @@
 /** Devices with a `CallMachine` each, on virtual time. Notes may be lost, late or doubled, and a model stands in for WebRTC. */
-import type { CallSummary } from '../../record/call.ts';
+import type { CallSummary } from '../call-summary.ts';
 import { Random } from '../../util/random.ts';
 import { type CallEnding, CallMachine } from '../call-machine.ts';
 import type { CallNote } from '../call-note.ts';
@@ -85,7 +85,7 @@ export class CallWorld {
   }
 
   run(ms: number, check?: () => void): void {
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       for (const device of this.devices) this.#step(device);
       this.now += STEP_MS;
       const due = this.#underWay.filter(({ at }) => at <= this.now);
@@ -98,8 +98,13 @@ export class CallWorld {
 
   #permit(): void {
     for (const { key: self, machine } of this.devices) {
-      const known = this.devices.filter(({ key }) => this.#removed.has(self) || !this.#removed.has(key));
-      machine?.setPermitted(new Map(known.map(({ key, person }) => [key, person as never])), this.now);
+      const known = this.devices.filter(
+        ({ key }) => this.#removed.has(self) || !this.#removed.has(key),
+      );
+      machine?.setPermitted(
+        new Map(known.map(({ key, person }) => [key, person as never])),
+        this.now,
+      );
     }
   }
 

@@ -26,7 +26,10 @@ function validFields(
   preferred: AnyArgs,
 ): AnyArgs {
   const fields = Object.entries(schemas).map(([field, schema]) => {
-    const choices = 'options' in schema ? (schema.options as readonly unknown[]) : [];
+    const options = 'options' in schema ? (schema.options as readonly never[]) : [];
+    const choices = options.map((option: { entries: never }) =>
+      schema.type === 'variant' ? validFields(option.entries, preferred) : option,
+    );
     const literal = 'literal' in schema ? [schema.literal] : [];
     const bare = 'wrapped' in schema ? (schema.wrapped as v.GenericSchema) : schema;
     const inner = 'entries' in bare ? [validFields(bare.entries as never, preferred)] : [];

@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { freePort } from '../e2e/free-port.ts';
-import { createLogger } from '../main/platform/logger.ts';
-import { PageHost } from '../main/platform/pages/page-host.ts';
-import { must } from '../shared/util/assert.ts';
-import { payloadOf } from '../shared/record/payload.ts';
-import { absentVoters, inviteLinkOf, prepareHistory, startPeer } from './local-peer.ts';
+import { freePort } from '../../e2e/free-port.ts';
+import { createLogger } from '../../main/platform/logger.ts';
+import { PageHost } from '../../main/platform/pages/page-host.ts';
+import { must } from '../../shared/util/assert.ts';
+import { payloadOf } from '../../shared/record/payload.ts';
+import { absentVoters, inviteLinkOf, prepareHistory, startPeer } from '../local-peer.ts';
 
 const ROUND_TRIP_MS = 160;
 
