@@ -188,8 +188,8 @@ function setBackground(page, isHidden) {
   }, isHidden);
 }
 
-async function callRows(app) {
-  return (await app.rows()).filter(({ kind }) => kind === 'call').map(({ text }) => text);
+function callRows(app) {
+  return app.conversation.locator('[data-kind=call] .row-system-text').allInnerTexts();
 }
 
 async function select({ page }, title) {
@@ -238,12 +238,15 @@ async function callInTwos(ada, ben, push) {
   await ada.page.getByRole('button', { name: calls.show }).waitFor({ state: 'detached' });
 
   await ben.close();
-  await openCall(ada, calls.start);
-  await expect.poll(() => ben.rings()).toContain(calls.incoming);
+  const rung = ben.rings().length;
+  await reads(await openCall(ada, calls.start), calls.calling);
+  await expect.poll(() => ben.rings().slice(rung)).toContain(calls.incoming);
   expect(Number(push.received.at(-1).headers.ttl)).toBeLessThanOrEqual(60);
   await press(ada.page, calls.leave);
-  await ben.visit(CLUB_ORIGIN);
   const missed = calls.row.missed('Ada');
+  // Ben's page numbers this chat, so the line is pending.
+  await expect.poll(async () => (await callRows(ada)).at(-1)).toBe(missed);
+  await ben.visit(CLUB_ORIGIN);
   await expect
     .poll(() => callRows(ben.app))
     .toEqual([missed, expect.stringMatching(/^Call · \d+ /), calls.row.failed, missed]);

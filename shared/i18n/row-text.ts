@@ -1,4 +1,5 @@
 /** Formats rows as text, for the screen and for exports. Pure. */
+import type { CallSummary } from '../calls/call-summary.ts';
 import { archiveTitleIn } from '../files/archive-name.ts';
 import { isVoice } from '../files/attachment.ts';
 import { plainText } from '../markup/plain-text.ts';
@@ -112,8 +113,7 @@ export function rowAsText(
     case 'seat-notice':
       return t.rows.movedUp(nameOf(row.who));
     case 'call':
-      if (row.outcome === 'held') return t.calls.row.held(row.seconds);
-      return row.outcome === 'missed' ? t.calls.row.missed(nameOf(row.author)) : t.calls.row.failed;
+      return describeCall(row, nameOf(row.author));
     case 'departure':
       return t.rows.departed(nameOf(row.author));
     case 'forked':
@@ -132,6 +132,13 @@ export function rowAsText(
         formatName(row.name),
       );
   }
+}
+
+/** “Call · 12 min”. */
+export function describeCall({ outcome, seconds }: CallSummary, author: string): string {
+  const { failed, held, missed } = t.calls.row;
+  if (outcome === 'held') return held(seconds);
+  return outcome === 'missed' ? missed(author) : failed;
 }
 
 /** “Ann pinned a message”. */

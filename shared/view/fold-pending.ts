@@ -1,5 +1,6 @@
 /** Folds pending messages on top of the final rows, as `fold.ts` does for final entries. Pure. */
 import { type MessageId, type PeerKey, type PersonKey, personKeyFrom } from '../model.ts';
+import type { PayloadOfKind } from '../record/payload.ts';
 import {
   changesIn,
   contentAfterChanges,
@@ -37,6 +38,8 @@ export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowCont
 
 type PendingReply = PendingMessageRow & { readonly replyTo: MessageId };
 
+export type PendingCall = PayloadOfKind<'call'> & Pick<PendingMessage, 'author'>;
+
 /** Pending messages, folded for display. */
 export interface FoldedPending {
   readonly rows: readonly PendingMessageRow[];
@@ -46,6 +49,8 @@ export interface FoldedPending {
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
   /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
   readonly pendingJoins: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
+  /** The lines of calls, keyed likewise. */
+  readonly pendingCalls: ReadonlyMap<MessageId | null, readonly PendingCall[]>;
 }
 
 /**
@@ -58,6 +63,9 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PeerKey>();
   let joinedSinceLastRow: PersonKey[] = [];
+  const pendingCalls = new Map<MessageId | null, readonly PendingCall[]>();
+  const calls = new Set<number>();
+  const callsSinceLastRow: PendingCall[] = [];
   for (const message of messages) {
     const { payload } = message;
     switch (payload.kind) {
@@ -67,6 +75,12 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         rowSources.push([message, payload]);
         if (joinedSinceLastRow.length > 0) pendingJoins.set(message.id, joinedSinceLastRow);
         joinedSinceLastRow = [];
+        if (callsSinceLastRow.length > 0) pendingCalls.set(message.id, callsSinceLastRow.splice(0));
+        break;
+      case 'call':
+        if (!calls.has(payload.call))
+          callsSinceLastRow.push({ ...payload, author: message.author });
+        calls.add(payload.call);
         break;
       case 'admission':
         if (payload.invite.device === undefined && !admitted.has(payload.joiner))
@@ -78,6 +92,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
     }
   }
   if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
+  if (callsSinceLastRow.length > 0) pendingCalls.set(null, callsSinceLastRow);
   const rows = rowSources.map(([message, payload]) => {
     const ownChanges = changes.get(message.id);
     if (ownChanges !== undefined) return pendingRowOf(message, payload, ownChanges);
@@ -88,7 +103,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   const replies = rows.filter(
     (row): row is PendingReply => row.kind === 'text' && row.replyTo !== undefined,
   );
-  return { rows, replies, changes, pendingJoins };
+  return { rows, replies, changes, pendingJoins, pendingCalls };
 }
 
 /** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */

@@ -19,6 +19,7 @@ import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { announcementScopeOf, isAnnouncement } from '../../../shared/announcements.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { PendingCall } from '../../../shared/view/fold-pending.ts';
 import { isFolded } from '../../../shared/ipc/contract.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
@@ -29,6 +30,7 @@ import { deliveryOf } from '../../store/conversation/delivery.ts';
 import {
   continuesAuthorRun,
   describeJoin,
+  describePendingCall,
   describePendingJoin,
   describeRow,
   describeProtocolSummary,
@@ -100,7 +102,8 @@ export function ConversationRow(props: ConversationRowProps) {
     hasDayDivider ||
     hasUnreadDivider ||
     isBelowProtocol ||
-    joinedAbove !== undefined;
+    joinedAbove !== undefined ||
+    props.callsAbove !== undefined;
   return (
     <>
       {props.isBelowHistoryGap && <HistoryGapLine />}
@@ -110,6 +113,9 @@ export function ConversationRow(props: ConversationRowProps) {
       {hasDayDivider && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
+      {props.callsAbove?.map((call) => (
+        <PendingCallLine key={call.call} call={call} />
+      ))}
       {row.kind === 'system' && !isHidden && (
         <SystemLine
           row={row}
@@ -142,6 +148,9 @@ export function ConversationRow(props: ConversationRowProps) {
         <ProtocolLine summary={protocolEventsAfter} isFirst={row.kind === 'message'} />
       )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
+      {props.callsBelow?.map((call) => (
+        <PendingCallLine key={call.call} call={call} />
+      ))}
     </>
   );
 }
@@ -323,6 +332,18 @@ function SystemLine(props: {
         {content.kind === 'seat-notice' && <SeatNoticeLink notice={content} />}
         {content.kind === 'reach' && content.isAnywhere && <StayOutLink />}
       </span>
+    </div>
+  );
+}
+
+/** A chat by mail may go without numbers for weeks, and a missed call must show before that. */
+function PendingCallLine({ call }: { readonly call: PendingCall }) {
+  const words = useChat((state) => describePendingCall(state, call));
+  if (words === '') return null;
+  return (
+    <div className="row row-system" role="note" data-kind="call" data-first>
+      <Phone className="row-system-icon" size={14} aria-hidden />
+      <span className="row-system-text">{words}</span>
     </div>
   );
 }

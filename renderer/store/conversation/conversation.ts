@@ -174,7 +174,12 @@ function withPendingReplaced(
   const foldedPending =
     topic === undefined
       ? all
-      : { ...all, rows: all.rows.filter((row) => row.topic === topic), pendingJoins: new Map() };
+      : {
+          ...all,
+          rows: all.rows.filter((row) => row.topic === topic),
+          pendingJoins: new Map(),
+          pendingCalls: new Map(),
+        };
   const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
   const belowGap = detached !== undefined && mayLackMessages(pending) ? detached.id : null;
   return { ...conversation, pending, foldedPending, messageBelowGap: belowGap };

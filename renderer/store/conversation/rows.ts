@@ -17,8 +17,8 @@ import { isExclusionUnsent } from '../../../shared/persons.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
-import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
-import { rowAsText } from '../../../shared/i18n/row-text.ts';
+import type { PendingCall, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
+import { describeCall, rowAsText } from '../../../shared/i18n/row-text.ts';
 import {
   isMessageRow,
   type MessageRowContent,
@@ -139,6 +139,9 @@ export interface RowWithNeighbours {
   /** Members whose pending admission is shown directly above or below the row. */
   readonly joinedAbove: readonly PersonKey[] | undefined;
   readonly joinedBelow: readonly PersonKey[] | undefined;
+  /** Likewise the pending lines of calls. */
+  readonly callsAbove: readonly PendingCall[] | undefined;
+  readonly callsBelow: readonly PendingCall[] | undefined;
   /** See {@link collapsedJoinsAt}. */
   readonly collapsedJoins: readonly PersonKey[] | null;
   /** See {@link calendarTimeAt}. */
@@ -155,13 +158,15 @@ export function rowWithNeighbours(
   conversation: ConversationState,
   rowIndex: RowIndex,
 ): RowWithNeighbours {
-  const { pendingJoins } = conversation.foldedPending;
+  const { pendingCalls, pendingJoins } = conversation.foldedPending;
   const row = rowAt(conversation, rowIndex);
   return {
     row,
     above: rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1),
     joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
     joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
+    callsAbove: row.kind === 'placeholder' ? undefined : pendingCalls.get(row.id),
+    callsBelow: rowIndex === totalRowCount(conversation) ? pendingCalls.get(null) : undefined,
     collapsedJoins: collapsedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
@@ -358,6 +363,21 @@ export function describeRow(status: PeerStatus | null, row: Row): string {
     if (row.kind === 'mailbox' && row.isOn) return t.direct.mailboxOn;
   }
   return rowAsText(row, (who) => authorName(status, who), sanitizeLine);
+}
+
+/** Maximum number of rows to scan backwards for a call's final line. */
+const CALL_SEARCH_MAX = 50;
+
+/** The text for a call's pending line. Empty if another device's line for that call is final. */
+export function describePendingCall(
+  { conversation, status }: ChatState,
+  call: PendingCall,
+): string {
+  for (let back = 0; back < Math.min(CALL_SEARCH_MAX, conversation.rowCount); back++) {
+    const row = finalRowAt(conversation, conversation.rowCount - back);
+    if (row?.kind === 'call' && row.call === call.call) return '';
+  }
+  return describeCall(call, authorName(status, call.author));
 }
 
 /** The text for a pending admission. Empty if it admits no new member. */
