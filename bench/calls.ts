@@ -3,7 +3,7 @@
  * *Answer* to the first sound, the processor time of a voice call, what a call costs a text, and the gap after a change of address.
  * It needs root, because it runs itself once more in a simulated home.
  *
- * Options: --runs N, --seconds N for the processor time, --voices N.
+ * Options: --runs N, --seconds N for the processor time, --voices N, --only pair, mail or crowd.
  */
 import { execFileSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -25,7 +25,10 @@ import { t } from '../shared/i18n/texts.ts';
 import { percentilesOf } from './measure.ts';
 import { readBenchOptions } from './options.ts';
 
-const { runs, seconds, voices } = readBenchOptions({ counts: { runs: 3, seconds: 8, voices: 6 } });
+const { runs, seconds, selected, voices } = readBenchOptions({
+  counts: { runs: 3, seconds: 8, voices: 6 },
+  parts: ['pair', 'crowd', 'mail'],
+});
 const NAMES = ['Ben', 'Cleo', 'Dan', 'Eve', 'Finn'].slice(0, Math.max(2, voices - 1));
 const TEXTS = 15;
 const { calls } = t;
@@ -53,6 +56,9 @@ if (isInHome) {
   const launcher = new AppLauncher();
   try {
     await measure(launcher);
+  } catch (error) {
+    await launcher.saveFailureArtifacts('calls');
+    throw error;
   } finally {
     await launcher.close();
   }
@@ -71,6 +77,20 @@ async function measure(launcher: AppLauncher): Promise<void> {
   const address = (link: string): string => `${CLUB_ORIGIN}/#${link.replace(/^.*?#/, '')}`;
   const cleo = await openPhone(launcher, 'Cleo', address(await invite()));
 
+  if (selected('pair')) await measurePair(ada, ben, cleo);
+  if (selected('mail')) await measureChat(ben, cleo);
+  if (!selected('crowd')) return;
+  const phones = [ben, cleo];
+  for (const name of NAMES.slice(2))
+    phones.push(await openPhone(launcher, name, address(await invite())));
+  const crowded = await openCall(ada, calls.start);
+  for (const { page } of phones) await press(page, calls.join);
+  for (const name of NAMES) await tileOf(crowded, name).waitFor();
+  for (const name of ['Ada', ...NAMES.slice(1)]) await tileOf(ben.page, name).waitFor();
+  await printProcessor(`${NAMES.length + 1} voices`, ada, ben);
+}
+
+async function measurePair(ada: AppDriver, ben: AppDriver, cleo: AppDriver): Promise<void> {
   const idleTextMs = await textMs(cleo);
   await press(ben.page, calls.start);
   await print('Join → sound, a page', async () => {
@@ -100,17 +120,6 @@ async function measure(launcher: AppLauncher): Promise<void> {
   });
   await leave(ada.page, ben.page, 'Ada');
   await press(ben.page, calls.leave);
-
-  await measureChat(ben, cleo);
-
-  const phones = [ben, cleo];
-  for (const name of NAMES.slice(2))
-    phones.push(await openPhone(launcher, name, address(await invite())));
-  const crowded = await openCall(ada, calls.start);
-  for (const { page } of phones) await press(page, calls.join);
-  for (const name of NAMES) await tileOf(crowded, name).waitFor();
-  for (const name of ['Ada', ...NAMES.slice(1)]) await tileOf(ben.page, name).waitFor();
-  await printProcessor(`${NAMES.length + 1} voices`, ada, ben);
 }
 
 /** Two phones of a club are connected only to its server, so their chat goes by mail. */
@@ -120,7 +129,8 @@ async function measureChat(ben: AppDriver, cleo: AppDriver): Promise<void> {
   const who = `(await lockstep.getSnapshot({ group })).status.members.find(({ name }) => name === 'Cleo').key`;
   await ask(ben, `lockstep.openDirectChat({ group, who: ${who} })`);
   await ben.page.getByRole('heading', { name: t.direct.empty.title('Cleo') }).waitFor();
-  await ben.say('Just us');
+  await ben.composer.fill('Just us');
+  await press(ben.page, t.composer.send);
   for (const name of [t.direct.show, t.direct.accept]) await press(cleo.page, name);
   await cleo.conversation.locator('[data-seq]').getByText('Just us').waitFor();
   await print('Answer → sound, by mail', async () => {
