@@ -30,8 +30,7 @@ export function CallPanel(props: { readonly bridge: CallBridge; readonly isWindo
   return (
     <section className="call" data-window={isWindow} aria-label={t.calls.call}>
       {isWindow && <title>{t.calls.named(title)}</title>}
-      {/* The role also keeps a page from reloading for an update. */}
-      <p className="call-title" role="timer">
+      <p className="call-title">
         <bdi>{t.calls.named(title)}</bdi>
       </p>
       <div className="call-controls">

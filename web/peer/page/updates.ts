@@ -5,8 +5,8 @@ const PRECACHE_DELAY_MS = 10_000;
 
 /** How long the user must have left the page alone before it reloads unasked, milliseconds. */
 const PAUSE_MS = 2_000;
-/** What a reload would cut short: a form in a dialog, or a voice message that is being recorded. */
-const UNFINISHED = 'dialog[open], [role=timer]';
+/** What a reload would cut short: a form in a dialog, a voice message that is being recorded, or a call. */
+const UNFINISHED = 'dialog[open], [role=timer], .call';
 
 /** The service worker that has served this page, if any. Read at once, since another may take over while the worker starts. */
 const servedBy = 'serviceWorker' in navigator ? navigator.serviceWorker.controller : null;
