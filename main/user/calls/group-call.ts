@@ -46,7 +46,8 @@ export class GroupCall {
   /** `isListed`: the user has not left the group. */
   updatePermitted(isListed: boolean): void {
     const { hasMembershipEnded, lastStatus, phase, settings } = this.session;
-    const isActive = isListed && !hasMembershipEnded && phase.kind !== 'ended' && lastStatus?.closed === undefined;
+    const isActive =
+      isListed && !hasMembershipEnded && phase.kind !== 'ended' && lastStatus?.closed === undefined;
     // A group that restarts has no status for a moment.
     if (isActive && lastStatus === null) return;
     const members = isActive ? (lastStatus?.members ?? []) : [];

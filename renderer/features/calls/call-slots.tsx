@@ -43,8 +43,7 @@ function canCall({ status }: ChatState): boolean {
   const self = selfMemberOf(status);
   if (status === null || self === null || !isCurrentMember(self)) return false;
   return (
-    status.closed === undefined &&
-    personsOf(status.members).filter(isCurrentMember).length > 1
+    status.closed === undefined && personsOf(status.members).filter(isCurrentMember).length > 1
   );
 }
 

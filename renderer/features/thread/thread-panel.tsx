@@ -139,6 +139,8 @@ function ThreadRow(props: {
         above={null}
         joinedAbove={undefined}
         joinedBelow={undefined}
+        callsAbove={undefined}
+        callsBelow={undefined}
         collapsedJoins={null}
         calendarTime={props.row.writtenAt}
         newestAbove={today}
