@@ -70,7 +70,7 @@ export function tileOf(page: Page, name: string, selector = '[data-state=connect
   return page.locator(`.call-tile${selector}`).filter({ hasText: name });
 }
 
-/** Waits for the beep of this person's microphone, which the panel measures in the decoded sound. */
+/** Waits for the sound of this person's microphone, which the panel measures in the decoded sound. */
 export function hears(page: Page, name: string): Promise<void> {
   return tileOf(page, name, '[data-speaking=true]').waitFor();
 }

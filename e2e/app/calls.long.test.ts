@@ -24,13 +24,22 @@ import { openPhone } from './visiting-phone.ts';
 const JOURNEY_MS = 480_000;
 const { calls } = t;
 
-/** Keeps the page's tracks and connections, and lets the test refuse a device or break a description. */
+/**
+ * Keeps the page's tracks and connections, and lets the test refuse a device or take the path away. Its microphone hums, because echo
+ * cancellation can take one false microphone's beep for the echo of another's.
+ */
 const WATCH_MEDIA = `if (navigator.mediaDevices) {
   const open = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+  const hum = () => {
+    const context = new AudioContext();
+    const [tone, volume] = [new OscillatorNode(context, { frequency: 1500 }), new GainNode(context, { gain: 0.1 })];
+    tone.start();
+    return tone.connect(volume).connect(context.createMediaStreamDestination()).stream;
+  };
   Object.assign(window, { tracks: [], links: [], refusal: null, hasNoPath: false });
   navigator.mediaDevices.getUserMedia = async (wanted) => {
     if (refusal) throw new DOMException('', refusal);
-    const stream = await open(wanted);
+    const stream = wanted.audio ? hum() : await open(wanted);
     tracks.push(...stream.getTracks());
     return stream;
   };
@@ -260,7 +269,9 @@ async function blockDuringCall(ada, ben, server) {
   await ben.press(calls.join);
   await hears(ben.page, 'Ada');
   await server.kill();
+  await press(window, calls.mute);
   await tileOf(ben.page, 'Ada', '[data-speaking=false]').waitFor();
+  await press(window, calls.mute);
   await hears(ben.page, 'Ada');
 
   await ada.page.evaluate(async () => {
