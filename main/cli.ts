@@ -8,6 +8,7 @@ import type { Writable } from 'node:stream';
 import { version } from '../package.json';
 import { LIMITATION } from '../shared/features.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
+import { printCoturnConfig } from './cli/commands/coturn.ts';
 import { jsonLine } from './cli/json/json-line.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
@@ -156,6 +157,7 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
   // `verify` and `check` print their result to stdout even if it is a failure.
   if (name === 'verify') return printResult(await verifyFile(others[0]), process.stdout);
   if (name === 'check') return printResult(await runCheckCommand(others), process.stdout);
+  if (name === 'coturn') return printResult(await printCoturnConfig(others));
   // Imported lazily, so that a peer starts faster.
   if (name === 'export')
     return printResult(await (await import('./cli/commands/export.ts')).exportAs(others));

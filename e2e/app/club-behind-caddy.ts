@@ -1,8 +1,8 @@
 /** The packed program with `--serve`, behind Caddy with its internal certificates. Only port 443 listens outside loopback. */
-import { execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { startCaddy } from '../processes/fixtures/caddy.ts';
 import { installServer } from '../processes/installed-server.ts';
 import { PeerProcess } from '../processes/peer-process.ts';
 import type { AppLauncher } from './electron-app.ts';
@@ -13,7 +13,7 @@ export async function openClub(launcher: AppLauncher, origin: string, wrap: read
   const data = join(home, 'data');
   mkdirSync(home);
   const program = await installServer(home);
-  const certificate = await startCaddy(launcher, origin, wrap);
+  const certificate = await startCaddy(launcher.folder, origin, wrap);
   async function serve(folder: string, options: readonly string[], prefix: readonly string[] = []) {
     const args = ['--json', '--data', folder, ...options];
     const server = new PeerProcess({ args, home, program, wrap: prefix });
@@ -42,32 +42,4 @@ export async function openClub(launcher: AppLauncher, origin: string, wrap: read
           .map(({ name, parentPath }) => readFileSync(join(parentPath, name))),
       ),
   };
-}
-
-/** Returns the path of its root certificate. */
-async function startCaddy(
-  launcher: AppLauncher,
-  origin: string,
-  [command, ...wrap]: readonly string[],
-) {
-  const { folder } = launcher;
-  writeFileSync(
-    join(folder, 'Caddyfile'),
-    `{
-      admin off
-      skip_install_trust
-      auto_https disable_redirects
-    }
-    ${origin} {
-      tls internal
-      reverse_proxy 127.0.0.1:8601
-    }`,
-  );
-  const env = { ...process.env, XDG_CONFIG_HOME: folder, XDG_DATA_HOME: folder };
-  const caddy = spawn(command, [...wrap, 'caddy', 'run'], { cwd: folder, env });
-  launcher.onClose(async () => void caddy.kill('SIGKILL'));
-  let log = '';
-  caddy.stderr.on('data', (text) => (log += text));
-  await expect.poll(() => log).toContain('certificate obtained successfully');
-  return join(folder, 'caddy', 'pki', 'authorities', 'local', 'root.crt');
 }

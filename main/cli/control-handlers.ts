@@ -3,6 +3,7 @@ import { clubServersIn } from '../../shared/mailbox/club-server.ts';
 import { selfMemberOf } from '../../shared/persons.ts';
 import { statusToJson } from '../../shared/status/json.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
+import { err } from '../../shared/util/result.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlHandlers } from '../platform/control-socket.ts';
 import type { PageHost } from '../platform/pages/page-host.ts';
@@ -43,9 +44,11 @@ export function controlHandlersOf(
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
     address: async () => {
       const [server] = clubServersIn(club === null ? [] : [club.relayUrl]);
-      if (server === undefined) return null;
+      if (club === null || server === undefined) return null;
       const { probePublicAddress } = await import('../server/public-address.ts');
-      return { origin: server.origin, findings: await probePublicAddress(server) };
+      const [findings, turn] = await Promise.all([probePublicAddress(server), club.probeTurn()]);
+      return { origin: server.origin, findings, turn };
     },
+    coturn: () => club?.coturnConfig() ?? err('This peer runs without --serve.'),
   };
 }

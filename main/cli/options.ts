@@ -70,6 +70,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep admit [TAG|all] --data DIR  lets in those who ask with a link, or lists them; also decline
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
+       lockstep coturn --data DIR     the configuration of coturn, for a club's calls: a secret
        lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
                                       FILE ends: .html, .txt or .json
        lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use

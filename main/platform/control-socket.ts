@@ -36,6 +36,8 @@ export interface ControlResponses {
   readonly probe: readonly ServerProbe[];
   /** Null without `--serve`. */
   readonly address: PublicAddressReport | null;
+  /** Coturn's configuration, or why there is none. */
+  readonly coturn: Result<string, string>;
 }
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
@@ -67,6 +69,7 @@ const ARGUMENTS = {
   log: v.optional(count, 1),
   probe: v.unknown(),
   address: v.unknown(),
+  coturn: v.unknown(),
 };
 
 export type ControlArguments = {
@@ -79,7 +82,7 @@ export type ControlHandlers = {
   ) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const REQUEST = /^(status|invite|member|log|probe|address)(?: ([^\n]+))?\n$/;
+const REQUEST = /^(status|invite|member|log|probe|address|coturn)(?: ([^\n]+))?\n$/;
 /** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */

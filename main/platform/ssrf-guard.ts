@@ -5,7 +5,7 @@
 import { BlockList, isIP } from 'node:net';
 
 /** IANA's special-purpose IPv4 ranges (RFC 6890 and later). */
-const SPECIAL_4: readonly (readonly [from: string, bits: number])[] = [
+export const SPECIAL_4: readonly (readonly [from: string, bits: number])[] = [
   ['0.0.0.0', 8],
   ['10.0.0.0', 8],
   ['100.64.0.0', 10],
@@ -33,7 +33,7 @@ const GLOBAL_6 = ['2000::', 3] as const;
  * Special-purpose ranges within global unicast: Teredo and others, documentation, and 6to4, which embeds an IPv4
  * address.
  */
-const SPECIAL_6: readonly (readonly [from: string, bits: number])[] = [
+export const SPECIAL_6: readonly (readonly [from: string, bits: number])[] = [
   ['2001::', 23],
   ['2001:db8::', 32],
   ['2002::', 16],

@@ -1,6 +1,7 @@
 /** What `--serve` adds to a headless peer: the stores, the forwarder and the health check as routes, and the group's set-up. */
 import { crypto } from '#platform/crypto';
 import { join } from 'node:path';
+import type { TurnFinding } from '../../shared/diagnostics/findings.ts';
 import { FORWARDER_PATH, relayUrlOf, type MoveRequest } from '../../shared/mailbox/club-server.ts';
 import { isInviteUsable, APP_FOUNDER_ID } from '../../shared/model.ts';
 import { selfMemberOf } from '../../shared/persons.ts';
@@ -13,10 +14,12 @@ import type { PageRoute } from '../platform/pages/page-route.ts';
 import { SERVER_FOLDER } from '../platform/server-folder.ts';
 import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import type { Logger } from '../util/logger.ts';
+import { coturnConfigOf } from './coturn-config.ts';
 import { advanceFirstAdmin } from './first-admin.ts';
 import { forwarderRoute } from './forwarder-route.ts';
 import {
   newServerState,
+  newTurnSecret,
   readServerState,
   saveServerState,
   type ServerState,
@@ -183,6 +186,21 @@ export class ClubHost {
       bytesOfHex(must(this.#groupOrigin, 'the page is held back until the group is known')),
     ),
   });
+
+  /** The first call makes the secret, and from then on members get credentials. The error is worded for the operator. */
+  coturnConfig(): Result<string, string> {
+    const { origin, writer } = this.#options;
+    const turnSecret = this.#state.turnSecret ?? newTurnSecret();
+    this.#state = { ...this.#state, turnSecret };
+    const saved = saveServerState(folderOf(this.#options), () => this.#state, writer);
+    return saved.ok ? ok(coturnConfigOf(origin, turnSecret)) : saved;
+  }
+
+  async probeTurn(): Promise<TurnFinding> {
+    const { turnSecret } = this.#state;
+    if (turnSecret === undefined) return 'not-set-up';
+    return (await import('./turn-probe.ts')).probeTurn(this.#options.origin, turnSecret);
+  }
 
   usage(): ReturnType<MailStores['usage']> {
     return must(this.#stores, 'the stores open before the peer').usage();

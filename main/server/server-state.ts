@@ -35,6 +35,10 @@ export function newServerState(): ServerState {
   return { pass: randomBytes(PASS_BYTES).toString('hex'), adminInvite: null };
 }
 
+export function newTurnSecret(): string {
+  return randomBytes(32).toString('hex');
+}
+
 /** Null if the file is missing. A damaged one is an error, because a new pass would lock the members out. */
 export function readServerState(folder: string): Result<ServerState | null, string> {
   const path = join(folder, FILE);

@@ -28,7 +28,7 @@ export function turnRoute(state: () => Pick<ServerState, 'pass' | 'turnSecret'>)
       if (!isPass(url.slice(TURN_PATH.length), pass)) refuse(403);
       else if (method !== 'GET') refuse(405);
       else if (!rates.tryTake(client, 1, performance.now())) refuse(429);
-      else if (turnSecret === undefined) refuse(404);
+      else if (turnSecret === undefined) response.writeHead(204, HEADERS).end();
       else
         response
           .writeHead(200, { ...HEADERS, 'content-type': 'application/json' })

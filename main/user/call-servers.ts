@@ -23,7 +23,7 @@ import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ServiceDeps } from './common/lazy-service.ts';
 
 /** A call starts without a server that takes longer. */
-const TIMEOUT_MS = 3_000;
+const TIMEOUT_MS = { club: 5_000, stunName: 2_000 };
 /** Room for a proxy's error page. */
 const RESPONSE_BYTES_MAX = 65_536;
 
@@ -75,7 +75,7 @@ export class CallServerFinder {
     const isOwn = allowed instanceof RegExp ? allowed.test(origin) : allowed.includes(origin);
     const [credential, hosts] = await Promise.all([
       this.#credentialOf(club, !isOwn),
-      inTime(ice.resolve(new URL(origin).hostname, !isOwn), []),
+      inTime(ice.resolve(new URL(origin).hostname, !isOwn), TIMEOUT_MS.club, []),
     ]);
     if (credential === null || hosts.length === 0) return [];
     const places = hosts.map((host) => `${host}:${TURN_PORT}`);
@@ -97,7 +97,7 @@ export class CallServerFinder {
       signal: abort.signal,
       onData: () => undefined,
     });
-    const answer = await inTime(asking, 'lost');
+    const answer = await inTime(asking, TIMEOUT_MS.club, 'lost');
     abort.abort();
     if (typeof answer !== 'string' && answer.status < 429) {
       const parsed = v.safeParse(credentialSchema, parseJson(decodeUtf8(answer.body) ?? ''));
@@ -112,16 +112,16 @@ export class CallServerFinder {
 
 async function stunServerAt(server: string, ice: IceOptions): Promise<IceServer[]> {
   const [name = '', port] = server.split(':');
-  const hosts = await inTime(ice.resolve(name, false), []);
+  const hosts = await inTime(ice.resolve(name, false), TIMEOUT_MS.stunName, []);
   return hosts.length === 0 ? [] : [{ urls: hosts.map((host) => `stun:${host}:${port}`) }];
 }
 
 /** An abort signal alone would not end a DNS lookup. */
-async function inTime<Value>(work: Promise<Value>, fallback: Value): Promise<Value> {
+async function inTime<Value>(work: Promise<Value>, ms: number, fallback: Value): Promise<Value> {
   let result = fallback;
   await waitAtMost(
     work.then((value) => (result = value)),
-    TIMEOUT_MS,
+    ms,
   );
   return result;
 }

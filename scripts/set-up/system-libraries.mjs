@@ -78,7 +78,7 @@ export function missingDesktop() {
   ]);
 }
 
-/** What the long tests need for their simulated routers, an HTTPS proxy, and Firefox. */
+/** What the long tests need for their simulated routers, an HTTPS proxy, a TURN server, and Firefox. */
 function missingInternet() {
   // Ubuntu has Firefox only as a snap.
   const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
@@ -87,6 +87,7 @@ function missingInternet() {
     [findInPath('nft'), 'nftables'],
     [findInPath('caddy'), 'caddy'],
     [existsSync('/usr/sbin/nginx'), 'nginx-light'],
+    [findInPath('turnserver'), 'coturn'],
     [findInPath('openssl'), 'openssl'],
     [!isDebian || findInPath('firefox-esr'), 'firefox-esr'],
   ]);
@@ -162,8 +163,8 @@ export async function installSystemPackages(reason, wanted) {
       await apt(['update']);
       const names = await availableNames(wanted);
       await apt(['install', '-y', '--no-install-recommends', ...names]);
-      // Debian starts each proxy as a service on port 80. The tests run their own.
-      for (const service of findInPath('systemctl') ? ['caddy', 'nginx'] : []) {
+      // Debian starts each of these as a service on a public port. The tests run their own.
+      for (const service of findInPath('systemctl') ? ['caddy', 'coturn', 'nginx'] : []) {
         if (!names.some((name) => name.startsWith(service))) continue;
         await capture('systemctl', ['disable', service]);
         await capture('systemctl', ['stop', service]);

@@ -41,9 +41,25 @@ export type PublicAddressFinding =
   /** Follows `works`: here the name has a private address. Members may get another one. */
   | { readonly kind: 'private-here' };
 
+/**
+ * What a club server finds when it tries its coturn.
+ * - `not-set-up`: the operator has never asked for coturn's configuration.
+ * - `refused`: it answers STUN, but grants no allocation.
+ * - `private-relay`: the allocation has a private address, although the server's is public.
+ * - `untested`: the WebRTC library does not run.
+ */
+export type TurnFinding =
+  | 'works'
+  | 'not-set-up'
+  | 'no-answer'
+  | 'refused'
+  | 'private-relay'
+  | 'untested';
+
 export interface PublicAddressReport {
   readonly origin: string;
   readonly findings: readonly PublicAddressFinding[];
+  readonly turn: TurnFinding;
 }
 
 export type Finding =

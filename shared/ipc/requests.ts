@@ -644,7 +644,7 @@ export const WINDOW_REQUESTS = {
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
-  /** The STUN and TURN servers for a call in this group. Takes at most 6 s. A TURN credential lasts a day. */
+  /** The STUN and TURN servers for a call in this group. Takes at most 7 s. A TURN credential lasts a day. */
   getCallServers: groupRequest({}, (): CallServers => ({ iceServers: [], privateOnly: true })),
   /** Begins to move a club to the new server whose first admin has this link. */
   moveClub: appRequest({ club: group, link }, orError<null>),

@@ -14,7 +14,7 @@ export const FORWARDER_PATH = '/push';
 export const MOVE_PATH = '/move';
 /** A passkey's file id follows, in hex. A GET answers with the file; a PUT takes the pass as a bearer token. */
 export const RECOVERY_PATH = '/lockstep-recovery/';
-/** The pass follows. A GET answers with a {@link TurnCredential} as JSON, or with 404 if the operator has set up no coturn. */
+/** The pass follows. A GET answers with a {@link TurnCredential} as JSON, or with 204 if the operator has set up no coturn. */
 export const TURN_PATH = '/lockstep-turn/';
 /** Coturn's port for STUN and TURN, over UDP and TCP, under the server's own name. */
 export const TURN_PORT = 3478;

@@ -8,6 +8,7 @@ import { openRelayPool } from '../mailbox-options.ts';
 import { parseServerUrls } from '../server-urls.ts';
 import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
+import { isTurnBroken } from './coturn.ts';
 import { publicAddressLines, queryPublicAddress } from './public-address.ts';
 import { parseDataFolder, type SubcommandResult } from './subcommand.ts';
 
@@ -55,7 +56,9 @@ async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResu
   ]);
   if (!probes.ok) return { code: 1, output: probes.error };
   const { code, output } = resultOf(probes.value);
-  const works = address?.findings.some(({ kind }) => kind === 'works') ?? true;
+  const works =
+    address === null ||
+    (address.findings.some(({ kind }) => kind === 'works') && !isTurnBroken(address.turn));
   return { code: works ? code : 1, output: [output, ...publicAddressLines(address)].join('\n') };
 }
 

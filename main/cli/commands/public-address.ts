@@ -5,6 +5,7 @@ import type {
 } from '../../../shared/diagnostics/findings.ts';
 import type { ServerObstacle } from '../../../shared/status/mailbox.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
+import { turnLines } from './coturn.ts';
 
 type Advice = readonly [finding: string, remedy?: string];
 
@@ -64,11 +65,12 @@ export async function queryPublicAddress(folder: string): Promise<PublicAddressR
 
 export function publicAddressLines(report: PublicAddressReport | null): readonly string[] {
   if (report === null) return [];
-  return report.findings.flatMap((finding) => {
+  const lines = report.findings.flatMap((finding) => {
     const [text, remedy] = ADVICE[finding.kind === 'unreachable' ? finding.obstacle : finding.kind];
     return [
       `public address ${report.origin}: ${text}`,
       ...(remedy === undefined ? [] : [`   ${remedy}`]),
     ];
   });
+  return [...lines, ...turnLines(report.turn)];
 }

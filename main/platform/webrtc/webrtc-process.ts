@@ -7,6 +7,7 @@ import {
   DATA_CHANNEL,
   FLUSH_MS,
   GATHERING_MS,
+  type TurnServer,
   type WebRtcCommand,
   type WebRtcEvent,
   UNSENT_BYTES_MAX,
@@ -38,14 +39,15 @@ function close(id: number, flush = false): void {
   setTimeout(() => ending?.connection?.close(), flush ? FLUSH_MS : 0);
 }
 
-/** Answers `offer`. With null it makes an offer, which only tests do. */
-async function create(id: number, offer: string | null): Promise<void> {
+/** Answers `offer`. With null it makes an offer, which only tests and probes do. */
+async function create(id: number, offer: string | null, turn?: TurnServer): Promise<void> {
   const deadline = performance.now() + GATHERING_MS;
   open.set(id, {});
   // The STUN server is chosen for each connection, since servers fail and computers change networks.
   const chosen = await pickRespondingStunServer(stunServers, GATHERING_MS / 2);
   if (!open.has(id)) return;
-  const iceServers = chosen.map((server) => `stun:${server}`);
+  const turnServers = turn === undefined ? [] : [{ ...turn, relayType: 'TurnUdp' } as const];
+  const iceServers = [...chosen.map((server) => `stun:${server}`), ...turnServers];
   // With automatic negotiation, creating the channel would turn the answer into an offer.
   const connection = new PeerConnection('', { iceServers, disableAutoNegotiation: true });
   open.set(id, { connection });
@@ -95,7 +97,8 @@ function execute(command: WebRtcCommand): void {
     else if (command.kind === 'close') close(id, command.flush);
     else if (command.kind === 'accept')
       open.get(id)?.connection?.setRemoteDescription(command.answer, 'answer');
-    else create(id, command.kind === 'answer' ? command.offer : null).catch(() => close(id));
+    else if (command.kind === 'answer') create(id, command.offer).catch(() => close(id));
+    else create(id, null, command.turn).catch(() => close(id));
   } catch {
     // The addon throws on a malformed description, and on a channel that has just closed.
     close(id);

@@ -1,11 +1,13 @@
 /** WebRTC outside the browser: starts webrtc-process.ts for the first peer connection, and stops it once all have closed. */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { formatAddress } from '../../util/addresses.ts';
 import type { Logger } from '../../util/logger.ts';
 import {
   type WebRtcCommand,
   type WebRtcEvent,
   PeerConnections,
+  type TurnServer,
   type WebRtcOptions,
 } from '../../peer/network/webrtc/peer-connections.ts';
 
@@ -47,8 +49,6 @@ export function createWebRtcAnswerer(
   logger: Logger,
 ): WebRtcOptions | null {
   if (stunServers === null) return null;
-  // The entry file is beside this module: as source in development, and as a bundle in dist.
-  const file = `./webrtc-process.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`;
   let host: WebRtcProcess | null = null;
   const launch = (): WebRtcProcess => {
     const stop = (): void => {
@@ -59,7 +59,7 @@ export function createWebRtcAnswerer(
       if (connections.size > 0) logger.warn('webrtc-process-ended', { lost: connections.size });
       connections.hostLost();
     };
-    const started = start(fileURLToPath(new URL(file, import.meta.url)), stunServers, {
+    const started = start(programPath(), stunServers, {
       onEvent: (event) => connections.receive(event),
       onExit: stop,
     });
@@ -70,4 +70,25 @@ export function createWebRtcAnswerer(
     (host ??= launch()).post(command),
   );
   return { role: 'answerer', connections };
+}
+
+/** The description of an offer with this STUN and TURN server, from a process of its own. Null if that process fails. */
+export function gatherCandidates(turn: TurnServer): Promise<string | null> {
+  return new Promise((resolve) => {
+    const stunServer = formatAddress({ host: turn.hostname, port: turn.port });
+    const host = forkWebRtcProcess(programPath(), [stunServer], {
+      onEvent: (event) => {
+        resolve(event.kind === 'described' ? event.sdp : null);
+        host.kill();
+      },
+      onExit: () => resolve(null),
+    });
+    host.post({ kind: 'offer', id: 0, turn });
+  });
+}
+
+/** The entry file is beside this module: as source in development, and as a bundle in dist. */
+function programPath(): string {
+  const file = `./webrtc-process.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`;
+  return fileURLToPath(new URL(file, import.meta.url));
 }

@@ -14,13 +14,22 @@ export const FLUSH_MS = 2_000;
 /** Both ends create the channel, so that it opens without another round trip. */
 export const DATA_CHANNEL = { negotiated: true, id: 0 } as const;
 
-export type WebRtcCommand = { readonly id: number } & (
-  | { readonly kind: 'offer' }
-  | { readonly kind: 'answer'; readonly offer: string }
-  | { readonly kind: 'accept'; readonly answer: string }
-  | { readonly kind: 'send'; readonly bytes: Uint8Array }
-  | { readonly kind: 'close'; readonly flush: boolean }
-);
+export interface TurnServer {
+  readonly hostname: string;
+  readonly port: number;
+  readonly username: string;
+  readonly password: string;
+}
+
+export type WebRtcCommand = { readonly id: number } &
+  /** `turn` is only for a club server's test of its coturn. */
+  (
+    | { readonly kind: 'offer'; readonly turn?: TurnServer }
+    | { readonly kind: 'answer'; readonly offer: string }
+    | { readonly kind: 'accept'; readonly answer: string }
+    | { readonly kind: 'send'; readonly bytes: Uint8Array }
+    | { readonly kind: 'close'; readonly flush: boolean }
+  );
 
 export type WebRtcEvent = { readonly id: number } & (
   | { readonly kind: 'described'; readonly sdp: string }
