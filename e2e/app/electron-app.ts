@@ -130,11 +130,15 @@ export class AppLauncher {
   }
 
   /** Opens a page in a bare browser. */
-  async browse(address: string, args: readonly string[] = []): Promise<AppDriver> {
+  async browse(
+    address: string,
+    args: readonly string[] = [],
+    wrap?: AppOptions['wrap'],
+  ): Promise<AppDriver> {
     this.#opened += 1;
     const data = join(this.folder, `browser-${this.#opened}`);
     const electron = await _electron.launch({
-      executablePath: executable(),
+      executablePath: wrap === undefined ? executable() : this.#wrapped(wrap),
       args: [
         `--user-data-dir=${data}`,
         ...args,
