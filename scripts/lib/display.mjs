@@ -1,8 +1,9 @@
 /**
- * Provides a display for tests on a machine without one: a private Xvfb on a free display number, stopped by its
+ * Provides a display for tests on a machine without one: a private Xvfb on a random display number, stopped by its
  * process id.
  */
 import { spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { hasDisplay } from '../set-up.mjs';
 import { UserError } from './terminal.mjs';
 
@@ -14,9 +15,11 @@ const startLimitMs = 15_000;
  */
 export async function openDisplay() {
   if (hasDisplay()) return { env: {}, close: async () => undefined };
+  // Xvfb looks for a free number only in its own network namespace, and would replace the socket file of a display in another.
+  const display = `:${randomInt(1_000, 1_000_000)}`;
   const server = spawn(
     'Xvfb',
-    ['-displayfd', '3', '-screen', '0', '1600x1000x24', '-nolisten', 'tcp', '-noreset'],
+    [display, '-displayfd', '3', '-screen', '0', '1600x1000x24', '-nolisten', 'tcp', '-noreset'],
     { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] },
   );
   const ended = new Promise((done) => server.once('exit', done));
