@@ -781,7 +781,7 @@ describe('the details panel', () => {
     const link = `${inviteView().link}&seed=2:192.168.1.12:6001&seed=2:10.0.0.2:6001&seed=3:c.example:1`;
     fake.answers.invites = [inviteView({ link })];
     act(() => fake.emit('status-changed', status()));
-    expect(await screen.findByText(/while you, Ben Okafor or Chiara is online\./)).toBeDefined();
+    expect(await screen.findByText(/while you or Chiara is online\./)).toBeDefined();
   });
 
   test('inviting over the internet offers start at login with one click', async () => {

@@ -48,6 +48,8 @@ export class CallMedia {
         const after = this.#session?.version ?? null;
         const session = await this.#bridge.watchCall({ after });
         if (session === null || this.#stopped.signal.aborted) break;
+        if (isPathless(session) && !isPathless(this.#session))
+          this.#renewServers(session).catch(fail);
         this.#session = session;
         if (after === null) this.#start(session).catch(fail);
         this.#updateLinks();
@@ -92,6 +94,12 @@ export class CallMedia {
     document.addEventListener('visibilitychange', () => this.#keepAwake(), { signal });
     this.#keepAwake();
     this.#updateLinks();
+  }
+
+  /** The club's server may not have answered in time. The next attempt at a link then has its relay. */
+  async #renewServers({ group }: CallSession): Promise<void> {
+    this.#servers = await this.#bridge.getCallServers({ group });
+    this.#draw();
   }
 
   /** A phone that locks takes the microphone away. The browser releases the lock whenever the page is hidden. */
@@ -142,4 +150,8 @@ export class CallMedia {
       reach: privateOnly ? 'local' : hasRelay ? 'relay' : 'direct',
     });
   }
+}
+
+function isPathless(session: CallSession | null): boolean {
+  return session?.partners.some(({ state }) => state === 'no-path') === true;
 }
