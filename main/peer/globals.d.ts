@@ -19,3 +19,8 @@ declare class AbortController {
   readonly signal: AbortSignal;
   abort(): void;
 }
+declare class URL {
+  static canParse(url: string): boolean;
+  constructor(url: string);
+  readonly hostname: string;
+}

@@ -37,17 +37,25 @@ function lastNumberOf({ rule }: Schedule): number {
   return rule === undefined ? 0 : (rule.last ?? OCCURRENCES_MAX);
 }
 
+/** Null if that month lacks the day. */
+function monthsAfter(wallTime: number, months: number): number | null {
+  // oxlint-disable-next-line no-restricted-globals -- With an argument it reads no clock.
+  const date = new Date(wallTime);
+  const day = date.getUTCDate();
+  date.setUTCMonth(date.getUTCMonth() + months);
+  return date.getUTCDate() === day ? date.getTime() : null;
+}
+
 /** An occurrence as the rule has it. Null if the series lacks it, as a monthly one does in a month without its day. */
 export function regularSchedule(series: Schedule, occurrence: number): Schedule | null {
   const { end, isAllDay, place, rule } = series;
   if (rule === undefined || occurrence < 1 || occurrence > lastNumberOf(series)) return null;
-  const first = new Date(wallTimeOf(series.start, zoneOf(series)));
-  const wall = new Date(first);
-  if (rule.every === 'month') wall.setUTCMonth(first.getUTCMonth() + occurrence - 1);
-  else wall.setTime(first.getTime() + (occurrence - 1) * STEP_MS[rule.every]);
-  if (rule.every === 'month' && wall.getUTCDate() !== first.getUTCDate()) return null;
-  if (wall.getTime() >= EVENT_TIME_MAX) return null;
-  const start = occurrence === 1 ? series.start : instantOf(wall.getTime(), zoneOf(series));
+  const first = wallTimeOf(series.start, zoneOf(series));
+  const steps = occurrence - 1;
+  const wall =
+    rule.every === 'month' ? monthsAfter(first, steps) : first + steps * STEP_MS[rule.every];
+  if (wall === null || wall >= EVENT_TIME_MAX) return null;
+  const start = occurrence === 1 ? series.start : instantOf(wall, zoneOf(series));
   return { isAllDay, place, start, end: end === null ? null : start + end - series.start };
 }
 

@@ -74,7 +74,9 @@ export class Notifications {
       onClick();
     });
     // Only Windows gives a reason. There, a notification that has timed out stays in the Action Center.
-    notification.on('close', ({ reason }) => reason === 'timedOut' || this.#gone.add(notification));
+    notification.on('close', (event) => {
+      if (!('reason' in event && event.reason === 'timedOut')) this.#gone.add(notification);
+    });
     if (onShown !== undefined) notification.once('show', onShown);
     notification.on('show', () => (this.#hasFailed = false));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
