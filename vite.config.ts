@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
-import { splitByPrograms, requireExternals } from './build/fast-start.ts';
+import { environmentInLaunchers, splitByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
 import { repositoryFiles } from './e2e/repository-files.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
@@ -76,7 +76,7 @@ const mainConfig: InlineConfig = {
     'view-worker': `${root}main/platform/workers/view-worker.ts`,
     'webrtc-process': `${root}main/platform/webrtc/webrtc-process.ts`,
   }),
-  plugins: [dictionaries()],
+  plugins: [dictionaries(), environmentInLaunchers()],
 };
 
 /** The headless peer alone, for `npm run pack -- --server`. */

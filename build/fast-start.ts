@@ -2,7 +2,7 @@
 import { normalizePath, type Plugin } from 'vite';
 
 /** The part of Rolldown's module graph that is needed here. */
-interface ModuleGraph {
+export interface ModuleGraph {
   getModuleInfo(id: string): {
     readonly importedIds: readonly string[];
     readonly dynamicallyImportedIds: readonly string[];
@@ -52,7 +52,11 @@ function chunkByPrograms(
   };
 }
 
-function importsOf(root: string, graph: ModuleGraph, which: 'static' | 'all'): ReadonlySet<string> {
+export function importsOf(
+  root: string,
+  graph: ModuleGraph,
+  which: 'static' | 'all',
+): ReadonlySet<string> {
   const found = new Set([root]);
   for (const id of found) {
     const { dynamicallyImportedIds = [], importedIds = [] } = graph.getModuleInfo(id) ?? {};
@@ -60,6 +64,22 @@ function importsOf(root: string, graph: ModuleGraph, which: 'static' | 'all'): R
     if (which === 'all') for (const next of dynamicallyImportedIds) found.add(next);
   }
   return found;
+}
+
+/** Gives each launcher its own copy of main/platform/environment.ts. Shared, these few lines would be one more file to load. */
+export function environmentInLaunchers(): Plugin {
+  return {
+    name: 'environment-in-launchers',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /\/platform\/environment\.ts$/ },
+      async handler(source, importer) {
+        const program = /\/(\w+)\/launcher\.ts$/.exec(importer ?? '')?.[1];
+        const file = program === undefined ? null : await this.resolve(source, importer);
+        return file === null ? null : `${file.id}?${program}`;
+      },
+    },
+  };
 }
 
 /** An import from a module that is not bundled. */

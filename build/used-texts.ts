@@ -1,6 +1,5 @@
 /**
- * Drops the entries of the message catalogues that a bundle never reads. The browser's worker reads about a quarter of them, and
- * the page has the others already.
+ * Drops the entries of the message catalogues that a bundle never reads. A browser needs none of those that only the desktop app shows.
  */
 import { type ESTree, parseSync, type Plugin, Visitor } from 'vite';
 

@@ -3,11 +3,12 @@ import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { InlineConfig, Plugin } from 'vite';
+import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { PROTOCOL } from '../shared/protocol-number.ts';
 import { classicScript } from './classic-script.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
+import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
 import { onlyUsedTexts } from './used-texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -65,8 +66,30 @@ function retriedImports(): Plugin {
   };
 }
 
-/** Files of other workers, the WebP encoder, the exporters and backups: they load only on demand. */
-const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups/;
+/** Other workers, the WebP encoder, the exporters, backups, the font of formulas and the home screen's icon load only on demand. */
+const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups|Temml|256x256/;
+
+/** What a start without a network needs: the page's script, first, with its imports and styles, the worker with all its parts, and the pictures. */
+function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[]): string[] {
+  const chunks = parts.filter((part) => part.type === 'chunk');
+  const reached = (roots: typeof chunks, isLazyToo: boolean): typeof chunks => {
+    const found = new Set(roots);
+    for (const { dynamicImports, imports } of found) {
+      const names = new Set(isLazyToo ? [...imports, ...dynamicImports] : imports);
+      for (const chunk of chunks)
+        if (names.has(chunk.fileName) && !ON_DEMAND.test(chunk.fileName)) found.add(chunk);
+    }
+    return [...found];
+  };
+  const page = chunks.filter((chunk) => chunk.isEntry && !isWorkerEntry(chunk));
+  const scripts = [...reached(page, false), ...reached(chunks.filter(isWorkerEntry), true)];
+  const others = parts.filter(
+    ({ fileName, type }) =>
+      type === 'asset' && !fileName.endsWith('.css') && !ON_DEMAND.test(fileName),
+  );
+  const styles = scripts.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])]);
+  return [...new Set([...[...scripts, ...others].map(({ fileName }) => fileName), ...styles])];
+}
 
 /** Adds the manifest with its icons, and the service worker with the list of this build's files. */
 function progressiveWebApp(): Plugin {
@@ -83,15 +106,7 @@ function progressiveWebApp(): Plugin {
         const assets = Object.values(bundle).filter(({ fileName }) =>
           fileName.startsWith('assets/'),
         );
-        const first = [
-          ...assets.flatMap((part) =>
-            part.type === 'chunk' && part.isEntry ? [part.fileName, ...part.imports] : [],
-          ),
-          // The styles, the pictures, and the worker with all its parts.
-          ...assets.flatMap(({ fileName, type }) =>
-            type === 'asset' && !ON_DEMAND.test(fileName) ? fileName : [],
-          ),
-        ];
+        const first = firstFiles(assets);
         const names = assets.map(({ fileName }) => fileName).toSorted();
         const page = bundle['index.html'];
         const html = page?.type === 'asset' ? page.source : '';
@@ -113,19 +128,6 @@ function progressiveWebApp(): Plugin {
   };
 }
 
-/** Fails the build if a chunk imports the worker's entry point; web/peer/worker/entry.ts says why. */
-function entryIsNotImported(): Plugin {
-  return {
-    name: 'entry-is-not-imported',
-    generateBundle(_options, bundle) {
-      const chunks = Object.values(bundle).filter((part) => part.type === 'chunk');
-      const imported = chunks.flatMap((chunk) => [...chunk.imports, ...chunk.dynamicImports]);
-      const entry = chunks.find(({ fileName, isEntry }) => isEntry && imported.includes(fileName));
-      if (entry !== undefined) this.error(`A chunk imports the worker's entry, ${entry.fileName}`);
-    },
-  };
-}
-
 /** Node loads the Noise handshake on demand. The worker needs it at once, so there that import is meant to split nothing off. */
 function noiseAtStart(): Plugin {
   return {
@@ -135,7 +137,7 @@ function noiseAtStart(): Plugin {
   };
 }
 
-/** Spares page and worker markdown-it's table of HTML entities, 16 kB each: shared/markup/markdown.ts decodes none. */
+/** Leaves out markdown-it's table of HTML entities, 16 kB: shared/markup/markdown.ts decodes none. */
 function withoutEntities(): Plugin {
   const stub = '\0no-entities';
   return {
@@ -148,15 +150,6 @@ function withoutEntities(): Plugin {
     load: (id) => (id === stub ? 'export const decodeHTMLStrict = (text) => text;' : null),
   };
 }
-
-/** Chunk groups that keep the startup code in few files: each extra file of the page or the worker could cost a phone a round trip. */
-const PAGE_START = { name: 'start', tags: ['$initial' as const] };
-const LAUNCH = { name: 'launch', test: /web[\\/]peer[\\/]page[\\/]launch\.ts$/, priority: 1 };
-const WORKER_START = {
-  name: 'main',
-  tags: ['$initial' as const],
-  test: (id: string) => !id.endsWith('/worker/entry.ts'),
-};
 
 /**
  * Runs web/peer/page/launch.ts as a separate script before the page's main script. As a mere import of that script, it would not
@@ -186,24 +179,17 @@ export const webPeerConfig: InlineConfig = {
   cacheDir: `${root}node_modules/.vite`,
   plugins: [
     react(),
+    workerAsEntry(),
+    noiseAtStart(),
     withoutEntities(),
+    onlyUsedTexts(),
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),
     retriedImports(),
     progressiveWebApp(),
   ],
-  worker: {
-    format: 'es',
-    plugins: () => [
-      entryIsNotImported(),
-      noiseAtStart(),
-      withoutEntities(),
-      onlyUsedTexts(),
-      retriedImports(),
-    ],
-    rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
-  },
+  worker: { format: 'es' },
   build: {
     outDir: `${root}dist/web`,
     emptyOutDir: true,
@@ -211,7 +197,7 @@ export const webPeerConfig: InlineConfig = {
     license: { fileName: 'licences.json' },
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    rolldownOptions: { output: { codeSplitting: { groups: [LAUNCH, PAGE_START] } } },
+    rolldownOptions: { output: { codeSplitting: splitPageAndWorker() } },
     // The largest files are loaded only when they are needed.
     chunkSizeWarningLimit: 2_000,
   },
