@@ -9,7 +9,6 @@ import { PROTOCOL } from '../shared/protocol-number.ts';
 import { classicScript } from './classic-script.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
-import { onlyUsedTexts } from './used-texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -182,7 +181,6 @@ export const webPeerConfig: InlineConfig = {
     workerAsEntry(),
     noiseAtStart(),
     withoutEntities(),
-    onlyUsedTexts(),
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),
