@@ -83,6 +83,23 @@ test.each(['events', 'polls'])('a pending pick moves no button in the scene %s',
   expect(await layout()).toEqual(before);
 });
 
+test('a call’s switch shows that it is on while the tap leaves it hovered', async () => {
+  const { page } = phone;
+  await phone.show('call-ring');
+  await page.evaluate(() => {
+    navigator.mediaDevices.getUserMedia = () => new Promise(() => undefined);
+    const { answers, change } = window.fake;
+    const { app } = answers;
+    answers.call = { version: 1, group: app.selected, title: '', isCalling: true, partners: [] };
+    change({ ...app, calls: { ...app.calls, rings: [], own: app.selected } });
+  });
+  await tap(t.calls.mute);
+  const pressed = page.locator('.call [aria-pressed=true]:hover:not(:active)');
+  await expect
+    .poll(() => pressed.evaluate((button) => getComputedStyle(button).backgroundColor))
+    .toMatch(/^rgb\(/);
+});
+
 test('the selection bar takes the place of the composer', async () => {
   await phone.show('short');
   await phone.page.locator('[data-message] .row-number').last().dispatchEvent('contextmenu');

@@ -2,6 +2,7 @@
  * A fake IPC bridge for component tests and the gallery. It answers from a snapshot and a row generator, records every
  * request, and emits events on demand. It implements no protocol: the test decides what a real peer would emit next.
  */
+import type { CallSession } from '../../shared/ipc/calls.ts';
 import type { Finding } from '../../shared/diagnostics/findings.ts';
 import type {
   AppView,
@@ -42,6 +43,8 @@ export interface FakeAnswers {
   /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
+  /** The call that the user is in. It never changes. */
+  call: CallSession | null;
   /** The final replies of any thread. */
   thread: readonly Row[];
   /** The result of any search. */
@@ -98,6 +101,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     far: [],
     thread: [],
     details: null,
+    call: null,
     found: { hits: [], isComplete: true },
     listing: EMPTY_LISTING,
     start: ok(null),
@@ -221,6 +225,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     hasNotificationFailed: () => answers.hasNotificationFailed,
     servePage: () => ok('http://192.168.1.20:8601/'),
     getDraftFiles: () => [],
+    watchCall: ({ after }) => (after === null ? answers.call : new Promise(() => undefined)),
   };
 
   function answer(name: RequestName, args: never): unknown {
