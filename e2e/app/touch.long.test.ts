@@ -100,6 +100,16 @@ test('a call’s switch shows that it is on while the tap leaves it hovered', as
     .toMatch(/^rgb\(/);
 });
 
+test('a ring’s two buttons stay side by side', async () => {
+  await phone.show('call-ring', 'de');
+  const buttons = phone.page.locator('.call-line button');
+  const [decline, answer] = [
+    await buttons.first().boundingBox(),
+    await buttons.last().boundingBox(),
+  ];
+  expect(answer.y).toBe(decline.y);
+});
+
 test('the selection bar takes the place of the composer', async () => {
   await phone.show('short');
   await phone.page.locator('[data-message] .row-number').last().dispatchEvent('contextmenu');

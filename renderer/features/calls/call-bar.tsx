@@ -28,12 +28,14 @@ export function CallBar() {
           <p>
             {t.calls.rings(nameOf(group))} {own !== null && t.calls.problems['other-call']}
           </p>
-          <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
-          {own === null && (
-            <Button look="primary" onClick={() => start({ group, mustExist: true })}>
-              {t.calls.answer}
-            </Button>
-          )}
+          <div className="call-choice">
+            <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
+            {own === null && (
+              <Button look="primary" onClick={() => start({ group, mustExist: true })}>
+                {t.calls.answer}
+              </Button>
+            )}
+          </div>
         </Line>
       ))}
       {problem !== null && (
