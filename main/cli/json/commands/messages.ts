@@ -5,6 +5,7 @@ import { selfMemberOf } from '../../../../shared/persons.ts';
 import { LIST_OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
+  jsonCommand,
   type JsonCommand,
   type JsonCommandTable,
   recordCommand,
@@ -48,11 +49,7 @@ export function jsonMessageCommands(): JsonCommandTable {
       ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
     ),
     preview: previewCommand(),
-    delete: messageCommand(
-      v.object({ message: messageField('delete') }),
-      (deletion, { peer }) => peer.messages.deleteMessage(deletion),
-      deletable,
-    ),
+    delete: withTarget('message', deleteCommand, deletable),
     hide: messageCommand(
       v.object({ message: messageField('hide'), on: onField() }),
       ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
@@ -68,6 +65,17 @@ function messageCommand<Fields>(
 ): JsonCommand {
   return withTarget('message', recordCommand(schema, submit), check);
 }
+
+const deletionSchema = v.object({ message: messageField('delete') });
+
+/** A deletion may read the disk before it is queued, so later commands wait for it. */
+const deleteCommand: JsonCommand = (fields, context) => {
+  let answered: Promise<void> | null = null;
+  void jsonCommand(deletionSchema, (deletion, { correlationId, events, peer }) => {
+    answered = events.answerLater(peer.messages.deleteMessage(deletion), correlationId);
+  })(fields, context);
+  return answered;
+};
 
 /** The program supplies the link preview; the headless peer fetches no web page. */
 function previewCommand(): JsonCommand {
