@@ -61,12 +61,17 @@ export class CascadingDeletion implements MessageListener {
     return this.#deleted.has(messageId);
   }
 
-  deleteWithAdditions(messageId: MessageId, tap?: TapId): Promise<SendOutcome> {
+  deleteWithAdditions(
+    messageId: MessageId,
+    tap?: TapId,
+    onQueued?: () => void,
+  ): Promise<SendOutcome> {
     const { group } = this.#deps;
     const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
-    return otherDevices.length === 0
-      ? this.#delete(messageId, ownDeletionOf(messageId), tap)
-      : this.#deleteAcrossDevices(otherDevices, messageId, tap);
+    if (otherDevices.length > 0) return this.#deleteAcrossDevices(otherDevices, messageId, tap);
+    const deleted = this.#delete(messageId, ownDeletionOf(messageId), tap);
+    onQueued?.();
+    return deleted;
   }
 
   /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */

@@ -271,20 +271,25 @@ export class MessageCommands {
 
   /**
    * Deletes a message with its edits, link previews and added options. Members erase the user's own on storing the deletion, and another
-   * person's, which only an admin may delete, once the deletion is final.
+   * person's, which only an admin may delete, once the deletion is final. It may read the disk first: a later command
+   * keeps its place behind it once `onQueued` is called, or else once it resolves.
    */
-  deleteMessage({
-    message: id,
-    tap,
-  }: { readonly message: MessageId } & Tapped): Promise<SendOutcome> {
-    return this.#deps.outbox.once(tap, () => this.#deleteMessage(id, tap));
+  deleteMessage(
+    { message: id, tap }: { readonly message: MessageId } & Tapped,
+    onQueued?: () => void,
+  ): Promise<SendOutcome> {
+    return this.#deps.outbox.once(tap, () => this.#deleteMessage(id, tap, onQueued));
   }
 
-  async #deleteMessage(id: MessageId, tap: TapId | undefined): Promise<SendOutcome> {
+  async #deleteMessage(
+    id: MessageId,
+    tap: TapId | undefined,
+    onQueued?: () => void,
+  ): Promise<SendOutcome> {
     const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
     const message = group.roster.wasEverAdmin(group.self) ? await history.find(id) : null;
     if (message === null || group.isSelfPerson(message.author))
-      return cascadingDeletion.deleteWithAdditions(id, tap);
+      return cascadingDeletion.deleteWithAdditions(id, tap, onQueued);
     if (!group.isAdmin) return onlyAdminsCan('delete what somebody else has said');
     if (isControlRecord(message.body) || isAmendment(message.body))
       return badCommand('wrong-kind', 'an admin can delete only a whole message');

@@ -68,13 +68,16 @@ function messageCommand<Fields>(
 
 const deletionSchema = v.object({ message: messageField('delete') });
 
-/** A deletion may read the disk before it is queued, so later commands wait for it. */
+/** A deletion may read the disk before it is queued, so later commands wait until then. */
 const deleteCommand: JsonCommand = (fields, context) => {
-  let answered: Promise<void> | null = null;
+  let queued: Promise<void> | null = null;
   void jsonCommand(deletionSchema, (deletion, { correlationId, events, peer }) => {
-    answered = events.answerLater(peer.messages.deleteMessage(deletion), correlationId);
+    queued = new Promise((resolve) => {
+      const deleted = peer.messages.deleteMessage(deletion, resolve);
+      events.answerLater(deleted, correlationId).then(resolve, resolve);
+    });
   })(fields, context);
-  return answered;
+  return queued;
 };
 
 /** The program supplies the link preview; the headless peer fetches no web page. */
