@@ -100,6 +100,18 @@ test('a call’s switch shows that it is on while the tap leaves it hovered', as
     .toMatch(/^rgb\(/);
 });
 
+test('a ring can be answered while a dialog is open', async () => {
+  await phone.show('dialog-event');
+  await phone.page.evaluate(() => {
+    const { answers, change } = window.fake;
+    const rings = [{ group: answers.app.selected, isSilent: true }];
+    change({ ...answers.app, calls: { own: null, ongoing: [], problem: null, rings } });
+  });
+  await tap(t.calls.decline);
+  const names = await phone.page.evaluate(() => window.fake.requests.map(({ name }) => name));
+  expect(names).toContain('declineCall');
+});
+
 test('a ring’s two buttons stay side by side', async () => {
   await phone.show('call-ring', 'de');
   const buttons = phone.page.locator('.call-line button');

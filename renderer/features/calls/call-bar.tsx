@@ -1,6 +1,7 @@
 /** The strip above the whole chat: rings, the user's call, a call to join, and why a call has ended. */
 import { Phone, PhoneIncoming, PhoneOff } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
+import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { CallProblem } from '../../../shared/ipc/calls.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -8,6 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
+import { useTopDialog } from '../../ui/top-dialog.ts';
 import { CallPanel } from './call-panel.tsx';
 import { useFirstCall, useStartCall } from './call-slots.tsx';
 import { playRingtone } from './ringtone.ts';
@@ -21,23 +23,27 @@ export function CallBar() {
   const isRinging = own === null && rings.some(({ isSilent }) => !isSilent);
   useEffect(() => (isRinging ? playRingtone() : undefined), [isRinging]);
   const joinable = ongoing.find(({ group }) => group === selected);
+  // Everything outside a modal dialog is inert. The question before the first call is itself the answer to a ring.
+  const topDialog = useTopDialog();
+  const dialog = useFirstCall(({ asked }) => asked === null) ? topDialog : null;
+  const ringLines = rings.map(({ group }) => (
+    <Line key={group} role="alert" icon={<PhoneIncoming size={16} aria-hidden />}>
+      <p>
+        {t.calls.rings(nameOf(group))} {own !== null && t.calls.problems['other-call']}
+      </p>
+      <div className="call-choice">
+        <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
+        {own === null && (
+          <Button look="primary" onClick={() => start({ group, mustExist: true })}>
+            {t.calls.answer}
+          </Button>
+        )}
+      </div>
+    </Line>
+  ));
   return (
     <div className="call-bar">
-      {rings.map(({ group }) => (
-        <Line key={group} role="alert" icon={<PhoneIncoming size={16} aria-hidden />}>
-          <p>
-            {t.calls.rings(nameOf(group))} {own !== null && t.calls.problems['other-call']}
-          </p>
-          <div className="call-choice">
-            <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
-            {own === null && (
-              <Button look="primary" onClick={() => start({ group, mustExist: true })}>
-                {t.calls.answer}
-              </Button>
-            )}
-          </div>
-        </Line>
-      ))}
+      {dialog === null ? ringLines : createPortal(ringLines, dialog)}
       {problem !== null && (
         <Line role="alert" isProblem icon={<PhoneOff size={16} aria-hidden />}>
           <p>{describeProblem(problem.kind, nameOf(problem.group))}</p>
