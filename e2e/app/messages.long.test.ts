@@ -76,7 +76,7 @@ test('a table and formulas are shown and copied as their source, and their threa
   await page.keyboard.press('Escape');
   await button(t.thread.replies(2)).waitFor();
 
-  const buffer = Buffer.from('Probe;Größe\nA1;1,25\n', 'latin1');
+  const buffer = Buffer.from('Probe;Größe\nA1;1,25\n');
   await page.locator('input[type=file]').setInputFiles({ name: 'run.csv', mimeType: '', buffer });
   await page.getByText('run.csv').waitFor();
   await ada.say('The data');
