@@ -52,37 +52,6 @@ async function shown(text: string): Promise<string> {
     .join(' | ');
 }
 
-test('a table and formulas are shown and copied as their source, and their thread takes an answer', async () => {
-  const { peer: ben } = await enterBensGroup(ada, 'Lab');
-  const { electron, page } = ada;
-  const text = "Run 7\n| a | b |\n|---|---|\n| 1 | 2 |\nso $\\pmb{x} = f'(1)$ for $5";
-  await ben.messages.sendText({ text });
-  const { id } = await recordAt(ben, { text });
-  await message('Run 7').locator('math').waitFor();
-  await message('Run 7').getByRole('cell', { name: '2' }).waitFor();
-  await message('Run 7').locator('.text').selectText();
-  await page.keyboard.press('Control+c');
-  await expect.poll(() => electron.evaluate(({ clipboard }) => clipboard.readText())).toBe(text);
-
-  await ben.messages.sendText({ text: 'Any remarks?', replyTo: id });
-  await button(t.thread.replies(1)).click();
-  const thread = page.getByRole('complementary', { name: t.thread.title });
-  await thread.getByText('Any remarks?').waitFor();
-  await thread.getByRole('textbox').fill('All fine');
-  await page.keyboard.press('Enter');
-  await recordAt(ben, { text: 'All fine', replyTo: id });
-  await thread.locator('[data-state="final"]', { hasText: 'All fine' }).waitFor();
-  expect(await axeViolations(ada)).toEqual([]);
-  await page.keyboard.press('Escape');
-  await button(t.thread.replies(2)).waitFor();
-
-  const buffer = Buffer.from('Probe;Größe\nA1;1,25\n');
-  await page.locator('input[type=file]').setInputFiles({ name: 'run.csv', mimeType: '', buffer });
-  await page.getByText('run.csv').waitFor();
-  await ada.say('The data');
-  await message('The data').getByRole('columnheader', { name: 'Größe' }).waitFor();
-});
-
 test('the palette renames, finds a day, exports, and leaves the only group', async () => {
   const { peer: ben } = await enterBensGroup(ada, 'Lake weekend');
   const { conversation, page } = ada;
@@ -138,6 +107,37 @@ test('the palette renames, finds a day, exports, and leaves the only group', asy
   await page.getByRole('button', { name: t.start.invite.door }).waitFor();
   await recordAt(ben, { kind: 'departure' });
   await expect.poll(() => groupFoldersIn(ada.data)).toEqual([]);
+});
+
+test('a table and formulas are shown and copied as their source, and their thread takes an answer', async () => {
+  const { peer: ben } = await enterBensGroup(ada, 'Lab');
+  const { electron, page } = ada;
+  const text = "Run 7\n| a | b |\n|---|---|\n| 1 | 2 |\nso $\\pmb{x} = f'(1)$ for $5";
+  await ben.messages.sendText({ text });
+  const { id } = await recordAt(ben, { text });
+  await message('Run 7').locator('math').waitFor();
+  await message('Run 7').getByRole('cell', { name: '2' }).waitFor();
+  await message('Run 7').locator('.text').selectText();
+  await page.keyboard.press('Control+c');
+  await expect.poll(() => electron.evaluate(({ clipboard }) => clipboard.readText())).toBe(text);
+
+  await ben.messages.sendText({ text: 'Any remarks?', replyTo: id });
+  await button(t.thread.replies(1)).click();
+  const thread = page.getByRole('complementary', { name: t.thread.title });
+  await thread.getByText('Any remarks?').waitFor();
+  await thread.getByRole('textbox').fill('All fine');
+  await page.keyboard.press('Enter');
+  await recordAt(ben, { text: 'All fine', replyTo: id });
+  await thread.locator('[data-state="final"]', { hasText: 'All fine' }).waitFor();
+  expect(await axeViolations(ada)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await button(t.thread.replies(2)).waitFor();
+
+  const buffer = Buffer.from('Probe;Größe\nA1;1,25\n');
+  await page.locator('input[type=file]').setInputFiles({ name: 'run.csv', mimeType: '', buffer });
+  await page.getByText('run.csv').waitFor();
+  await ada.say('The data');
+  await message('The data').getByRole('columnheader', { name: 'Größe' }).waitFor();
 });
 
 test('members reply, react, edit and mention, also while the other member is offline', async () => {
