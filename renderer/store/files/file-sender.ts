@@ -88,7 +88,9 @@ export class FileSender {
       ? topicFor(state, caption.replyTo)
       : topic && { topic };
     const batchSize = hasMailbox(state, group) ? files.length : 0;
-    const shared = { ...topicArg, at: Date.now(), batchSize };
+    // The time names the batch, so it must differ from those that are still under way.
+    const taken = state.draftAttachments.map(({ sending }) => (sending?.at ?? 0) + 1);
+    const shared = { ...topicArg, at: Math.max(Date.now(), ...taken), batchSize };
     const batch = files.map((file, index) => {
       const perFile = {
         ...(index === 0 ? caption : NO_CAPTION),

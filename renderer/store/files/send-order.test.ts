@@ -1,5 +1,5 @@
 /** A text follows the files that were sent before it. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { createChatStore } from '../chat-store.ts';
@@ -39,11 +39,14 @@ async function openChat(own = {}) {
 
 test('files and texts keep the order of their taps, and another group’s text does not wait', async () => {
   const chat = await openChat();
+  // All taps fall into one millisecond.
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now());
   chat.sendFile('a.pdf');
   chat.say('one');
   chat.sendFile('b.pdf');
   chat.say('two');
   chat.say('elsewhere', { group: 'other' });
+  clock.mockRestore();
   await expect.poll(() => [chat.sent, chat.held()]).toEqual([['elsewhere'], ['one', 'two']]);
   chat.finishImport(ok(null));
   await expect.poll(() => chat.sent).toEqual(['elsewhere', 'a.pdf', 'one', 'b.pdf', 'two']);
