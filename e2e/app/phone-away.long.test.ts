@@ -29,7 +29,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await page.goto(url);
   await phone.accept('Mia');
   await page.locator(REQUEST_POSTED).waitFor();
-  await page.getByText('Who brings bread?').waitFor();
+  expect(await page.getByText('Who brings bread?').count()).toBe(0);
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
