@@ -21,13 +21,8 @@
  *
  * An admission repeats its invite, because the verifying peer may not have received the invite record yet.
  */
-import {
-  type DeviceInviteKind,
-  TIME_MAX,
-  type InviteKey,
-  type PeerKey,
-  type PersonKey,
-} from '../model.ts';
+import { readInviteTerms, type SignedTerms, writeInviteTerms } from '../invites/terms.ts';
+import { TIME_MAX, type InviteKey, type PeerKey, type PersonKey } from '../model.ts';
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -36,17 +31,9 @@ import { ADMISSION, DEVICE_ADMISSION } from './record-types.ts';
 import { SIGNATURE_BYTES } from './record.ts';
 
 /** A permission to join, signed by the member who made it. */
-export interface Invite {
+export interface Invite extends SignedTerms {
   readonly maker: PeerKey;
   readonly key: InviteKey;
-  /** Set if the joining peer becomes another device of the maker's person. */
-  readonly device?: DeviceInviteKind;
-  /** Set if its holder can only ask: the X25519 key for which requests are sealed, hex. */
-  readonly approvalBox?: string;
-  /** Expiry, milliseconds since 1970; 0 for never. */
-  readonly until: number;
-  /** How many people can join with it, at most `INVITE_USES_MAX`; 0 for any number. */
-  readonly uses: number;
   /** The maker's signature over {@link inviteSignedBytes}. */
   readonly signature: Uint8Array;
 }
@@ -73,30 +60,7 @@ export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
 
-/** An invite's `InviteTerms`, and its purpose if it is for a device or for approval. */
-export type SignedTerms = Pick<Invite, 'approvalBox' | 'device' | 'until' | 'uses'>;
 type KeyAndTerms = SignedTerms & Pick<Invite, 'key'>;
-
-/** The wire value is the index plus 1. */
-const DEVICE_KINDS: readonly DeviceInviteKind[] = ['link', 'recovery'];
-const APPROVAL_KIND = 3;
-
-export function writeInviteTerms(w: ByteWriter, terms: SignedTerms): void {
-  const { approvalBox, device, until, uses } = terms;
-  if (device !== undefined) w.u8(DEVICE_KINDS.indexOf(device) + 1);
-  if (approvalBox !== undefined) w.u8(APPROVAL_KIND);
-  w.u53(until);
-  w.u16(uses);
-  if (approvalBox !== undefined) w.key(approvalBox);
-}
-
-export function readInviteTerms(r: ByteReader): SignedTerms {
-  const needsApproval = r.peek() === APPROVAL_KIND;
-  const device = DEVICE_KINDS[r.peek() - 1];
-  if (device !== undefined || needsApproval) r.u8();
-  const terms = { ...(device && { device }), until: r.u53(), uses: r.u16() };
-  return needsApproval ? { ...terms, approvalBox: r.key() } : terms;
-}
 
 function writeKeyAndTerms(w: ByteWriter, terms: KeyAndTerms): void {
   w.key(terms.key);

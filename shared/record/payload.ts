@@ -19,6 +19,7 @@ import {
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type CallSummary, decodeCallSummary } from '../calls/call-summary.ts';
+import { type SignedTerms } from '../invites/terms.ts';
 import {
   decodeEdit,
   type AppAnnouncement,
@@ -81,7 +82,6 @@ import {
   decodeInvite,
   decodeKey,
   type RecordedInvite,
-  type SignedTerms,
 } from './membership.ts';
 import { decodeReach, type ReachChoice } from './reach.ts';
 import * as types from './record-types.ts';

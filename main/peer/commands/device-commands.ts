@@ -1,4 +1,5 @@
 /** The user's commands about their own devices in one group: invites for another device, and retirement. */
+import { type SignedTerms } from '../../../shared/invites/terms.ts';
 import {
   type DeviceInviteKind,
   type InviteTerms,
@@ -11,7 +12,7 @@ import {
   type PersonKey,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { encodeInvite, encodeKey, type SignedTerms } from '../../../shared/record/membership.ts';
+import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';

@@ -10,6 +10,11 @@ import {
 } from '../../../shared/invites/join-text.ts';
 import { DEVICE_LINK_AS_INVITE, type InviteLinkFields } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
+import {
+  readInviteTerms,
+  type SignedTerms,
+  writeInviteTerms,
+} from '../../../shared/invites/terms.ts';
 import type { PeerId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -24,10 +29,7 @@ import {
   type Invite,
   INVITE_NONCE_BYTES,
   inviteSignedBytes,
-  readInviteTerms,
   type RecordedInvite,
-  type SignedTerms,
-  writeInviteTerms,
 } from '../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';

@@ -11,7 +11,7 @@ import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
 import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { readInviteTerms } from '../../../shared/record/membership.ts';
+import { readInviteTerms } from '../../../shared/invites/terms.ts';
 import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 
