@@ -141,33 +141,33 @@ test('the sender sees that no member has her file, and closing asks first', asyn
 });
 
 test('a member who is written to blocks the writer, thinks again, and answers', async () => {
-  const ben = await TestApp.open('Ben');
-  await ben.join(await startGroup('Party'), 'Party', 'Ben');
-  valueOf(await writeTo(ben, 'Party', 'Ada'));
-  await ben.say('Ada', 'Is it a surprise for Cleo?');
+  const dan = await TestApp.open('Dan');
+  await dan.join(await startGroup('Party'), 'Party', 'Dan');
+  valueOf(await writeTo(dan, 'Party', 'Ada'));
+  await dan.say('Ada', 'Is it a surprise for Cleo?');
 
-  await ada.page.getByText(t.direct.wantsToWrite('Ben')).waitFor();
+  await ada.page.getByText(t.direct.wantsToWrite('Dan')).waitFor();
   await button(ada, t.direct.show).click();
   await ada.conversation.getByText('Is it a surprise').waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('direct-invitation');
   await button(ada, t.direct.block).click();
-  await button(ada, 'Ben').click();
-  await ada.page.getByText(t.direct.isBlocked('Ben')).waitFor();
+  await button(ada, 'Dan').click();
+  await ada.page.getByText(t.direct.isBlocked('Dan')).waitFor();
   await ada.saveScreenshots('direct-blocked');
-  await button(ada, t.direct.unblock('Ben')).click();
-  await button(ada, t.direct.write('Ben')).click();
+  await button(ada, t.direct.unblock('Dan')).click();
+  await button(ada, t.direct.write('Dan')).click();
 
-  await ada.page.getByText(t.direct.empty.title('Ben')).first().waitFor();
+  await ada.page.getByText(t.direct.empty.title('Dan')).first().waitFor();
   await ada.say('It is. Not a word!');
-  await expect.poll(() => invitersAt(ben)).toEqual(['Ada']);
-  await ben.user.leaveGroup({ group: ben.group('Ada').ref });
-  valueOf(await answer(ben, 'accept'));
-  await ben.untilSettled('Ada');
+  await expect.poll(() => invitersAt(dan)).toEqual(['Ada']);
+  await dan.user.leaveGroup({ group: dan.group('Ada').ref });
+  valueOf(await answer(dan, 'accept'));
+  await dan.untilSettled('Ada');
   const talk = ['It is. Not a word!'];
-  await expect.poll(() => ben.texts('Ada')).toEqual(talk);
+  await expect.poll(() => dan.texts('Ada')).toEqual(talk);
   await expect.poll(() => ada.messages('final')).toEqual(talk);
-  await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
+  await ada.page.getByRole('heading', { name: 'Dan', level: 1 }).waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');
   expect(ada.complaints).toEqual([]);
