@@ -19,7 +19,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     scheduleBudget: 100,
-    seed: 250,
+    seed: 372,
     liars: true,
   },
   {

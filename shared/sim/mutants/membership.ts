@@ -138,7 +138,7 @@ export const membershipMutants: readonly Mutant[] = [
       },
     ],
     scheduleBudget: 100,
-    seed: 254,
+    seed: 718,
   },
   {
     name: 'unlinked-newcomer-left-alone',
