@@ -49,9 +49,9 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
       Outbox.prototype.once = (_tap, command) => command();
     },
   },
-  /** A lock-out is begun before its intent is stored. */
+  /** A group is founded before the intent to invite its people is stored. */
   'unstored-intent': {
-    tap: 'lock-out@phones',
+    tap: 'found@browser',
     apply() {
       JsonDocument.prototype.saveDurably = () => Promise.resolve({ ok: true, value: null });
     },
