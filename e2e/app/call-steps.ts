@@ -60,7 +60,7 @@ export async function openCall(app: AppDriver, ...names: readonly string[]): Pro
   return opened;
 }
 
-/** The buttons that lead into somebody's first call. */
+/** The buttons that lead into a member's first call. */
 export function firstCall(button: string): readonly string[] {
   return [button, t.calls.first.agree];
 }

@@ -1,4 +1,4 @@
-/** No public server sees a user because of somebody else's choice. */
+/** No public server sees a user because of another member's choice. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { FakeRelay } from '../../main/peer/mailbox/nostr/testing/fake-relays.ts';
 import { LONG_WAIT_MS, until, valueOf } from '../../main/peer/testing/peers.ts';

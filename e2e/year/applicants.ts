@@ -39,7 +39,7 @@ export async function revokeInvite({ app, club, device }: Visit): Promise<void> 
   club.inviter = null;
 }
 
-/** Somebody whom nobody has let in sees nothing of the club, and is told why. */
+/** An applicant whom no admin has let in sees nothing of the club, and is told why. */
 export function checkKeptOut({ club, device }: Visit, approval: 'declined' | 'ended'): void {
   const { name, screen } = device;
   if (textsOf(screen).length > 0) club.report(`asking: ${name} reads the club`);

@@ -117,7 +117,7 @@ function* goingHome(club: Club, random: Random): Events {
   yield SETTLE;
 }
 
-/** Somebody asks with a link, amid faults, and the admins answer as they like. */
+/** An applicant asks with a link, amid faults, and the admins answer as they like. */
 function* asking(club: Club, random: Random): Events {
   const admins = usable(club).filter(({ owner }) => owner.isAdmin);
   const who = NAMES[club.people.size];

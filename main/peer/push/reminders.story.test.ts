@@ -1,4 +1,4 @@
-/** Whoever goes to an event is reminded once, on their own terms, also on a closed phone. */
+/** An attendee of an event is reminded once, on their own terms, also on a closed phone. */
 import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { advance } from '../../../e2e/host/clock.ts';

@@ -93,7 +93,7 @@ export class Labels {
     return { ...status, members };
   }
 
-  /** Whoever joins with this invite is `addressee`, which their device proves only later. */
+  /** The member who joins with this invite is `addressee`, which their device proves only later. */
   trackInvite(addressee: StoredContact, invite: InviteKey): void {
     this.#link(this.#personWith(markOf(addressee)), `invite ${invite}`);
     this.#save();
