@@ -9,7 +9,6 @@ import { version } from '../package.json';
 import { LIMITATION } from '../shared/features.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { printCoturnConfig } from './cli/commands/coturn.ts';
-import { jsonLine } from './cli/json/json-line.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
@@ -29,6 +28,7 @@ import { BufferedStdout } from './cli/output.ts';
 import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
 import { TerminalInput } from './cli/terminal/terminal-input.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
+import { safeJson } from './export/json-writer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 import { StateWriter } from './util/state-writer.ts';
@@ -204,7 +204,7 @@ function exitNow(headless: HeadlessPeer, signal: number): void {
 async function rejectOption(argv: readonly string[], message: string): Promise<number> {
   if (wantsJson(argv)) {
     const event = { event: 'error', code: 'BAD_OPTION', message };
-    await writeAndFlush(process.stdout, `${jsonLine(event)}\n`);
+    await writeAndFlush(process.stdout, `${safeJson(event)}\n`);
   } else {
     await writeAndFlush(
       process.stderr,

@@ -18,7 +18,7 @@ const CHUNK_BYTES = 64 * 1024;
 export class BufferedStdout {
   readonly #stream: Writable;
   /** Lines not yet flushed, and their total size. */
-  #lines: Buffer[] = [];
+  readonly #lines: Buffer[] = [];
   #lineBytes = 0;
   /** Later lines that are not encoded yet, less than one chunk. Encoding them together is cheaper. */
   #text = '';
@@ -166,10 +166,8 @@ export class BufferedStdout {
     this.#isFlushScheduled = false;
     if (this.#inLongLine) return;
     this.#encodeText();
-    const lines = Buffer.concat(this.#lines);
-    this.#lines = [];
     this.#lineBytes = 0;
-    this.#push(lines);
+    for (const bytes of this.#lines.splice(0)) this.#push(bytes);
   }
 
   #push(bytes: Buffer): void {

@@ -15,7 +15,7 @@ import type { ServeOption } from './pages.ts';
 import { printable, SERVER_REMOVED } from './terminal/status-lines.ts';
 import { holdsGroup, setGroupAside } from '../server/unused-group.ts';
 import { SERVER_NAME } from '../../shared/mailbox/server-member.ts';
-import { jsonLine } from './json/json-line.ts';
+import { safeJson } from '../export/json-writer.ts';
 import type { StateWriter } from '../util/state-writer.ts';
 
 /** Above every id that an app gives. */
@@ -43,7 +43,7 @@ export function createClub(
   const { data, inviteLink, json } = options;
   const onNotice = (notice: ClubNotice): void => {
     const { kind: event, ...fields } = notice;
-    for (const line of json ? [jsonLine({ event, ...fields })] : linesOf(notice)) print(line);
+    for (const line of json ? [safeJson({ event, ...fields })] : linesOf(notice)) print(line);
   };
   const host = ClubHost.create({ ...serve, data, inviteLink, logger, onMove, onNotice, writer });
   if (!host.ok) return err(`--serve: ${host.error}`);

@@ -1,17 +1,20 @@
-/** JSON text without terminal control characters. */
+/** JSON text that is one line for every reader, without terminal control characters. */
 
-const CONTROLS = /[\u007f-\u009f]/g;
+const CONTROLS = /[\u007f-\u009f\u2028\u2029]/g;
 
 /**
- * Escapes DEL and the C1 controls in JSON text. JSON.stringify escapes only those below U+0020, but terminals interpret
- * these too.
+ * Escapes what JSON.stringify leaves raw: DEL and the C1 controls, which terminals interpret, and U+2028 and U+2029, at which
+ * Node's `readline` splits.
  */
 export function escapeJsonControls(json: string): string {
   if (json.search(CONTROLS) === -1) return json;
-  return json.replaceAll(CONTROLS, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
+  return json.replaceAll(
+    CONTROLS,
+    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
-/** `JSON.stringify` whose output is safe to print on a terminal. */
+/** `JSON.stringify` whose output is safe to print as a line, also on a terminal. */
 export function safeJson(value: unknown): string {
   return escapeJsonControls(JSON.stringify(value));
 }

@@ -2,12 +2,12 @@
 import { firstDeviceOf, isCurrentMember } from '../../../shared/model.ts';
 import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { statusFromJson } from '../../../shared/status/json.ts';
+import { safeJson } from '../../export/json-writer.ts';
 import { type ControlArguments, queryControlSocket } from '../../platform/control-socket.ts';
 import { wantsJson } from '../options.ts';
 import { hasError } from '../terminal/command.ts';
 import { namesAtTerminal, printable } from '../terminal/status-lines.ts';
 import { parseDataFolder, splitPositional, type SubcommandResult } from './subcommand.ts';
-import { jsonLine } from '../json/json-line.ts';
 
 /** `lockstep members`: one line for each person. */
 export async function listMembers(argv: readonly string[]): Promise<SubcommandResult> {
@@ -28,7 +28,7 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   );
   const isRemoved = selfMemberOf(peerStatus)?.excluded === true;
   const note = isRemoved ? 'These were the members when this peer was removed.' : null;
-  return { code: 0, output: wantsJson(argv) ? jsonLine(persons) : lines.join('\n'), note };
+  return { code: 0, output: wantsJson(argv) ? safeJson(persons) : lines.join('\n'), note };
 }
 
 /** `lockstep admin`, `unadmin`, `remove`, `admit` and `decline`: the terminal's commands of these names. */

@@ -1,6 +1,7 @@
 /** The subcommands that print one answer of a running peer. */
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { statusFromJson } from '../../../shared/status/json.ts';
+import { safeJson } from '../../export/json-writer.ts';
 import {
   type ControlArguments,
   type ControlResponses,
@@ -11,7 +12,6 @@ import { localLinkWarning } from '../terminal/membership-commands.ts';
 import { addressLines, peerLines, SERVER_REMOVED, statusLines } from '../terminal/status-lines.ts';
 import { publicAddressLines, queryPublicAddress } from './public-address.ts';
 import type { SubcommandResult } from './subcommand.ts';
-import { jsonLine } from '../json/json-line.ts';
 
 /** `lockstep status`: the status of the peer that runs on this data folder. */
 export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
@@ -21,7 +21,7 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
   const publicAddress = status.value.disk === undefined ? null : await queryPublicAddress(folder);
   const isRemovedServer = status.value.disk !== undefined && selfMemberOf(value)?.excluded === true;
   const output = asJson
-    ? jsonLine({ ...status.value, ...(publicAddress && { publicAddress }) })
+    ? safeJson({ ...status.value, ...(publicAddress && { publicAddress }) })
     : [
         ...(isRemovedServer ? [SERVER_REMOVED] : [...statusLines(value), ...mailboxLines(value)]),
         ...diskLines(status.value),

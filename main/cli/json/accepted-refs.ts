@@ -40,11 +40,14 @@ export class AcceptedRefs implements Output {
       // A tick that is queued by a microtask runs after all microtasks, and before any further input.
       queueMicrotask(() => process.nextTick(() => this.#release()));
     }
-    this.#write(() => {
-      const ref = refField(this.#refs.get(messageId));
-      this.#refs.delete(messageId);
-      this.#output.line(`{"event":"accepted","message":"${messageId}"${ref}}`);
-    });
+    if (this.#deferredWrites === null) this.#writeAcceptedNow(messageId);
+    else this.#deferredWrites.push(() => this.#writeAcceptedNow(messageId));
+  }
+
+  #writeAcceptedNow(messageId: MessageId): void {
+    const ref = refField(this.#refs.get(messageId));
+    this.#refs.delete(messageId);
+    this.#output.line(`{"event":"accepted","message":"${messageId}"${ref}}`);
   }
 
   line(text: string): void {
@@ -53,12 +56,8 @@ export class AcceptedRefs implements Output {
   }
 
   longLine(parts: () => AsyncIterable<string>): void {
-    this.#write(() => this.#output.longLine(parts));
-  }
-
-  #write(write: () => void): void {
-    if (this.#deferredWrites === null) write();
-    else this.#deferredWrites.push(write);
+    if (this.#deferredWrites === null) this.#output.longLine(parts);
+    else this.#deferredWrites.push(() => this.#output.longLine(parts));
   }
 
   #release(): void {

@@ -1,4 +1,4 @@
-/** Serialises the events of the JSON interface, one object per line. */
+/** Serialises the events of the JSON interface, one object per line. Whatever may hold a user's text goes through `safeJson`. */
 import { statusToJson } from '../../../shared/status/json.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import type { MessageId, PeerError, RejectionReason, Seq } from '../../../shared/model.ts';
@@ -17,7 +17,6 @@ import { AcceptedRefs } from './accepted-refs.ts';
 import { entryFields, payloadFields, topicField } from '../../export/entry-fields.ts';
 import { safeJson } from '../../export/json-writer.ts';
 import { type CorrelationId, refField } from './correlation-id.ts';
-import { escapeLineSeparators } from './json-line.ts';
 import { StatusThrottle } from './status-throttle.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
@@ -40,13 +39,7 @@ export class JsonEventWriter {
   constructor(output: BufferedStdout, headless: HeadlessActions, verifies = false) {
     this.headless = headless;
     this.#verifies = verifies;
-    this.#output = new AcceptedRefs({
-      line: (text) => output.line(escapeLineSeparators(text)),
-      longLine: (parts) =>
-        output.longLine(async function* () {
-          for await (const part of parts()) yield escapeLineSeparators(part);
-        }),
-    });
+    this.#output = new AcceptedRefs(output);
     this.#statuses = new StatusThrottle(
       (status) => this.#output.line(lineOf({ kind: 'status', status })),
       () => headless.peer()?.status(),
@@ -136,7 +129,7 @@ export class JsonEventWriter {
   }
 
   showTraceEvents(facts: readonly ReportedTraceEvent[]): void {
-    this.#output.line(JSON.stringify({ event: 'facts', facts }));
+    this.#output.line(safeJson({ event: 'facts', facts }));
   }
 }
 
@@ -176,14 +169,14 @@ function errorLine(
   { code, message, reason, requestFailure: outcome }: PeerError,
   correlationId?: CorrelationId,
 ): string {
-  return `${JSON.stringify({ event: 'error', code, message, reason, outcome }).slice(0, -1)}${refField(correlationId)}}`;
+  return `${safeJson({ event: 'error', code, message, reason, outcome }).slice(0, -1)}${refField(correlationId)}}`;
 }
 
 function lineOf(event: Exclude<ShownEvent, { kind: 'durable' }>): string {
   switch (event.kind) {
     case 'ready': {
       const { commit, kind, origin, ...fields } = event;
-      return JSON.stringify({
+      return safeJson({
         event: kind,
         ...fields,
         group: origin,
@@ -198,19 +191,19 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'durable' }>): string {
       const { status } = event;
       const members = status.members.map((member) => ({ ...member, person: personKeyOf(member) }));
       const json = statusToJson({ ...status, person: personKeyOf(status), members });
-      return JSON.stringify({ event: 'status', ...json });
+      return safeJson({ event: 'status', ...json });
     }
     case 'file': {
       const { digest, localBytes, isHeldBack, isWanted, mail, size, sources } = event;
       const state = { digest, size, here: localBytes, isWanted, sources, isHeldBack, mail };
-      return JSON.stringify({ event: 'file', ...state });
+      return safeJson({ event: 'file', ...state });
     }
     case 'mail-deliveries':
-      return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });
+      return safeJson({ event: 'mail-deliveries', deliveries: event.deliveries });
     case 'progress':
-      return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
+      return safeJson({ event: 'progress', at: event.at, target: event.target });
     case 'fork-announced':
-      return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.followsAutomatically });
+      return safeJson({ event: 'gone-on', by: event.by, isHere: event.followsAutomatically });
     case 'error':
       return errorLine(event.error);
     default:

@@ -26,6 +26,7 @@ import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
+import { correlationIdOf } from './correlation-id.ts';
 
 const message = idOf(1);
 const other = (type: number, length: number): Message => {
@@ -197,16 +198,23 @@ test('`accepted` echoes the ref of its command, and stays before the `final` of 
 
 test('no line has a separator at which a reader of lines would split it', () => {
   const text = 'one\u2028two\u2029three';
+  const place = { seq: 3, epoch: { number: 1, leader: 1 }, kind: 'message', hash: [] };
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line) } as unknown as BufferedStdout;
   const machine = new JsonInterface(output, { peer: () => null, quit() {}, fork: () => false });
   machine.show({ kind: 'pending', message: decodedMessageOf(says(2, 1, text), 3, () => true) });
   machine.showError({ code: 'DISK', message: text, fatal: true });
-  machine.reject('unreadable-line', 'no', JSON.stringify(text));
+  machine.reject('unreadable-line', 'no', correlationIdOf(text));
+  machine.showFinal([{ ...says(2, 1, text), ...place }]);
+  machine.reply('warning', { text }, undefined);
+  machine.showTraceEvents([{ text }]);
   expect(lines.join()).not.toMatch(/[\u2028\u2029]/);
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     { text },
     { message: text },
     { ref: text },
+    { text },
+    { text },
+    { facts: [{ text }] },
   ]);
 });
