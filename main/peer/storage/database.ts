@@ -381,7 +381,11 @@ export class LogDatabase {
       this.#lastSeq++;
       assert(entry[4] === this.#lastSeq, 'stored entries have no gap');
     }
-    this.#statements.insertEntries.run(packed, entries);
+    // Binding a number costs a twentieth of a row, so what a run of entries shares is bound once.
+    for (const run of runsOf(entries)) {
+      const [, , , , seq, epochNumber, epochLeader, kind] = run[0];
+      this.#statements.insertEntries.run(packed, run, { seq, epochNumber, epochLeader, kind });
+    }
     if (this.#pending.size > 0) this.#pending.remove(packed, entries);
     for (const entry of entries) if (entry[7] === MESSAGE) this.#applyIfDeletion(packed, entry);
   }
@@ -428,6 +432,18 @@ export class LogDatabase {
       crcOfKnown(peer),
     );
   }
+}
+
+/** Splits entries into runs of messages of one epoch. Any other entry is a run of its own. */
+function runsOf(entries: readonly EntrySpan[]): readonly [EntrySpan, ...EntrySpan[]][] {
+  const runs: [EntrySpan, ...EntrySpan[]][] = [];
+  for (const entry of entries) {
+    const run = runs.at(-1);
+    const isSameEpoch = run?.[0][5] === entry[5] && run[0][6] === entry[6];
+    if (isSameEpoch && run[0][7] === MESSAGE && entry[7] === MESSAGE) run.push(entry);
+    else runs.push([entry]);
+  }
+  return runs;
 }
 
 /** Why this program cannot use that schema version; null if it can. */

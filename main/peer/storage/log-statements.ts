@@ -12,15 +12,13 @@ import type { EntrySpan } from './write-codec.ts';
 export type LogStatements = Readonly<ReturnType<typeof prepareLogStatements>>;
 
 export function prepareLogStatements(db: SqlDatabase) {
-  const seq = 'column5';
-  const kind = 'column8';
+  // SQLite gives each row the next seq. An entry that is no message is inserted alone, so `@seq` is its own.
   const columns = {
     ...PACKED,
-    seq,
-    epoch_number: 'column6',
-    epoch_leader: 'column7',
-    kind,
-    id: storedId(PACKED.id, kind, seq),
+    epoch_number: '@epochNumber',
+    epoch_leader: '@epochLeader',
+    kind: '@kind',
+    id: storedId(PACKED.id, '@kind', '@seq'),
     hash: PACKED_HASH,
   };
   /** Reads the matching entries in a range of seqs. A partial index applies only if `where` repeats its condition exactly. */
@@ -33,7 +31,7 @@ export function prepareLogStatements(db: SqlDatabase) {
     begin: db.prepare('BEGIN IMMEDIATE'),
     commit: db.prepare('COMMIT'),
     rollback: db.prepare('ROLLBACK'),
-    insertEntries: new PackedInsert<EntrySpan>(db, { table: 'log', width: 8, columns }),
+    insertEntries: new PackedInsert<EntrySpan>(db, { table: 'log', width: 4, columns }),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
       'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',

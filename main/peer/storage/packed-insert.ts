@@ -36,13 +36,14 @@ export function placeholders(columns: number, rows: number): string {
 
 /** A rejected row leaves the earlier rows in the table, so the caller must roll back its transaction. */
 export class PackedInsert<Span extends PackedSpan> {
+  readonly #width: number;
   readonly #insertOne: SqlStatement;
   readonly #insertMany: SqlStatement;
 
-  /** `columns`: the SQL expression for each column, over the `width` numbers of a span. */
+  /** `columns`: the SQL expression for each column, over the first `width` numbers of a span and the parameters that all rows share. */
   constructor(
     db: SqlDatabase,
-    into: { table: string; width: Span['length']; columns: Readonly<Record<string, string>> },
+    into: { table: string; width: number; columns: Readonly<Record<string, string>> },
   ) {
     const { columns, table, width } = into;
     const insert = (rows: number): SqlStatement =>
@@ -50,24 +51,31 @@ export class PackedInsert<Span extends PackedSpan> {
         `INSERT OR FAIL INTO ${table} (${Object.keys(columns).join()})
          SELECT ${Object.values(columns).join()} FROM (VALUES ${placeholders(width, rows)})`,
       );
+    this.#width = width;
     this.#insertOne = insert(1);
     this.#insertMany = insert(ROWS_AT_ONCE);
   }
 
   /** `spans` must be in ascending order of offset. */
-  run(packed: Uint8Array, spans: readonly Span[]): void {
+  run(
+    packed: Uint8Array,
+    spans: readonly Span[],
+    shared: Readonly<Record<string, number>> = {},
+  ): void {
     for (let at = 0; at < spans.length;) {
       const count = spans.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
       const from = Math.max(0, (spans[at] as Span)[0] - HASH_BYTES);
       const bytes = packed.subarray(from, endOf(spans[at + count - 1] as Span));
       const numbers: number[] = [];
       for (const end = at + count; at < end; at++) {
-        for (const number of spans[at] as Span) numbers.push(number);
+        const span = spans[at] as Span;
+        for (let i = 0; i < this.#width; i++) numbers.push(span[i] as number);
       }
       // SQL counts bytes from 1.
       (count === 1 ? this.#insertOne : this.#insertMany).run(...numbers, {
         bytes,
         before: from - 1,
+        ...shared,
       });
     }
   }
