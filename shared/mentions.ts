@@ -81,10 +81,11 @@ export function mentionsIn(text: string, members: readonly MemberDevice[]): read
 }
 
 const WIDE_MENTION_START = new RegExp(`${REFERENCE_START}[${WIDE_AT_SIGNS}]`, 'gu');
+const AT_SIGN = new RegExp(`[@${WIDE_AT_SIGNS}]`, 'u');
 
 /** Whether a typed text may mention anybody. Cheap. */
 export function hasAtSign(text: string): boolean {
-  return ['@', ...WIDE_AT_SIGNS.split('')].some((sign) => text.includes(sign));
+  return AT_SIGN.test(text);
 }
 
 /**

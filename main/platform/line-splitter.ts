@@ -58,8 +58,7 @@ export class LineSplitter {
   }
 
   #emitLine(): void {
-    const [part = EMPTY, ...more] = this.#parts;
-    const line = more.length === 0 ? part : Buffer.concat(this.#parts, this.#size);
+    const line = this.#parts.length > 1 ? Buffer.concat(this.#parts) : (this.#parts[0] ?? EMPTY);
     const isFirst = this.#isFirst;
     this.#isFirst = false;
     this.#clear();

@@ -9,11 +9,16 @@ import { NODE_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
 /** The most records under one signature. */
 export const SIGNED_BATCH_MAX = 2 ** MERKLE_DEPTH_MAX;
 
-/** Reused buffers for one tree level and for one pair of siblings: allocating per hash would cost too much. */
-const level = new Uint8Array(SIGNED_BATCH_MAX * NODE_BYTES);
+/** Nodes are copied as 32-bit words, in a quarter of the time. */
+const NODE_WORDS = NODE_BYTES / Int32Array.BYTES_PER_ELEMENT;
+
+/** Reused buffers for one tree level, one pair of siblings and their hash: allocating per hash would cost too much. */
+const level = new Uint8Array(SIGNED_BATCH_MAX * NODE_BYTES + HASH_BYTES);
 const pair = new Uint8Array(2 * NODE_BYTES);
-/** Reused buffer for the hash of a pair. */
 const node = new Uint8Array(HASH_BYTES);
+const levelWords = new Int32Array(level.buffer);
+const pairWords = new Int32Array(pair.buffer);
+const nodeWords = new Int32Array(node.buffer);
 
 /**
  * Returns the Merkle root, valid until the next call, and each leaf's path. Takes 1 to {@link SIGNED_BATCH_MAX}
@@ -25,7 +30,9 @@ export function buildMerkleTree(
 ): { readonly root: Uint8Array; readonly paths: readonly Uint8Array[] } {
   const pathBytes = Math.ceil(Math.log2(digests.length)) * NODE_BYTES;
   const paths = new Uint8Array(digests.length * pathBytes);
-  for (const [leafIndex, digest] of digests.entries()) copyNode(digest, 0, level, leafIndex);
+  const pathWords = new Int32Array(paths.buffer);
+  // A leaf is the start of its digest: the next leaf overwrites the rest.
+  for (const [leafIndex, digest] of digests.entries()) level.set(digest, leafIndex * NODE_BYTES);
   let root = digests[0] as Uint8Array;
   let count = digests.length;
   for (let height = 0; count > 1; height++) {
@@ -33,14 +40,14 @@ export function buildMerkleTree(
     level.fill(0, count * NODE_BYTES, (count + 1) * NODE_BYTES);
     for (let leafIndex = 0; leafIndex < digests.length; leafIndex++) {
       const sibling = (leafIndex >> height) ^ 1;
-      copyNode(level, sibling, paths, (leafIndex * pathBytes) / NODE_BYTES + height);
+      copyNode(levelWords, sibling, pathWords, (leafIndex * pathBytes) / NODE_BYTES + height);
     }
     count = Math.ceil(count / 2);
     for (let leafIndex = 0; leafIndex < count; leafIndex++) {
-      copyNode(level, 2 * leafIndex, pair, 0);
-      copyNode(level, 2 * leafIndex + 1, pair, 1);
+      copyNode(levelWords, 2 * leafIndex, pairWords, 0);
+      copyNode(levelWords, 2 * leafIndex + 1, pairWords, 1);
       root = sha256(pair, node);
-      copyNode(root, 0, level, leafIndex);
+      copyNode(nodeWords, 0, levelWords, leafIndex);
     }
   }
   return {
@@ -58,16 +65,19 @@ export function merkleRootOf(
   let node = digest;
   for (let height = 0; height < path.length / NODE_BYTES; height++) {
     const side = (leafIndex >> height) & 1;
-    copyNode(node, 0, pair, side);
-    copyNode(path, height, pair, side ^ 1);
+    pair.set(node.subarray(0, NODE_BYTES), side * NODE_BYTES);
+    pair.set(
+      path.subarray(height * NODE_BYTES, (height + 1) * NODE_BYTES),
+      (side ^ 1) * NODE_BYTES,
+    );
     node = sha256(pair);
   }
   return node;
 }
 
-/** Copies one tree node. Offsets are in units of `NODE_BYTES`. */
-function copyNode(from: Uint8Array, at: number, to: Uint8Array, toAt: number): void {
-  for (let i = 0; i < NODE_BYTES; i++) {
-    to[toAt * NODE_BYTES + i] = from[at * NODE_BYTES + i] as number;
+/** Copies one tree node. Offsets count nodes. */
+function copyNode(from: Int32Array, at: number, to: Int32Array, toAt: number): void {
+  for (let i = 0; i < NODE_WORDS; i++) {
+    to[toAt * NODE_WORDS + i] = from[at * NODE_WORDS + i] as number;
   }
 }

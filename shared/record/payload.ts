@@ -85,7 +85,14 @@ import {
 } from './membership.ts';
 import { decodeReach, type ReachChoice } from './reach.ts';
 import * as types from './record-types.ts';
-import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
+import {
+  decodeRecord,
+  isAmendment,
+  isControlRecord,
+  isErased,
+  recordTypeOf,
+  textIn,
+} from './record.ts';
 import { decodeScheduleChange, type ScheduleChange } from './schedule.ts';
 import {
   decodeTopicAssignment,
@@ -224,15 +231,8 @@ export function decodedMessageOf(
   const { after, author, id, sentAt } = message;
   const payload = verifiedPayloadOf(message, isTrusted);
   const person = personOf(author);
-  return {
-    id,
-    author: person,
-    ...(firstDeviceOf(person) !== author && { device: author }),
-    after,
-    sentAt,
-    payload,
-    provisionalSeq,
-  };
+  const decoded = { id, author: person, after, sentAt, payload, provisionalSeq };
+  return firstDeviceOf(person) === author ? decoded : { ...decoded, device: author };
 }
 
 /** Decodes a message body without checking its signature. */
@@ -243,6 +243,9 @@ export function payloadOf(bytes: Uint8Array): Payload {
 }
 
 function decodePayload(bytes: Uint8Array): Payload {
+  // Most records are plain texts, and need none of the views that `decodeRecord` makes.
+  const plainText = textIn(bytes);
+  if (plainText !== null) return decodeContent(types.TEXT, plainText);
   const record = decodeRecord(bytes);
   if (record === null) return UNKNOWN;
   if (isErased(bytes)) {

@@ -2,7 +2,7 @@
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { isExclusion, recordTypeOf } from '../../../shared/record/record.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
@@ -128,7 +128,8 @@ export class RecordApplier {
   applySubmitted(submission: SignedSubmission): void {
     const { accessEnforcer, cascadingDeletion, group } = this.#deps;
     cascadingDeletion.track(submission);
-    accessEnforcer.applyExclusions([{ ...submission, author: group.self }]);
+    if (isExclusion(submission.body))
+      accessEnforcer.applyExclusions([{ ...submission, author: group.self }]);
   }
 
   /** A detached message takes effect like a pending one. */

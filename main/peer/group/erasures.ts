@@ -117,8 +117,9 @@ export class Erasures {
     if (sends.length === 0) return false;
     const isJudged = ({ body }: Message): boolean =>
       recordTypeOf(body) === ADMIN_DELETION || recordTypeOf(body) === DEVICE_DELETION;
-    const pending = events.flatMap((event) => ('message' in event ? event.message : []));
-    const deletions = [...committed.filter(isJudged), ...pending.filter(isJudged)];
+    const deletions: Message[] = committed.filter(isJudged);
+    for (const event of events)
+      if ('message' in event && isJudged(event.message)) deletions.push(event.message);
     if (deletions.length === 0) return false;
     const targets = new Set(deletions.flatMap(({ body }) => erasureTargetsOf(body)));
     return sends.some(({ frame }) => messagesIn(frame).some(({ id }) => targets.has(id)));

@@ -35,6 +35,7 @@ import {
   MERKLE_DEPTH_MAX,
   NODE_BYTES,
 } from '../../../shared/record/record.ts';
+import { blockAllocator } from '../../util/block-allocator.ts';
 import { chainHash, DerivedEntry } from '../record/verification.ts';
 import { FRAME_BYTES_MAX } from './limits.ts';
 
@@ -64,6 +65,7 @@ const PART_BOUNDS = [
   ...Array.from({ length: MERKLE_DEPTH_MAX + 1 }, (_, depth) => HEADER_BYTES + depth * NODE_BYTES),
 ];
 const PARTS = PART_BOUNDS.length - 1;
+const PROOF_BYTES_MAX = HEADER_BYTES + MERKLE_DEPTH_MAX * NODE_BYTES;
 /** The number of proof parts before the Merkle path, which every record has. */
 const PARTS_BEFORE_PATH = 2;
 
@@ -180,7 +182,7 @@ function readAfter(reader: ByteReader, first: Entry, origin: Uint8Array): Entry[
   if (first.seq + count > Number.MAX_SAFE_INTEGER) return null;
   const entries = [first];
   const authors = new Authors();
-  const allocate = blockAllocator();
+  const allocate = blockAllocator(BLOCK_BYTES);
   let before = first;
   let bytes = framedBytes(first.body);
   while (entries.length <= count) {
@@ -222,28 +224,19 @@ function readShort(reader: ByteReader, repeated: number, context: ShortContext):
   const body = allocate(reader.u16());
   if (last === undefined || sentAt < 0 || sentAt > TIME_MAX) return null;
   const earlier = last.body;
+  // One copy of the earlier proof, of which the parts that differ are overwritten.
+  body.set(earlier.subarray(0, Math.min(body.length, PROOF_BYTES_MAX)));
   let from = 0;
   for (let part = 0; part < PARTS; part++) {
     if ((repeated & (1 << part)) === 0) continue;
     const start = PART_BOUNDS[part] as number;
     const end = PART_BOUNDS[part + 1] as number;
     if (end > body.length || end > earlier.length) return null;
-    for (; from < start; from++) body[from] = reader.u8();
-    for (; from < end; from++) body[from] = earlier[from] as number;
+    if (start > from) reader.copyInto(body, from, start);
+    from = end;
   }
-  body.set(reader.bytes(body.length - from), from);
+  reader.copyInto(body, from, body.length);
   if (reader.error !== null || chainedLength(body) === null) return null;
   const message = { author: last.author, after: last.id, sentAt, body };
   return new DerivedEntry(origin, before, message, allocate(HASH_BYTES));
-}
-
-function blockAllocator(): Allocate {
-  let block = new Uint8Array(0);
-  let at = 0;
-  return (length) => {
-    if (at + length > block.length)
-      [block, at] = [new Uint8Array(Math.max(length, BLOCK_BYTES)), 0];
-    at += length;
-    return block.subarray(at - length, at);
-  };
 }

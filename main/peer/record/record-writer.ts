@@ -26,7 +26,7 @@ export interface RecordRequest {
   readonly type: number;
   readonly content: Uint8Array;
   /** For a record that is written twice and must get the same id; otherwise the salt is random. */
-  readonly salt?: Uint8Array;
+  readonly salt?: Uint8Array | undefined;
 }
 
 /** Each peer has one writer per group. */

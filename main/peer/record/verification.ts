@@ -15,6 +15,7 @@ import {
   type Seq,
 } from '../../../shared/protocol/types.ts';
 import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
+import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
 import { encodeAdmission, verifyAdmission } from '../../../shared/record/membership.ts';
@@ -30,6 +31,7 @@ import {
 } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
+import { blockAllocator } from '../../util/block-allocator.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
 
@@ -46,11 +48,13 @@ const computeChainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
   kind === 'message' ? chainedPart(sha256, body) : body,
 );
 
+const allocateHash = blockAllocator(64 * HASH_BYTES);
+
 /** An entry's hash in the hash chain. Of a message it covers only the part that survives deletion. */
 export const chainHash: ChainHash = (previous, entry, into) =>
   entry instanceof DerivedEntry && entry.follows(previous)
     ? entry.hash
-    : computeChainHash(previous, entry, into);
+    : computeChainHash(previous, entry, into ?? allocateHash(HASH_BYTES));
 
 /**
  * A message's entry whose id and hash this peer has computed, instead of receiving them (compact-entries.ts). The checks

@@ -103,10 +103,10 @@ export class Outbox {
       this.#reject(completion, CLOSED_BEFORE_STORED);
       return;
     }
+    const { content, salt, type } = unsigned;
     const now = wallNow();
-    const sentAt =
-      unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
-    this.#queue.push({ record: { ...unsigned, sentAt }, completion });
+    const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
+    this.#queue.push({ record: { sentAt, type, content, salt }, completion });
     this.#owner.onQueued();
   }
 
@@ -169,9 +169,9 @@ export class Outbox {
     const completion = this.#submitted.get(id);
     if (completion === undefined) return;
     this.#submitted.delete(id);
-    const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     completion.settle(ok(id));
-    if (completion.omitsEvent !== true) this.#owner.onDurable(pending);
+    if (completion.omitsEvent !== true)
+      this.#owner.onDurable(decodedMessageOf(message, null, () => true, this.#owner.personOf));
     this.#notifyIfDrained();
   }
 

@@ -42,17 +42,11 @@ export function appendAsLeader(
   role: Leading,
   content: Omit<UnhashedEntry, 'seq' | 'epoch'>,
 ): Entry {
-  const unhashed: UnhashedEntry = {
-    seq: s.log.last.seq + 1,
-    epoch: role.epoch,
-    kind: content.kind,
-    id: content.id,
-    author: content.author,
-    after: content.after,
-    sentAt: content.sentAt,
-    body: content.body,
-  };
-  const entry: Entry = { ...unhashed, hash: s.chainHash(s.log.lastHash, unhashed) };
+  const { after, author, body, id, kind, sentAt } = content;
+  const { epoch } = role;
+  const seq = s.log.last.seq + 1;
+  const hash = s.chainHash(s.log.lastHash, { id, author, after, sentAt, body, seq, epoch, kind });
+  const entry: Entry = { id, author, after, sentAt, body, seq, epoch, kind, hash };
   appendEntry(s, entry);
   return entry;
 }

@@ -151,6 +151,13 @@ export class ByteReader {
     return this.#block.subarray(from, from + length);
   }
 
+  /** Copies the next bytes into `target`, from offset `from` up to `to`. */
+  copyInto(target: Uint8Array, from: number, to: number): void {
+    if (!this.#has(to - from)) return;
+    target.set(this.#bytes.subarray(this.#at, this.#at + to - from), from);
+    this.#at += to - from;
+  }
+
   /**
    * Validates an item count against the remaining bytes before anything is allocated; `each` is an item's minimum size.
    * Returns 0 after an error.

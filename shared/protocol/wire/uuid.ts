@@ -20,7 +20,7 @@ for (let i = 0; i < 512; i++) {
 }
 
 /** Offset of each byte's digits in the text. */
-const OFFSETS = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34] as const;
+const OFFSETS = Uint8Array.of(0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34);
 
 /** Writes the 16 bytes of `text` at `at`. Returns false if it is not a UUIDv7; the bytes written are then unspecified. */
 export function writeUuid(text: string, bytes: Uint8Array, at: number): boolean {
