@@ -1,3 +1,4 @@
+/** Cheap memory for many small arrays that are dropped at about the same time. */
 import type { Allocate } from '../../shared/record/record.ts';
 
 /** Hands out consecutive views of zeroed blocks. A view is half the garbage of an array of its own, but retains its whole block. */
