@@ -111,3 +111,26 @@ test('a leader tells of a seat on an open list, but not on a closed one', async 
     ]);
   });
 });
+
+test('a result reads only the picks on its own list, verifies each once, and leaves out a forged one', async () => {
+  const { data, peer } = await startPeer(1);
+  const [honest, forged, busy] = [await newList(peer), await newList(peer), await newList(peer)];
+  await finalAt(peer, await pickOften(peer, busy));
+  await finalAt(peer, pick(peer, honest, 1));
+  const forgedPick = await finalAt(peer, pick(peer, forged, 1));
+  await peer.close();
+  const again = (await startPeer(1, { data })).peer;
+  const { isSignedByAuthor } = RecordVerifier.prototype;
+  const checks = vi
+    .spyOn(RecordVerifier.prototype, 'isSignedByAuthor')
+    .mockImplementation(function (message) {
+      return message.id !== forgedPick && isSignedByAuthor.call(this, message);
+    });
+  const reads = vi.spyOn(again.history, 'read');
+  const counts = [];
+  for (const message of [honest, forged, honest, forged])
+    counts.push((await again.lists.resultOf(message))?.list.options[0].by.length);
+  expect(counts).toEqual([1, 0, 1, 0]);
+  expect(reads.mock.settledResults.flatMap(({ value }) => value).length).toBeLessThan(20);
+  expect(checks.mock.calls.filter(([{ body }]) => payloadOf(body).kind === 'pick')).toHaveLength(2);
+});

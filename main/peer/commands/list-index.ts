@@ -14,11 +14,13 @@ import {
   LIST,
   LIST_CLOSING,
   LIST_OPTION,
+  LIST_PICK,
   REMOVAL,
   SCHEDULE,
   SEAT_NOTICE,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import {
   changesIn,
@@ -46,6 +48,26 @@ export interface ListResult {
   readonly seq: Seq;
 }
 
+/** An event, or the occurrences of a series, while they are neither over nor cancelled. */
+export interface Attendance {
+  readonly title: string;
+  readonly lists: readonly List[];
+  /** When a person last picked on an occurrence; 0 if never. */
+  readonly pickedAt: (person: PersonKey, occurrence: number | undefined) => number;
+}
+
+/** Where the log has a control record that concerns a list. */
+interface ControlRef {
+  readonly seq: Seq;
+  /** Only of a pick. */
+  readonly occurrence: number | undefined;
+  /** Undefined until the record is first read. */
+  hasValidSignature: boolean | undefined;
+}
+
+/** Selects the occurrences whose picks are read. */
+type OccurrenceFilter = (occurrence: number) => boolean;
+
 type IndexedListChange = MessageChange | MemberLeftEvent;
 
 /** Record types that change a list other than by a pick. */
@@ -67,6 +89,18 @@ const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([
   ADMIN_DELETION,
 ]);
 
+/** The control records that concern one list. */
+const LIST_CONTROLS: ReadonlySet<unknown> = new Set([
+  LIST_PICK,
+  LIST_CLOSING,
+  ADMIN_LIST_CLOSING,
+  ADMIN_SCHEDULE,
+  SEAT_NOTICE,
+]);
+
+/** Records per read. Their signatures are verified in one task, at 0.1 ms each. */
+const READ_BATCH = 100;
+
 /** A seat that was freed longer ago is no news. A stalled group may take weeks to make a withdrawal final. */
 const SEAT_NEWS_MS = 60 * DAY_MS;
 
@@ -82,12 +116,17 @@ export class ListIndex implements MessageListener {
    * Lists whose added options and schedules have been loaded from the log. The replay at startup covers only control records.
    */
   readonly #listsWithLoadedOptions = new Set<MessageId>();
+  /** The committed {@link LIST_CONTROLS} of each list, so that reading one list reads no other's picks. */
+  readonly #controls = new Map<MessageId, ControlRef[]>();
+  /** The committed departures and removals, which free seats in all lists. */
+  readonly #seatFreeing: ControlRef[] = [];
 
   constructor(deps: ListIndexDeps) {
     this.#deps = deps;
   }
 
   apply(message: Message, { entry }: Pick<MessageArrival, 'entry'>): void {
+    if (entry !== null) this.#trackControl(entry);
     const target = targetOf(message);
     if (target === null) return;
     const records = this.#recordsOf(target);
@@ -95,6 +134,17 @@ export class ListIndex implements MessageListener {
     else if (STRUCTURAL.has(recordTypeOf(entry.body))) records.set(entry.id, copyOf(entry));
     else records.delete(entry.id);
     if (records.size === 0) this.#records.delete(target);
+  }
+
+  #trackControl({ body, seq }: Entry): void {
+    if (freesAllSeats(body))
+      this.#seatFreeing.push({ seq, occurrence: undefined, hasValidSignature: undefined });
+    const payload = LIST_CONTROLS.has(recordTypeOf(body)) ? payloadOf(body) : null;
+    if (payload === null || !('message' in payload)) return;
+    const refs = this.#controls.get(payload.message) ?? [];
+    const occurrence = payload.kind === 'pick' ? payload.occurrence : undefined;
+    refs.push({ seq, occurrence, hasValidSignature: undefined });
+    this.#controls.set(payload.message, refs);
   }
 
   #recordsOf(target: MessageId): Map<MessageId, Entry | Message> {
@@ -119,12 +169,42 @@ export class ListIndex implements MessageListener {
 
   /** Like {@link resultOf}, with the pending records applied too. */
   async resultSoFar(messageId: MessageId): Promise<ListResult | null> {
+    return (await this.#readSoFar(messageId))?.result ?? null;
+  }
+
+  /** Pending records included. Null unless the message is a coming event. */
+  async attendanceOf(messageId: MessageId): Promise<Attendance | null> {
+    // This reads no picks, and so rules out polls and past events quickly.
+    const outline = (await this.listStateOf(messageId))?.list;
+    if (outline?.event === undefined || !isCurrentList(outline, wallNow())) return null;
+    const read = await this.#readSoFar(messageId, currentOccurrencesOf(outline));
+    if (!read?.result) return null;
+    const times = new Map<string, number>();
+    const final = read.entries.map(({ author, body, sentAt }) => ({
+      author: this.#deps.group.personOf(author),
+      payload: payloadOf(body),
+      sentAt,
+    }));
+    for (const { author, payload, sentAt } of [...final, ...read.pending])
+      if (payload.kind === 'pick') times.set(`${author} ${payload.occurrence}`, sentAt);
+    return {
+      title: read.result.text,
+      lists: pickedListsOf(read.result.list).filter((list) => isCurrentList(list, wallNow())),
+      pickedAt: (person, occurrence) => times.get(`${person} ${occurrence}`) ?? 0,
+    };
+  }
+
+  async #readSoFar(messageId: MessageId, isWanted?: OccurrenceFilter) {
     const list = await this.#find(messageId);
     if (list === null) return null;
     const { commit } = this.#deps.status.current();
-    const pending = this.#pendingChangesOf(messageId);
-    const final = isFinal(list) ? this.#changesIn(await this.#entriesUpTo(list, commit), list) : [];
-    return this.#resultAfter(list, [...final, ...pending], commit);
+    const pending = this.#deps.history.pending((body) => isAbout(body, messageId));
+    const entries = isFinal(list) ? await this.#entriesUpTo(list, commit, isWanted) : [];
+    const changes = [
+      ...(isFinal(list) ? this.#changesIn(entries, list) : []),
+      ...(changesIn(pending).get(messageId) ?? []),
+    ];
+    return { entries, pending, result: this.#resultAfter(list, changes, commit) };
   }
 
   #pendingChangesOf(messageId: MessageId): readonly MessageChange[] {
@@ -135,13 +215,15 @@ export class ListIndex implements MessageListener {
   /** The people who have lately moved up on a current list by its committed steps, and whom no seat notice names yet, not even a pending one. */
   async untoldOn(messageId: MessageId): Promise<readonly SeatNotice[]> {
     const { history, status } = this.#deps;
+    const outline = (await this.listStateOf(messageId))?.list;
+    if (outline?.options.some(({ seats }) => seats > 0) !== true) return [];
     const list = await this.#find(messageId);
     if (list === null || !isFinal(list)) return [];
     const { commit } = status.current();
     const pending = history.pending(
       (body) => recordTypeOf(body) === SEAT_NOTICE && isAbout(body, messageId),
     );
-    const entries = (await this.#entriesUpTo(list, commit)).toSorted((a, b) => a.seq - b.seq);
+    const entries = await this.#entriesUpTo(list, commit, currentOccurrencesOf(outline));
     const result = this.#resultAfter(list, this.#changesIn(entries, list), commit);
     if (result === null || !isCurrentList(result.list, wallNow())) return [];
     const firstRecent = entries.findIndex(({ sentAt }) => sentAt > wallNow() - SEAT_NEWS_MS);
@@ -211,11 +293,32 @@ export class ListIndex implements MessageListener {
     return { author, text: content.text, list: content.list, seq };
   }
 
-  /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
-  async #entriesUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
-    const controls = this.#deps.history.read({ only: 'control-records', from: list.seq, to });
-    const read = await Promise.all([controls, this.#additionsTo(list, to)]);
-    return read.flat().filter(({ body }) => isAbout(body, list.id) || freesAllSeats(body));
+  /** The committed entries about a list, and the departures and removals, in log order. */
+  async #entriesUpTo(
+    list: Entry,
+    to: Seq,
+    isWanted: OccurrenceFilter = () => true,
+  ): Promise<readonly Entry[]> {
+    const refs = [...(this.#controls.get(list.id) ?? []), ...this.#seatFreeing].filter(
+      ({ occurrence, seq }) =>
+        seq > list.seq && seq <= to && (occurrence === undefined || isWanted(occurrence)),
+    );
+    const additions = await this.#additionsTo(list, to);
+    const entries = additions.filter(({ body }) => isAbout(body, list.id));
+    for (let at = 0; at < refs.length; at += READ_BATCH)
+      entries.push(...(await this.#readSigned(refs.slice(at, at + READ_BATCH), to)));
+    return entries.sort((a, b) => a.seq - b.seq);
+  }
+
+  /** Leaves out forged records. */
+  async #readSigned(refs: readonly ControlRef[], to: Seq): Promise<readonly Entry[]> {
+    const { history } = this.#deps;
+    const bySeq = new Map(refs.map((ref) => [ref.seq, ref]));
+    const entries = await history.read({ only: { seqs: [...bySeq.keys()] }, from: 1, to });
+    return entries.filter((entry) => {
+      const ref = must(bySeq.get(entry.seq), 'only these entries are read');
+      return (ref.hasValidSignature ??= history.hasValidSignature(entry));
+    });
   }
 
   /** The committed additions by all devices of the list's author, to any message. */
@@ -235,13 +338,27 @@ export class ListIndex implements MessageListener {
     const { group, history } = this.#deps;
     const view = foldStateAfter(list.seq);
     const rulings = group.roster.rulingsFrom(list.seq);
-    const { updates } = foldEntries(view, entries, history.hasValidSignature, rulings);
+    // Picks come only from `#readSigned`.
+    const isSigned = (message: Message): boolean =>
+      recordTypeOf(message.body) === LIST_PICK || history.hasValidSignature(message);
+    const { updates } = foldEntries(view, entries, isSigned, rulings);
     return updates.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];
       const left = memberLeftIn(change.row);
       return left === null ? [] : [left];
     });
   }
+}
+
+function currentOccurrencesOf(list: List): OccurrenceFilter {
+  const known = new Map<number, boolean>();
+  return (occurrence) => {
+    if (!known.has(occurrence)) {
+      const one = listAt(list, occurrence);
+      known.set(occurrence, one !== null && isCurrentList(one, wallNow()));
+    }
+    return known.get(occurrence) === true;
+  };
 }
 
 function isAbout(body: Uint8Array, messageId: MessageId): boolean {

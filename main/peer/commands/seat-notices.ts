@@ -81,8 +81,6 @@ export class SeatNotices implements MessageListener {
 
   async #check(message: MessageId): Promise<void> {
     const { listIndex, outbox } = this.#deps;
-    const state = await listIndex.listStateOf(message);
-    if (state?.list.options.some(({ seats }) => seats > 0) !== true) return;
     const untold = await listIndex.untoldOn(message);
     if (!this.#leads) this.#unchecked.add(message);
     else

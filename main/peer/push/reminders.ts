@@ -1,7 +1,6 @@
 /** Reminds this device's user of events and, on a computer, the members' closed phones (shared/reminders.ts). */
 import type { MessageId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { List } from '../../../shared/record/list.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -17,9 +16,8 @@ import {
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ownZone } from '../../../shared/util/zones.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
-import { pickedListsOf } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
-import { freesAllSeats, type ListIndex } from '../commands/list-index.ts';
+import { type Attendance, freesAllSeats, type ListIndex } from '../commands/list-index.ts';
 import type { MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { LazyPushSender } from './lazy-push-sender.ts';
@@ -60,21 +58,21 @@ interface Recipient extends ReminderTerms {
 interface Planned {
   readonly reminder: Reminder;
   readonly title: string;
+  /** When a check first found it due; undefined while it is not. */
+  readonly dueSince: number | undefined;
   readonly dueAt: number;
 }
 
 export class Reminders implements MessageListener {
   readonly wantsPlainTexts = false;
   readonly #deps: RemindersDeps;
-  /** For each list, when each person last picked on each of its occurrences. */
-  readonly #pickedAt = new Map<MessageId, Map<string, number>>();
   readonly #unread = new Set<MessageId>();
-  /** The coming events and occurrences that have had a pick. */
-  readonly #coming = new Map<MessageId, { title: string; lists: readonly List[] }>();
+  /** The coming events that have guests. */
+  readonly #coming = new Map<MessageId, Attendance>();
   /** The keys of the reminders that were given. */
   readonly #given = new Set<string>();
-  /** When the last check found each reminder due for the first time. */
-  #dueSince = new Map<string, number>();
+  /** `Planned.dueSince` at the last check, by the reminder's key. */
+  #dueSince = new Map<string, number | undefined>();
   /** By the wall clock. */
   #checkAt = Infinity;
   #isChecking = false;
@@ -83,20 +81,14 @@ export class Reminders implements MessageListener {
     this.#deps = deps;
   }
 
-  apply({ author, body, sentAt }: Message): void {
+  apply({ body }: Message): void {
     const type = recordTypeOf(body);
     const reminder = type === types.REMINDER ? reminderIn(body) : null;
     if (reminder !== null && reminder.start > wallNow() - 2 * DAY_MS)
       this.#given.add(reminderKeyOf(reminder));
     if (freesAllSeats(body)) for (const message of this.#coming.keys()) this.#readSoon(message);
     const payload = LIST_CHANGES.has(type) ? payloadOf(body) : null;
-    if (payload?.kind === 'pick') {
-      const times = this.#pickedAt.get(payload.message) ?? new Map<string, number>();
-      times.set(`${this.#deps.group.personOf(author)} ${payload.occurrence}`, sentAt);
-      this.#pickedAt.set(payload.message, times);
-    }
-    if (payload !== null && 'message' in payload && this.#pickedAt.has(payload.message))
-      this.#readSoon(payload.message);
+    if (payload !== null && 'message' in payload) this.#readSoon(payload.message);
   }
 
   #readSoon(message: MessageId): void {
@@ -132,47 +124,48 @@ export class Reminders implements MessageListener {
   }
 
   async #check(): Promise<void> {
-    if (this.#recipients().length > 0 && !this.#deps.lifecycle.rejectsCommands) {
-      await this.#read();
-      // A list may have been deleted or edited since.
-      for (const { dueAt, reminder } of this.#plan())
-        if (dueAt <= wallNow()) this.#unread.add(reminder.message);
-      await this.#read();
-    }
-    const planned = this.#deps.lifecycle.rejectsCommands ? [] : this.#plan();
-    for (const one of planned.filter(({ dueAt }) => dueAt <= wallNow())) this.#remind(one);
-    const waits = planned.map(({ dueAt }) => dueAt - wallNow()).filter((ms) => ms > 0);
+    // A list that changes meanwhile waits for the next check.
+    if (this.#recipients().length > 0) await this.#read([...this.#unread]);
+    const planned = this.#plan([...this.#coming.keys()]);
+    // A list may have been deleted or edited since it was read.
+    const due = new Set(planned.filter(isDue).map(({ reminder }) => reminder.message));
+    await this.#read([...due]);
+    const confirmed = this.#plan([...due]);
+    const others = planned.filter(({ reminder }) => !due.has(reminder.message));
+    const toGive = confirmed.filter(isDue);
+    for (const one of toGive) this.#remind(one);
+    const waiting = [...others, ...confirmed.filter((one) => !toGive.includes(one))];
+    this.#dueSince = new Map(waiting.map((one) => [reminderKeyOf(one.reminder), one.dueSince]));
+    const waits = waiting.map(({ dueAt }) => Math.max(0, dueAt - wallNow()));
     if (this.#coming.size + this.#unread.size > 0)
       this.#checkWithin(Math.min(RECHECK_MS, ...waits));
   }
 
-  async #read(): Promise<void> {
+  async #read(messages: readonly MessageId[]): Promise<void> {
     const { lifecycle, listIndex } = this.#deps;
-    // A list that changes meanwhile waits for the next check.
-    const messages = [...this.#unread];
     for (const message of messages) {
-      if (lifecycle.isClosingOrFailed) return;
+      if (lifecycle.isClosingOrFailed || lifecycle.rejectsCommands) return;
       this.#unread.delete(message);
-      this.#coming.delete(message);
-      // This reads no picks, and so rules out polls and past events quickly.
-      const outline = (await listIndex.listStateOf(message))?.list;
-      if (outline?.event === undefined || !isCurrentList(outline, wallNow())) continue;
-      const result = await listIndex.resultSoFar(message);
-      if (result !== null)
-        this.#coming.set(message, { title: result.text, lists: pickedListsOf(result.list) });
+      const attendance = await listIndex.attendanceOf(message);
+      if (attendance === null) this.#coming.delete(message);
+      else this.#coming.set(message, attendance);
     }
   }
 
-  /** The reminders that are still to give. */
-  #plan(): readonly Planned[] {
+  /** The reminders of these events that are still to give. */
+  #plan(messages: readonly MessageId[]): readonly Planned[] {
+    if (messages.length === 0 || this.#deps.lifecycle.rejectsCommands) return [];
     const now = wallNow();
     const recipients = this.#recipients();
-    const dueSince = new Map<string, number>();
     const planned: Planned[] = [];
-    for (const [message, { lists: all, title }] of this.#coming) {
-      const lists = all.filter((list) => isCurrentList(list, now));
+    for (const message of messages) {
+      const coming = this.#coming.get(message);
+      if (coming === undefined) continue;
+      const { pickedAt, title } = coming;
+      const lists = coming.lists.filter(
+        (list) => isCurrentList(list, now) && guestsOf(list).length > 0,
+      );
       if (lists.length === 0) this.#coming.delete(message);
-      else this.#coming.set(message, { title, lists });
       for (const list of lists) {
         const { isAllDay = false, occurrence, start = 0 } = list.event ?? {};
         const guests = guestsOf(list);
@@ -180,19 +173,14 @@ export class Reminders implements MessageListener {
           const reminder = { kind: 'reminder', message, start, isAllDay, device } as const;
           const key = reminderKeyOf(reminder);
           if (!guests.includes(person) || this.#given.has(key)) continue;
-          const pickedAt = this.#pickedAt.get(message)?.get(`${person} ${occurrence}`) ?? 0;
-          const period = reminderPeriodOf(reminder, terms, pickedAt);
+          const period = reminderPeriodOf(reminder, terms, pickedAt(person, occurrence));
           if (period === null || now >= period.until) continue;
-          if (now >= period.from) dueSince.set(key, this.#dueSince.get(key) ?? now);
-          planned.push({
-            reminder,
-            title,
-            dueAt: (dueSince.get(key) ?? period.from - waitMs) + waitMs,
-          });
+          const dueSince = now >= period.from ? (this.#dueSince.get(key) ?? now) : undefined;
+          const dueAt = dueSince === undefined ? period.from : dueSince + waitMs;
+          planned.push({ reminder, title, dueSince, dueAt });
         }
       }
     }
-    this.#dueSince = dueSince;
     return planned;
   }
 
@@ -224,4 +212,8 @@ export class Reminders implements MessageListener {
     if (!isOwn || ownSubscription.isPublished)
       void outbox.sendWithoutEvent(types.REMINDER, encodeReminder(reminder));
   }
+}
+
+function isDue({ dueAt, dueSince }: Planned): boolean {
+  return dueSince !== undefined && dueAt <= wallNow();
 }

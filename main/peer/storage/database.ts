@@ -342,10 +342,11 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readAdditions, readByKind, readOne } = this.#statements;
+    const { readAdditions, readAt, readByKind, readOne } = this.#statements;
     const rowsBy = (): IterableIterator<unknown> => {
       if (typeof only === 'string') return readByKind[only].iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
+      if ('seqs' in only) return readAt.iterate(JSON.stringify(only.seqs), from, to);
       return readAdditions.iterate(bytesOfHex(only.additionsBy), from, to);
     };
     return rowsBy() as IterableIterator<LogRow>;

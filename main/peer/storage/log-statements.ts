@@ -51,6 +51,7 @@ export function prepareLogStatements(db: SqlDatabase) {
     ),
     hasId: db.prepare('SELECT 1 FROM log WHERE id = ?').pluck(),
     readOne: select('id = ? AND kind = 0'),
+    readAt: select('seq IN (SELECT value FROM json_each(?))'),
     readByKind: {
       voters: select('kind = 1'),
       'control-records': select(IS_ACT, 'log_acts'),

@@ -100,7 +100,8 @@ export interface EntryRange {
     | 'lists-and-changes'
     | 'changes'
     | { readonly additionsBy: PeerKey }
-    | { readonly message: MessageId };
+    | { readonly message: MessageId }
+    | { readonly seqs: readonly Seq[] };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */
   readonly bytesMax: number;
 }

@@ -352,6 +352,8 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     const one = { only: { message: idOf(4) }, bytesMax: 1 } as const;
     expect(await store.readEntries({ from: 1, to: 30, ...one })).toEqual([fourth]);
     expect(await store.readEntries({ from: 5, to: 30, ...one })).toEqual([]);
+    const some = { only: { seqs: [9, 2, 4] }, bytesMax: 9_999 };
+    expect(await store.readEntries({ from: 3, to: 30, ...some })).toEqual([fourth, log[8]]);
     const onlyVoters = { only: 'voters', bytesMax: 1 } as const;
     expect(await store.readEntries({ from: 1, to: 30, ...onlyVoters })).toEqual([log[0]]);
     expect(await store.readEntries({ from: 2, to: 30, ...onlyVoters })).toEqual([]);
