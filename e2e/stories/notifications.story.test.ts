@@ -79,7 +79,7 @@ test('reading one topic withdraws its notifications on all devices, and its auth
   // He has not seen a message that is moved there later.
   const { id: message } = conversation.rows.find(({ text }) => text === 'Lovely weather');
   valueOf(await peerIn(ada, 'Club').topics.moveMessage({ message, topic }));
-  await until(() => expect(ben.card('Club').topics.unread).toEqual({ [topic]: 1 }));
+  await until(() => expect(ben.group('Club').topicUnread.unread).toEqual({ [topic]: 1 }));
   expect(readCounts()).toEqual([0, 1]);
 });
 

@@ -927,10 +927,10 @@ describe('an open group', () => {
     });
     fakePeer.finalise(assigned);
     await vi.waitFor(() =>
-      expect(group?.card()).toMatchObject({
-        unread: 1,
-        topics: { unread: { [trip]: 1, [food]: 1 } },
-      }),
+      expect([group?.card().unread, group?.topicUnread?.unread]).toEqual([
+        1,
+        { [trip]: 1, [food]: 1 },
+      ]),
     );
     expect(news.map(({ id }) => id)).toEqual([assigned[1]?.id]);
     await group?.selectTopic({ topic: trip });
@@ -940,8 +940,8 @@ describe('an open group', () => {
       rows: [{ rowIndex: 1, seq: 2 }],
     });
     group?.readTracker.state.markRead({ seq: 4, topic: trip });
-    await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
-    expect(group?.card().unread).toBe(0);
+    await vi.waitFor(() => expect(group?.card().unread).toBe(0));
+    expect(group?.topicUnread?.unread).toEqual({ [food]: 1 });
   });
 
   test('a message marks its author as alive, whoever relayed it and whenever it was written', async () => {

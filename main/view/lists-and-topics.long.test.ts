@@ -9,6 +9,7 @@ import * as types from '../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../shared/record/record.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../shared/record/topic.ts';
+import { encodeHiding } from '../../shared/record/contents.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
@@ -175,7 +176,7 @@ test("only an admin can close another member's list, and open lists exclude clos
     ...RULINGS,
     adminRecordSeqs: new Set([5]),
   });
-  expect(textsOf(view.openLists(10))).toEqual(['2 First']);
+  expect(textsOf(view.find(view.openLists(10).map(({ id }) => id)))).toEqual(['2 First']);
 });
 
 test('search finds a list by its options, and deleting the list leaves nothing of it', () => {
@@ -354,4 +355,59 @@ test('an incrementally built view has the same rows as one rebuilt from the log 
     },
   );
   fc.assert(histories, { seed: 29, numRuns: 100 });
+});
+
+test('cached unread counts equal fresh ones, whatever has changed since', () => {
+  const said = ann.says(['a', TRIP], ['b', FOOD], ['c', null], ['d', TRIP], ['e', FOOD]);
+  const [a, b, c, d, e] = said.filter(({ body }) => textIn(body) !== null);
+  const hides = (isHidden: boolean) =>
+    ben.writes(types.HIDING, encodeHiding({ message: d.id, isHidden }));
+  const log = story(
+    [1],
+    ...said,
+    ann.moves(a.id, FOOD),
+    ann.moves(c.id, TRIP),
+    hides(true),
+    ann.deletes(b),
+    hides(false),
+    ...ann.says(['f', TRIP]),
+  );
+  const rulings = { ...RULINGS, adminRecordSeqs: new Set(log.map(({ seq }) => seq)) };
+  const seq = fc.nat(log.length);
+  const change = fc.oneof(
+    fc.record({ after: fc.nat(6) }),
+    fc.record({ readIn: fc.record({ [TRIP]: seq, [FOOD]: seq }, { requiredKeys: [] }) }),
+    fc.record({ except: fc.subarray([a.id, d.id, e.id]) }),
+    fc.record({ blocked: fc.subarray([ann.key]) }),
+    fc.constant({}),
+  );
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.nat(3), change), { minLength: 12 }), (steps) => {
+      const view = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
+      let query = { after: 0, selfPerson: ben.key, except: [] };
+      for (const [entries, changed] of steps) {
+        view.applyEntries(log.slice(view.seq, view.seq + entries), SEEN, rulings);
+        query = { ...query, ...changed };
+        const fresh = [TRIP, FOOD].map((topic) => [topic, view.unread({ ...query, topic }).count]);
+        expect(view.unreadIn([TRIP, FOOD], query)).toEqual(
+          Object.fromEntries(fresh.filter(([, count]) => count > 0)),
+        );
+      }
+      view.close();
+    }),
+  );
+});
+
+test('a pick gives only its list a new version', () => {
+  const [first, second] = [ann.lists('First'), ann.lists('Second')];
+  const log = story([1], first, second, ben.picks(first));
+  const view = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
+  view.applyEntries(log.slice(0, -1), SEEN, RULINGS);
+  const before = view.openLists(10);
+  view.applyEntries(log.slice(-1), SEEN, RULINGS);
+  const now = view.openLists(10);
+  expect(now.map(({ id, version }, at) => [id, version === before[at].version])).toEqual([
+    [second.id, true],
+    [first.id, false],
+  ]);
 });

@@ -33,6 +33,8 @@ export const ADDED_LABELS = `CASE WHEN ${hasType(LIST)} THEN (
 /** The kind with which a `MemberLeftEvent` is stored. */
 const STORED_DEPARTURE = 'gone';
 
+export type Steps = 'all' | 'without-picks';
+
 export class ListsTable {
   readonly #sql: ReturnType<typeof prepare>;
 
@@ -58,8 +60,14 @@ export class ListsTable {
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
-  of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListEvent[] {
-    const steps = this.#sql.of.all(idBytes(id), upTo, seq, upTo) as string[];
+  of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq, which: Steps): readonly ListEvent[] {
+    const steps = this.#sql.of.all(
+      idBytes(id),
+      upTo,
+      Number(which === 'all'),
+      seq,
+      upTo,
+    ) as string[];
     return steps.map((text) => {
       const step = JSON.parse(text) as
         | ListChange
@@ -103,7 +111,7 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     of: db
       .prepare(
-        `SELECT step, seq FROM steps WHERE list = ? AND seq <= ?
+        `SELECT step, seq FROM steps WHERE list = ? AND seq <= ? AND (? OR step ->> 'kind' <> 'pick')
          UNION ALL SELECT step, seq FROM gone WHERE seq > ? AND seq <= ? ORDER BY seq`,
       )
       .pluck(),

@@ -4,8 +4,9 @@
  * a second view in memory serves the newest messages.
  */
 import { runtime } from '#platform/runtime';
-import type { PeerError, Seq } from '../../shared/model.ts';
+import type { PeerError, Seq, TopicId } from '../../shared/model.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
+import { patchBetween } from '../../shared/util/patch.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import { foldStateAfter } from '../../shared/view/fold.ts';
 import type { ListNotice, Unread } from '../../shared/view/query-results.ts';
@@ -93,6 +94,8 @@ export class Projector {
   #unreadAfterSeq: Seq = 0;
   /** Null while no topic is shown. */
   #topicFilter: TopicFilter | null = null;
+  /** The counts that the answers to `unread-in` add up to. */
+  #answeredUnreadIn: Readonly<Record<TopicId, number>> = {};
   readonly #deletions = new PendingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
@@ -322,8 +325,12 @@ export class Projector {
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
       case 'unread-rows':
         return view.unreadRows(query);
-      case 'unread-in':
-        return view.unreadIn(query.topics, query);
+      case 'unread-in': {
+        const { topics, ...criteria } = query;
+        const before = this.#answeredUnreadIn;
+        this.#answeredUnreadIn = view.unreadIn(topics, criteria);
+        return patchBetween(before, this.#answeredUnreadIn) ?? {};
+      }
       case 'newest-by-author':
         return view.newestByAuthor(query.upTo);
       case 'show':

@@ -3,7 +3,7 @@
  * the user read the topic. So moving a message can make it unread again, but never marks it as read.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
@@ -32,27 +32,37 @@ export class UnreadRows {
     limit = UNREAD_MAX,
     end: 'first' | 'last' = 'first',
   ): readonly UnreadColumns[] {
-    const { after, except, muted = [], readIn = {}, selfPerson, sentElsewhere, topic } = query;
-    const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
-    const common = {
+    const { muted = [], readIn = {}, topic } = query;
+    if (topic !== undefined) return this.finderFor(query, limit)(topic);
+    const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
+    const parameters = { ...this.#parametersOf(query, limit), ...topics };
+    return this.#sql.inAll[end].all(parameters) as UnreadColumns[];
+  }
+
+  /** Like {@link find}, for one topic after another. */
+  finderFor(query: UnreadQuery, limit: number): (topic: TopicId) => readonly UnreadColumns[] {
+    const common = this.#parametersOf(query, limit);
+    return (topic) => {
+      const readTo = Math.max(query.after, query.readIn?.[topic] ?? 0);
+      const next = readTo === query.after ? common.from : this.#rowIndexOf(readTo + 1);
+      return this.#sql.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
+    };
+  }
+
+  #parametersOf(query: UnreadQuery, limit: number) {
+    const { after, except, selfPerson, sentElsewhere } = query;
+    return {
       sentAfter: query.sentAfter ?? -1,
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       selfPerson: keyBytes(selfPerson),
-      except: ids,
+      except: idsAsJson(except),
       announcing: JSON.stringify(query.announcements?.topics ?? []),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       blocked: JSON.stringify(query.blocked ?? []),
       from: this.#rowIndexOf(after + 1),
       limit,
     };
-    if (topic === undefined) {
-      const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
-      return this.#sql.inAll[end].all({ ...common, ...topics }) as UnreadColumns[];
-    }
-    const readTo = Math.max(after, readIn[topic] ?? 0);
-    const next = this.#rowIndexOf(readTo + 1);
-    return this.#sql.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
   }
 
   /** Each author's newest message up to this seq. */
@@ -60,6 +70,11 @@ export class UnreadRows {
     const found = this.#sql.newestByAuthor.all(upTo) as [author: Uint8Array, id: Uint8Array][];
     return Object.fromEntries(found.map(([author, id]) => [readKey(author, 0), idOf(id)]));
   }
+}
+
+/** For `json_each` and `unhex`. */
+export function idsAsJson(ids: readonly MessageId[]): string {
+  return JSON.stringify(ids).replaceAll('-', '');
 }
 
 /** A plain text has neither mentions nor a parent, but counts as a mention if it is an announcement. */

@@ -23,6 +23,7 @@ import {
 import type {
   SearchResult,
   ListNotice,
+  ListVersion,
   MessageDetails,
   SkippedRows,
   Unread,
@@ -32,7 +33,6 @@ import {
   type RowIndex,
   type ProtocolSummary,
   type Row,
-  TOPIC_UNREAD_MAX,
   UNREAD_MAX,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
@@ -43,7 +43,8 @@ import { wallNow } from '../util/clock.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
-import { ListsTable } from './lists-table.ts';
+import { ListsTable, type Steps } from './lists-table.ts';
+import { OpenLists } from './open-lists.ts';
 import { ProofsTable } from './proofs-table.ts';
 import { RepliesIndex } from './replies-index.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
@@ -60,6 +61,7 @@ import {
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
+import { TopicUnreadCounts } from './topic-unread.ts';
 import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
 import {
@@ -87,6 +89,10 @@ export class ViewDatabase {
   readonly #signatures: RecordVerifier;
   readonly #tables: Tables;
   readonly #unread: UnreadRows;
+  readonly #topicUnread: TopicUnreadCounts;
+  readonly #openLists = new OpenLists((rowIndex) =>
+    this.#read(this.#sql.list.get(rowIndex) as StoredRow, this.seq, 'without-picks'),
+  );
   readonly #writer: RowWriter;
   readonly #carried: CarriedTimes | null;
   #state: StoredFoldState;
@@ -107,6 +113,7 @@ export class ViewDatabase {
       search: new SearchIndex(db, () => this.#state.indexed),
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
+    this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
     this.#state = state;
@@ -193,7 +200,9 @@ export class ViewDatabase {
     this.#tables.search.addDaysAfter(view.rowCount);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#countWritten(updates.length);
-    return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
+    const modified = [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
+    this.#invalidateCaches(modified, view.rowCount);
+    return modified;
   }
 
   /** Applies deletions that are not final yet. Returns the indexes of the modified rows. */
@@ -201,6 +210,7 @@ export class ViewDatabase {
     this.#begin();
     const rowIndexes = this.#writer.erase(deletions);
     this.#tables.search.flush();
+    this.#invalidateCaches(rowIndexes, this.rowCount);
     return [...new Set(rowIndexes)];
   }
 
@@ -325,13 +335,9 @@ export class ViewDatabase {
     });
   }
 
-  /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
+  /** See {@link TopicUnreadCounts.of}. */
   unreadIn(topics: readonly TopicId[], request: UnreadQuery): Record<TopicId, number> {
-    const counts = topics.map(
-      (topic) =>
-        [topic, this.#unread.find({ ...request, topic }, TOPIC_UNREAD_MAX).length] as const,
-    );
-    return Object.fromEntries(counts.filter(([, count]) => count > 0));
+    return this.#topicUnread.of(topics, request);
   }
 
   /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
@@ -360,14 +366,8 @@ export class ViewDatabase {
   }
 
   /** The newest open lists and coming events, the newest first. */
-  openLists(limit: number): Row[] {
-    const open: Row[] = [];
-    for (const rowIndex of this.#tables.lists.rowIndexes()) {
-      const [row] = this.rows(rowIndex, 1);
-      if (row?.kind === 'text' && row.list && isCurrentList(row.list, wallNow())) open.push(row);
-      if (open.length === limit) break;
-    }
-    return open;
+  openLists(limit: number): ListVersion[] {
+    return this.#openLists.among(this.#tables.lists.rowIndexes(), limit, wallNow());
   }
 
   /** Notifications for `selfPerson` about the lists at these row indexes, from their changes after seq `since`. */
@@ -385,8 +385,10 @@ export class ViewDatabase {
         if (was === null || (occurrence !== undefined && !isCurrentList(list, wallNow())))
           return [];
         const event = listNotificationFor(selfPerson, now.author, { before: was, now: list });
-        const question = titleOfOccurrence(now.text, list);
-        return event === null ? [] : [{ message: now.id, seq: now.seq, question, event }];
+        if (event === null) return [];
+        return [
+          { message: now.id, seq: now.seq, question: titleOfOccurrence(now.text, list), event },
+        ];
       });
     });
   }
@@ -455,14 +457,17 @@ export class ViewDatabase {
   }
 
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
-  #read(stored: StoredRow, upTo = this.seq): Row {
+  #read(stored: StoredRow, upTo = this.seq, steps: Steps = 'all'): Row {
     const signed = this.#readSigned(stored);
     const replyCount = isMessageRow(signed) ? this.#tables.replies.countOf(stored[2]) : 0;
     const row = replyCount === 0 ? signed : { ...signed, replyCount };
     if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
     const changes = this.#tables.changes.of(row.id, stored[4]);
-    return rowAfter(row, row.list ? [...changes, ...this.#tables.lists.of(row, upTo)] : changes);
+    return rowAfter(
+      row,
+      row.list ? [...changes, ...this.#tables.lists.of(row, upTo, steps)] : changes,
+    );
   }
 
   /** Verifies a text's signature, unless that has been done. */
@@ -482,6 +487,11 @@ export class ViewDatabase {
     if (row.kind !== 'text') return false;
     const [parent] = row.replyTo === undefined ? [] : this.find([row.replyTo]);
     return isImportant(row, reader, parent?.author);
+  }
+
+  #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {
+    this.#topicUnread.invalidate(modified, lastOld);
+    this.#openLists.invalidate(modified);
   }
 
   #begin(): void {

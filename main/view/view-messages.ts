@@ -10,12 +10,14 @@ import type {
 } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
+import type { Patch } from '../../shared/util/patch.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import type { PendingHidings } from '../../shared/view/fold-pending.ts';
 import type { ArrivalInfo } from '../../shared/view/late-arrival.ts';
 import type {
   SearchResult,
   ListNotice,
+  ListVersion,
   MessageDetails,
   SkippedRows,
   Unread,
@@ -113,10 +115,10 @@ export interface ViewAnswers {
   readonly rowIndex: RowIndex;
   readonly unread: Unread;
   readonly 'unread-rows': UnreadRowList;
-  readonly 'unread-in': Readonly<Record<TopicId, number>>;
+  readonly 'unread-in': Patch<number>;
   readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
   readonly show: null;
-  readonly lists: readonly Row[];
+  readonly lists: readonly ListVersion[];
   readonly find: readonly Row[];
   readonly thread: readonly Row[];
   readonly details: MessageDetails | null;
@@ -135,7 +137,7 @@ export type ViewQuery =
   | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly topic?: TopicId | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuery)
   | ({ readonly kind: 'unread-rows' } & UnreadQuery)
-  /** Unread counts per topic. */
+  /** How the unread counts per topic have changed since the last such query. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
   /** Each author's newest message up to a seq. It scans all rows. */
   | { readonly kind: 'newest-by-author'; readonly upTo: Seq }

@@ -9,6 +9,7 @@ import type {
   GroupRef,
   ListNotice,
   PresenceView,
+  TopicUnreadState,
 } from '../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../shared/ipc/people.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
@@ -184,6 +185,7 @@ export interface ChatState {
   readonly isCached: boolean;
   readonly phase: GroupPhase | LocalPhase;
   readonly status: PeerStatus | null;
+  readonly topicUnread: TopicUnreadState;
   readonly conversation: ConversationState;
   readonly presence: PresenceView;
   /** The mailbox's delivery state for the user's recent messages. */

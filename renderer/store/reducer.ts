@@ -15,8 +15,10 @@ import {
   NOBODY_NEARBY,
   type RowsUpdate,
   type Settings,
+  type TopicsUpdate,
 } from '../../shared/ipc/contract.ts';
 import type { MessageId } from '../../shared/model.ts';
+import { byIndex, patched } from '../../shared/util/patch.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import {
@@ -98,6 +100,7 @@ type PlainField =
 const NO_GROUP = {
   isCached: false,
   status: null,
+  topicUnread: { unread: {}, muted: {} },
   conversation: EMPTY_CONVERSATION,
   presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
@@ -156,6 +159,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyPhase(state, event.payload);
     case 'status-changed':
       return applyStatus(state, event.payload);
+    case 'topics-changed':
+      return applyTopics(state, event.payload);
     case 'presence-changed':
       return { ...state, presence: event.payload };
     case 'deliveries-changed':
@@ -306,6 +311,7 @@ function applySnapshot(
     phase,
     presence,
     status,
+    topicUnread: snapshot.topicUnread ?? NO_GROUP.topicUnread,
     verifiedKeys,
     warning,
     attention: {
@@ -321,10 +327,24 @@ function applySnapshot(
 }
 
 function applyStatus(state: ChatState, status: PeerStatus): ChatState {
+  const topics = state.status?.topics;
   return {
     ...state,
-    status,
+    status: topics === undefined ? status : { topics, ...status },
     conversation: withOrder(state.conversation, pendingOrderOf(status)),
+  };
+}
+
+function applyTopics(state: ChatState, { list, muted, unread }: TopicsUpdate): ChatState {
+  const { status, topicUnread } = state;
+  const topics = list && Object.values(patched(byIndex(status?.topics), list));
+  return {
+    ...state,
+    status: status && topics ? { ...status, topics } : status,
+    topicUnread: {
+      unread: patched(topicUnread.unread, unread),
+      muted: patched(topicUnread.muted, muted),
+    },
   };
 }
 

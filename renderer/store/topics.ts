@@ -1,5 +1,5 @@
 /** Selectors for the selected group's topics. Pure. */
-import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
+import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import { mayWriteIn } from '../../shared/topic-rights.ts';
 import type { ChatState } from './chat-state.ts';
@@ -8,7 +8,6 @@ import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selector
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const NO_TOPICS: readonly TopicView[] = [];
-const NOTHING_UNREAD: TopicUnreadState = { unread: {}, muted: [] };
 
 /** The selected group's topics, oldest first. */
 export function topicsIn({ status }: Pick<ChatState, 'status'>): readonly TopicView[] {
@@ -19,7 +18,7 @@ export function topicById(
   state: Pick<ChatState, 'status'>,
   topic: TopicId | undefined,
 ): TopicView | undefined {
-  return topicsIn(state).find(({ id }) => id === topic);
+  return topic === undefined ? undefined : topicsIn(state).find(({ id }) => id === topic);
 }
 
 /** The visible topic; undefined in the view of all topics. */
@@ -35,10 +34,6 @@ export function isClosedToUser(status: PeerStatus | null, topic: TopicView | und
 export function isInClosedTopic(state: ChatState): boolean {
   const writing = state.draftTarget?.kind === 'edit' ? 'rewording' : 'message';
   return !mayWriteIn(shownTopic(state), writing, isAdmin(state.status));
-}
-
-export function unreadByTopic({ app }: ChatState): TopicUnreadState {
-  return selectedGroup(app)?.topics ?? NOTHING_UNREAD;
 }
 
 /** The topic for a new message: the visible topic, or else that of the message being replied to, if the user may write there. */

@@ -204,7 +204,10 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getThread: ({ before, limit }) =>
       answers.thread.filter(({ seq }) => seq < before).slice(-limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
-    getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
+    getLists: () =>
+      answers.far.flatMap((row) =>
+        row.kind === 'text' && row.list ? { id: row.id, version: row.seq } : [],
+      ),
     readFilePart: ({ at, length }) =>
       new TextEncoder().encode(answers.fileText).slice(at, at + length),
     getFile: ({ message }) => answers.files[message] ?? null,

@@ -14,6 +14,7 @@ import type {
   PersonKey,
   Seq,
   TopicId,
+  TopicView,
 } from '../model.ts';
 import type { NotificationLevel } from '../mute.ts';
 import type { Debt } from '../status/debt.ts';
@@ -24,6 +25,7 @@ import type { ClosingReason, FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';
 import type { UiCommand } from '../ui-commands.ts';
 import type { Inferred } from '../util/inferred.ts';
+import type { Patch } from '../util/patch.ts';
 import type { ListNotice, SkippedRows, Unread } from '../view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { CallsView } from './calls.ts';
@@ -164,8 +166,6 @@ export interface GroupCard {
   readonly earlyMessages?: readonly EarlyMessage[];
   /** The name with which the user joins; only with `earlyMessages`. */
   readonly earlyAuthor?: string;
-  /** Missing while the group has no topics. */
-  readonly topics?: TopicUnreadState;
   /** See `PeerStatus.awaitsConsent`. It is also set while joining. */
   readonly awaitsConsent?: true;
   /** The devices of `ReachStatus.uninformed` whose notice the user has closed. */
@@ -194,7 +194,15 @@ export interface TopicUnreadState {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
-  readonly muted: readonly TopicId[];
+  readonly muted: Readonly<Record<TopicId, true>>;
+}
+
+/** What has changed in a group's topics. */
+export interface TopicsUpdate {
+  /** For `PeerStatus.topics`, by index. */
+  readonly list?: Patch<TopicView>;
+  readonly unread?: Patch<number>;
+  readonly muted?: Patch<true>;
 }
 
 /** A group's most recent message. */
@@ -526,6 +534,8 @@ export interface GroupSnapshot {
   readonly draftTarget: DraftTarget | null;
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
+  /** Missing while the group has no topics. */
+  readonly topicUnread?: TopicUnreadState;
   /** A warning that arrived while another group was selected; it is delivered once. */
   readonly warning: PeerError | null;
 }
@@ -605,7 +615,9 @@ interface GroupEvents {
   /** Pending messages that got a provisional position, came by mail, or are detached. */
   'message-pending': readonly PendingMessage[];
   'rows-changed': RowsUpdate;
+  /** The window gets it without `topics`. */
   'status-changed': PeerStatus;
+  'topics-changed': TopicsUpdate;
   'presence-changed': PresenceView;
   /** The mail delivery state of the user's recent messages. Replaces the earlier list. */
   'deliveries-changed': readonly MailDelivery[];

@@ -25,6 +25,7 @@ import type { ServerProbe } from '../status/mailbox.ts';
 import type { FileState } from '../status/peer.ts';
 import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
+import type { ListVersion } from '../view/query-results.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
@@ -541,8 +542,8 @@ export const QUERY_REQUESTS = {
     { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
     orEmpty<Row>,
   ),
-  /** The newest final lists that are not closed, the newest first. */
-  getLists: groupRequest({ limit: integer(1, 100) }, orEmpty<Row>),
+  /** The newest final lists that are not closed, the newest first. `findMessages` has their rows. */
+  getLists: groupRequest({ limit: integer(1, 100) }, orEmpty<ListVersion>),
   /** The rows of these messages; messages that are not final are omitted. */
   findMessages: groupRequest({ messages: listOf(message, 100) }, orEmpty<Row>),
   /** The newest final replies to a message and to its replies, with a seq below `before`, in log order. */

@@ -31,9 +31,15 @@ export function normalizeTopicName(name: string): string {
   return sanitizeLine(name).toLowerCase();
 }
 
+/** A renamed topic is a new object. */
+const normalizedNames = new WeakMap<TopicView, string>();
+
 export function findTopicByName(topics: Iterable<TopicView>, name: string): TopicView | undefined {
   const wanted = normalizeTopicName(name);
-  return [...topics].find((topic) => normalizeTopicName(topic.name) === wanted);
+  return [...topics].find((topic) => {
+    if (!normalizedNames.has(topic)) normalizedNames.set(topic, normalizeTopicName(topic.name));
+    return normalizedNames.get(topic) === wanted;
+  });
 }
 
 type Rights = Pick<

@@ -59,3 +59,9 @@ export interface SkippedRows {
   /** The row index of the first skipped message. */
   readonly first: RowIndex;
 }
+
+/** Stands for a list's row, which may be large. The version changes whenever the row does. */
+export interface ListVersion {
+  readonly id: MessageId;
+  readonly version: number;
+}

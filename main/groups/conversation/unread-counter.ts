@@ -5,11 +5,12 @@ import { isMentioned } from '../../../shared/mentions.ts';
 import type { UnreadMessages } from '../../../shared/notifications.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
+import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
-import type { SentElsewhere } from '../../view/view-messages.ts';
+import type { SentElsewhere, ViewQuery } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingMessages } from './pending-messages.ts';
@@ -281,16 +282,23 @@ export class UnreadCounter {
     };
     const topic = this.#source.topic();
     const { arrived } = this.#updates;
-    const [unread, unreadInTopic, unreadIn, list] = await Promise.all([
+    const [unread, unreadInTopic, list] = await Promise.all([
       query({ kind: 'unread', ...criteria }),
       topic === undefined ? null : query({ kind: 'unread', ...criteria, topic }),
-      topics.length === 0 ? {} : query({ kind: 'unread-in', ...criteria, topics }),
       this.#list.read(query, criteria, this.#snapshot),
+      this.#recountTopics({ kind: 'unread-in', ...criteria, topics }),
     ]);
-    [this.#unread, this.#unreadInTopic, this.#unreadIn] = [unread, unreadInTopic, unreadIn];
+    [this.#unread, this.#unreadInTopic] = [unread, unreadInTopic];
     this.#mentions = new Set(list.messages.flatMap(({ id, isMention }) => (isMention ? id : [])));
     this.#updates.counted = arrived;
     if (!this.#isClosed) this.#deps.listener.onCounted(list);
+  }
+
+  /** Each answer builds on the one before, so it is applied as it arrives. */
+  async #recountTopics(query: Extract<ViewQuery, { kind: 'unread-in' }>): Promise<void> {
+    if (query.topics.length === 0 && Object.keys(this.#unreadIn).length === 0) return;
+    const patch = await this.#source.viewHandle().query(query);
+    this.#unreadIn = patched(this.#unreadIn, patch);
   }
 
   get #snapshot(): UnreadSnapshot {

@@ -26,10 +26,11 @@ export async function rememberBeforeCut(
 ): Promise<void> {
   const { conversation } = context;
   if (conversation === null) return;
-  const [read, lists] = await Promise.all([
+  const [read, open] = await Promise.all([
     conversation.query({ kind: 'newest-by-author', upTo: context.groupSettings?.readTo ?? 0 }),
     conversation.query({ kind: 'lists', limit: LISTS_MAX }),
   ]);
+  const lists = await conversation.query({ kind: 'find', ids: open.map(({ id }) => id) });
   const { placesBeforeCut = [], readBeforeCut } = context.groupSettings ?? {};
   const isNew = ({ id }: Row): boolean => placesBeforeCut.every(({ message }) => message !== id);
   context.updateSettingsNow({

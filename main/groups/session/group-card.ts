@@ -85,9 +85,6 @@ export function groupCardOf(
     ...(source.hasUnsent && { hasUnsent: true }),
     unread: count,
     mentions,
-    ...(status?.topics && {
-      topics: { unread: conversation?.unread.byTopic ?? {}, muted: settings?.muted ?? [] },
-    }),
     notificationLevel: settings?.notificationLevel ?? null,
     ...(settings !== null &&
       isMutedForNow(settings, source.now) && { mutedUntil: settings.mutedUntil }),

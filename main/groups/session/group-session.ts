@@ -5,6 +5,7 @@ import type {
   GroupRef,
   GroupSnapshot,
   PresenceView,
+  TopicUnreadState,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
@@ -227,6 +228,7 @@ export class GroupSession {
     const conversation = isOpen ? this.#context.conversation : null;
     const deliveries = this.openGroup?.peerHandle.memory.mailbox.deliveries() ?? [];
     const bookmarks = this.bookmarks.messages;
+    const { topicUnread } = this;
     return {
       phase: this.phase,
       status: isOpen ? this.lastStatus : null,
@@ -237,7 +239,16 @@ export class GroupSession {
       verifiedKeys: this.#context.groupSettings?.verifiedKeys ?? [],
       ...(bookmarks.length > 0 && { bookmarks }),
       unread: conversation?.unread.inView ?? null,
+      ...(topicUnread && { topicUnread }),
     };
+  }
+
+  /** Null while the group has no topics. */
+  get topicUnread(): TopicUnreadState | null {
+    const { conversation, groupSettings, lastStatus } = this.#context;
+    if (lastStatus?.topics === undefined) return null;
+    const muted = groupSettings?.muted?.map((topic) => [topic, true] as const) ?? [];
+    return { unread: conversation?.unread.byTopic ?? {}, muted: Object.fromEntries(muted) };
   }
 
   async selectTopic({ topic }: GroupArgs<'selectTopic'>): Promise<null> {

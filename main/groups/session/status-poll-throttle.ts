@@ -1,5 +1,6 @@
 /** Decides whether a polled status is sent to the renderer, where each one causes a render. */
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 
 /** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
 const POLLS_PER_LATENCY_UPDATE = 10;
@@ -12,8 +13,10 @@ export class StatusPollThrottle {
 
   /** `sent` is the status that the renderer has. */
   shouldSend(status: PeerStatus, sent: PeerStatus | null): boolean {
-    if (JSON.stringify(status) === JSON.stringify(sent)) return false;
-    const isOnlyLatency = sent !== null && withoutLatencies(status) === withoutLatencies(sent);
+    const isSame = (print: (status: PeerStatus) => string): boolean =>
+      sent !== null && isDeepEqual(status.topics, sent.topics) && print(status) === print(sent);
+    if (isSame(withoutTopics)) return false;
+    const isOnlyLatency = sent !== null && isSame(withoutLatencies);
     if (isOnlyLatency && isNoise(status, sent)) return false;
     this.#skipped = isOnlyLatency ? (this.#skipped + 1) % POLLS_PER_LATENCY_UPDATE : 0;
     return this.#skipped === 0;
@@ -27,8 +30,13 @@ function isNoise(status: PeerStatus, sent: PeerStatus): boolean {
   });
 }
 
+/** The topics may be many, and are the same array while they don't change. */
+function withoutTopics(status: object): string {
+  return JSON.stringify({ ...status, topics: undefined });
+}
+
 /** Keeps whether a latency is known, so that a connection's first measurement counts as a change. */
 function withoutLatencies(status: PeerStatus): string {
   const peers = status.peers.map((peer) => ({ ...peer, phi: 0, rttMs: peer.rttMs === null }));
-  return JSON.stringify({ ...status, peers });
+  return withoutTopics({ ...status, peers });
 }

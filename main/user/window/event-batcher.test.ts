@@ -91,3 +91,20 @@ test('a backlog of pending messages reaches the renderer as one event, in order'
     { kind: 'message-pending', group: 'b', payload: [{ id: 0 }] },
   ]);
 });
+
+test('changes of topics are merged, also across the statuses that follow them', () => {
+  const sent = [];
+  const batcher = new EventBatcher((event) => sent.push(event.payload));
+  for (const payload of [
+    { list: { 0: 'a', 1: 'b' }, unread: { a: 1 } },
+    { list: { 1: null }, muted: { a: true } },
+  ]) {
+    batcher.push({ kind: 'topics-changed', group: 'a', payload });
+    batcher.push({ kind: 'status-changed', group: 'a', payload: 'status' });
+  }
+  batcher.flush();
+  expect(sent).toEqual([
+    { list: { 0: 'a', 1: null }, unread: { a: 1 }, muted: { a: true } },
+    'status',
+  ]);
+});

@@ -1,10 +1,10 @@
 /**
  * Batches events for the renderer. A catch-up finalises tens of thousands of entries a second, and one IPC message each
  * would saturate both processes. Events are collected for one display frame and sent in order, with adjacent row changes
- * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
+ * merged, and likewise topic changes. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
  * events are merged, so a message is never reported final before it is reported durable.
  */
-import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { RendererEvent, TopicsUpdate } from '../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 
@@ -33,10 +33,15 @@ export class EventBatcher {
     if (STATE_EVENTS.has(event.kind)) {
       this.#queue = this.#queue.filter((queued) => queued.kind !== event.kind);
     }
-    const last = this.#queue.at(-1);
-    const merged = last === undefined ? null : mergeRowChanges(last, event);
+    // A status follows each change of the topics, and would keep it from being merged.
+    const at = this.#queue.findLastIndex(
+      ({ kind }) => event.kind !== 'topics-changed' || kind !== 'status-changed',
+    );
+    const last = this.#queue[at];
+    const merged =
+      last === undefined ? null : (mergeRowChanges(last, event) ?? mergeTopicChanges(last, event));
     if (merged === null) this.#queue.push(event);
-    else this.#queue[this.#queue.length - 1] = merged;
+    else this.#queue[at] = merged;
     this.#flushDue.set(this.#flushedAt + BATCH_INTERVAL_MS);
   }
 
@@ -79,4 +84,20 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   const rows = [...before.rows, ...after.rows];
   const projected = [...before.projected, ...after.projected];
   return { ...second, payload: { ...before, ...after, rows, projected } };
+}
+
+function mergeTopicChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
+  if (first.kind !== 'topics-changed' || second.kind !== 'topics-changed') return null;
+  if (first.group !== second.group) return null;
+  const [before, after] = [first.payload, second.payload];
+  const merged = (part: keyof TopicsUpdate): TopicsUpdate =>
+    before[part] && after[part] ? { [part]: { ...before[part], ...after[part] } } : {};
+  const payload = {
+    ...before,
+    ...after,
+    ...merged('list'),
+    ...merged('unread'),
+    ...merged('muted'),
+  };
+  return { ...second, payload };
 }

@@ -11,6 +11,7 @@ import type {
   GroupRef,
   GroupSnapshot,
   RendererEvent,
+  TopicsUpdate,
 } from '../../../shared/ipc/contract.ts';
 import type {
   Handlers,
@@ -29,6 +30,7 @@ import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { knownClubRelays, relayToFollowOf } from '../../groups/mailbox/club-relays.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
+import { TopicDiffer } from './topic-differ.ts';
 import type { WindowListener } from '../common/windows.ts';
 
 export interface WindowControllerDeps extends StartScreenDeps {
@@ -48,7 +50,7 @@ export interface WindowControllerDeps extends StartScreenDeps {
   readonly send: (event: RendererEvent) => void;
 }
 
-/** Card updates are delayed by this long, so that the renderer can mark messages as read first. */
+/** Updates of cards, and of the topics' unread counts, are delayed by this long, so that the renderer can mark messages as read first. */
 const CARD_UPDATE_DELAY_MS = 100;
 
 /** Polling interval of the status on screen, whose latency, phi and lag change without an event. */
@@ -84,6 +86,8 @@ export class WindowController
   #firstScreenDecided: Promise<void> = Promise.resolve();
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
+  /** For the group of the last snapshot; null if that was not open. */
+  #topics: TopicDiffer | null = null;
   #showsDebt = false;
   #isVisible = true;
   readonly #cardsDue = new Alarm(() => this.#emitAppView());
@@ -170,11 +174,27 @@ export class WindowController
       this.#deps.manager.get(ref)?.recountUnread(),
       this.drafts.repairOrphanedDrafts(ref),
     ]);
+    if (ref === this.#selected) this.#restartTopics(this.#deps.manager.get(ref));
     this.#events.flush();
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
     return snapshot === null ? null : { ...snapshot, warning };
+  }
+
+  /** The renderer replays the events from before a snapshot on top of it, so they must lead up to its state. */
+  #restartTopics(session: GroupSession | null): void {
+    this.#emitTopics((topics) => topics.takeListChange());
+    this.#emitTopics((topics) => topics.takeUnreadChange());
+    this.#topics = session?.phase.kind === 'open' ? new TopicDiffer(session) : null;
+  }
+
+  #emitTopics(take: (topics: TopicDiffer) => TopicsUpdate | null): void {
+    const topics = this.#topics;
+    if (topics?.session.ref !== this.#selected || topics.session.phase.kind !== 'open') return;
+    const payload = take(topics);
+    if (payload !== null)
+      this.#events.push({ kind: 'topics-changed', group: topics.session.ref, payload });
   }
 
   /** Returns a group's snapshot without changing any state. It omits the stored error that the user has not seen yet. */
@@ -270,7 +290,11 @@ export class WindowController
     // Clock skew affects all groups, so it is shown in the selected one.
     const group = event.kind === 'error-reported' ? this.#selected : ref;
     if (group === null || group !== this.#selected) return;
-    this.#events.push({ ...event, group });
+    if (event.kind === 'status-changed') {
+      const { topics: _, ...payload } = event.payload;
+      this.#emitTopics((topics) => topics.takeListChange());
+      this.#events.push({ ...event, group, payload });
+    } else this.#events.push({ ...event, group });
     if (event.kind === 'phase-changed') this.#events.flush();
     if (COUNT_CHANGING_EVENTS.has(event.kind) && this.#pollDue.isSet)
       this.#pollDue.within(POLL_SOON_MS);
@@ -335,6 +359,7 @@ export class WindowController
   #emitAppView(): void {
     this.#cardsDue.clear();
     if (this.#deps.manager.isShutDown) return;
+    this.#emitTopics((topics) => topics.takeUnreadChange());
     const payload = this.view();
     this.#scheduleUpdateAtMuteEnd(payload);
     const text = JSON.stringify(payload);

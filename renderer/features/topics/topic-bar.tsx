@@ -1,12 +1,15 @@
 /** The topic bar above the conversation. Hidden until the group has a topic. */
 import { Menu } from '@base-ui/react/menu';
 import { Bell, BellOff, Settings2, Lock, LockOpen, Megaphone, PenLine, Plus } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { memo, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
+import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import {
@@ -15,7 +18,6 @@ import {
   mayManage,
   shownTopic,
   topicsIn,
-  unreadByTopic,
 } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
@@ -27,16 +29,14 @@ export function TopicBar() {
   const topics = useChat(topicsIn);
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
-  const { unread } = useChat(unreadByTopic);
   const groupUnread = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
-  const withDraft = useChat(
-    useShallow((state) => topics.filter(({ id }) => hasHiddenDraft(state, id))),
-  );
+  const closed = useChat(useShallow((state) => topics.filter((topic) => isPutAway(state, topic))));
+  const putAway = new Set(closed);
+  const { mounted, refOf } = useIncrementalList(topics.filter((topic) => !putAway.has(topic)));
   if (topics.length === 0) return null;
-  const closed = topics
-    .filter(({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined)
-    .filter((topic) => topic.isForAnnouncements !== true && !withDraft.includes(topic));
   const current = topics.find(({ id }) => id === shown);
+  const chips =
+    current === undefined || mounted.includes(current) ? mounted : [current, ...mounted];
   return (
     <nav className="topics" aria-label={t.topics.title}>
       <div className="topics-row">
@@ -50,23 +50,18 @@ export function TopicBar() {
           <DraftMark topic={null} />
           {shown !== undefined && <UnreadCount unread={groupUnread} />}
         </button>
-        {topics
-          .filter((topic) => !closed.includes(topic))
-          .map((topic) => (
-            <TopicButton key={topic.id} topic={topic} isShown={topic.id === shown} />
-          ))}
+        {chips.map((topic) => (
+          <TopicButton
+            key={topic.id}
+            ref={refOf(topic)}
+            topic={topic}
+            isShown={topic.id === shown}
+          />
+        ))}
       </div>
       {closed.length > 0 && (
         <MenuButton label={t.topics.closedOnes} icon={<Lock size={16} aria-hidden />}>
-          {closed.map(({ id, name }) => (
-            <Menu.Item
-              key={id}
-              className="menu-item"
-              onClick={() => void selectTopic({ topic: id })}
-            >
-              <bdi>{sanitizeLine(name)}</bdi>
-            </Menu.Item>
-          ))}
+          <ClosedTopics topics={closed} />
         </MenuButton>
       )}
       {current !== undefined && <TopicMenu topic={current} />}
@@ -82,6 +77,27 @@ export function TopicBar() {
   );
 }
 
+/** A closed topic leaves the bar for a menu, unless it needs the user's attention. */
+function isPutAway(state: ChatState, { id, isClosed, isForAnnouncements }: TopicView): boolean {
+  if (!isClosed || isForAnnouncements === true || id === state.conversation.topic) return false;
+  return state.topicUnread.unread[id] === undefined && !hasHiddenDraft(state, id);
+}
+
+function ClosedTopics({ topics }: { readonly topics: readonly TopicView[] }) {
+  const { selectTopic } = useActions();
+  const { mounted, refOf } = useIncrementalList(topics);
+  return mounted.map((topic) => (
+    <Menu.Item
+      key={topic.id}
+      ref={refOf(topic)}
+      className="menu-item"
+      onClick={() => void selectTopic({ topic: topic.id })}
+    >
+      <bdi>{sanitizeLine(topic.name)}</bdi>
+    </Menu.Item>
+  ));
+}
+
 /** Says who can write in the visible topic, unless everybody can. */
 export function TopicNotice() {
   const isClosed = useChat(isInClosedTopic);
@@ -92,17 +108,23 @@ export function TopicNotice() {
   return isForAnnouncements ? <p className="field-hint topic-announcing">{forAdmins}</p> : null;
 }
 
-function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
+const TopicButton = memo(function TopicButton(props: {
+  readonly ref: Ref<HTMLButtonElement> | undefined;
+  readonly topic: TopicView;
+  readonly isShown: boolean;
+}) {
+  const { isShown, ref, topic } = props;
   const { selectTopic } = useActions();
   const { isForAnnouncements = false } = topic;
   const isMuted = useChat(
-    (state) => !isForAnnouncements && unreadByTopic(state).muted.includes(topic.id),
+    ({ topicUnread }) => !isForAnnouncements && topic.id in topicUnread.muted,
   );
   // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
-    isShown ? state.attention.unreadCount : (unreadByTopic(state).unread[topic.id] ?? 0),
+    isShown ? state.attention.unreadCount : (state.topicUnread.unread[topic.id] ?? 0),
   );
   const button = useRef<HTMLButtonElement>(null);
+  useImperativeHandle(ref, () => must(button.current, 'the button is mounted'), []);
   useEffect(() => {
     if (isShown) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [isShown]);
@@ -123,7 +145,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       <UnreadCount unread={unread} />
     </button>
   );
-}
+});
 
 function DraftMark({ topic }: { readonly topic: TopicId | null }) {
   const hasDraft = useChat((state) => hasHiddenDraft(state, topic));
@@ -145,7 +167,7 @@ function UnreadCount({ unread }: { readonly unread: number }) {
 function TopicMenu(props: { readonly topic: TopicView }) {
   const { by, id: topic, isClosed, isForAnnouncements = false, name } = props.topic;
   const { closeTopic, muteTopic, openDialog, reserveForAnnouncements } = useActions();
-  const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic));
+  const isMuted = useChat(({ topicUnread }) => topic in topicUnread.muted);
   const mayChange = useChat(({ status }) => mayManage(status, by));
   const mayReserve = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
   if (isForAnnouncements && !mayChange) return null;

@@ -4,10 +4,11 @@ import { Check, FolderInput } from 'lucide-react';
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TopicId } from '../../../shared/model.ts';
+import type { TopicId, TopicView } from '../../../shared/model.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { err } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -59,17 +60,28 @@ export function MoveToTopicMenu(props: { readonly message: ShownText }) {
   return (
     <Submenu label={t.topics.move} icon={<FolderInput size={16} aria-hidden />}>
       <Menu.RadioGroup value={topic} onValueChange={(to: TopicId) => void move(to)}>
-        {[{ id: '', name: t.topics.none }, ...topics].map(({ id, name }) => (
-          <Menu.RadioItem key={id} className="menu-item menu-choice" value={id} closeOnClick>
-            <Menu.RadioItemIndicator className="menu-chosen">
-              <Check size={16} aria-hidden />
-            </Menu.RadioItemIndicator>
-            <bdi>{sanitizeLine(name)}</bdi>
-          </Menu.RadioItem>
-        ))}
+        <TopicChoices topics={[{ id: '', name: t.topics.none }, ...topics]} />
       </Menu.RadioGroup>
     </Submenu>
   );
+}
+
+function TopicChoices(props: { readonly topics: readonly Pick<TopicView, 'id' | 'name'>[] }) {
+  const { mounted, refOf } = useIncrementalList(props.topics);
+  return mounted.map((topic) => (
+    <Menu.RadioItem
+      key={topic.id}
+      ref={refOf(topic)}
+      className="menu-item menu-choice"
+      value={topic.id}
+      closeOnClick
+    >
+      <Menu.RadioItemIndicator className="menu-chosen">
+        <Check size={16} aria-hidden />
+      </Menu.RadioItemIndicator>
+      <bdi>{sanitizeLine(topic.name)}</bdi>
+    </Menu.RadioItem>
+  ));
 }
 
 /** Creates a topic and switches to it. */

@@ -184,7 +184,8 @@ export class BrowserHost {
       canReach: (link) =>
         pageInfo.clubServer === null || leadsToServer(link, pageInfo.clubServer, location.origin),
       send: (event) => {
-        if (event.kind === 'app-changed') this.#lastScreen.invalidate();
+        if (event.kind === 'app-changed' || event.kind === 'topics-changed')
+          this.#lastScreen.invalidate();
         post({ kind: 'event', event });
       },
     });

@@ -1,0 +1,62 @@
+/** After its snapshot, a window is sent only the topics that change. */
+import { expect, test, vi } from 'vitest';
+import { advance } from '../../../e2e/host/clock.ts';
+import { applyEvent, INITIAL_STATE } from '../../../renderer/store/reducer.ts';
+import { valueOf } from '../../peer/testing/peers.ts';
+import { UnreadRows } from '../../view/unread.ts';
+import { meet, peerIn } from '../direct/testing/chats.ts';
+import { open } from '../people/testing/people.ts';
+import { EventBatcher } from './event-batcher.ts';
+
+test('a change in one topic is counted for that topic alone, and sends no other to the window', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const { messages, topics } = peerIn(ada, 'Club');
+  const say = async (name: string) =>
+    valueOf(await messages.sendText({ text: 'Hi', topic: { name } }));
+  for (const name of ['Trip', 'Food', 'Boats']) await say(name);
+  await advance(2_000);
+  const group = ben.group('Club');
+  ben.session.select(group.ref);
+  const snapshot = await ben.session.getSnapshot({ group: group.ref });
+  let screen = applyEvent(INITIAL_STATE, {
+    kind: 'snapshot-loaded',
+    app: ben.session.view(),
+    snapshot,
+  });
+  const [trip, food, boats] = screen.status.topics;
+
+  const sent = vi.spyOn(EventBatcher.prototype, 'push');
+  const { finderFor } = UnreadRows.prototype;
+  const counted = new Set();
+  vi.spyOn(UnreadRows.prototype, 'finderFor').mockImplementation(function (query, limit) {
+    const find = finderFor.call(this, query, limit);
+    return (topic) => (counted.add(topic), find(topic));
+  });
+  const { state } = group.readTracker;
+  for (const change of [
+    () => say('Trip'),
+    () => state.markRead({ topic: trip.id, seq: group.lastStatus.commit }),
+    () => topics.renameTopic({ topic: trip.id, name: 'Tour' }),
+    () => state.muteTopic({ topic: trip.id, isMuted: true }),
+    () => state.muteTopic({ topic: trip.id, isMuted: false }),
+    () => say('Races'),
+  ]) {
+    const before = screen;
+    await change();
+    await advance(2_000);
+    const events = sent.mock.calls
+      .flat()
+      .filter((event) => event.group === group.ref || event.payload.selected === group.ref);
+    sent.mockClear();
+    screen = events.reduce(applyEvent, screen);
+    const { status, topicUnread } = group.snapshot();
+    expect([screen.status.topics, screen.topicUnread]).toEqual([status.topics, topicUnread]);
+    expect([before.status.topics, before.topicUnread]).not.toEqual([status.topics, topicUnread]);
+    expect(JSON.stringify([events, [...counted]])).not.toMatch(
+      new RegExp(`${food.id}|${boats.id}`),
+    );
+    expect(screen.status.topics[1]).toBe(food);
+  }
+  expect(counted).toContain(trip.id);
+});
