@@ -1,6 +1,13 @@
 /**
- * `npx node bench/topics.ts`: time to open and scroll a topic, measured alternately with the whole conversation. It
- * builds the view database directly, without a log. Options: --messages N, --topics N.
+ * `npx node bench/topics.ts`: what topics and series cost. `--only` selects a part:
+ *
+ *     rows     time to open and scroll a topic, measured alternately with the whole conversation. It builds the view database
+ *              directly, without a log. Options: --messages N, --topics N
+ *     topics   the app's work for each step, with 100 and with 1,000 topics (scale/steps.ts)
+ *     series   the same with 10 and with 100 series
+ *     json     time to make, answer and read a series through the JSON interface, beside 10 and beside 100 series
+ *
+ * With --checkout FOLDER, the last three run the programs of another built checkout.
  */
 import './set-up.ts';
 import { createIdentity } from '../main/peer/keys/identity.ts';
@@ -12,6 +19,7 @@ import { encodeTopicAssignment } from '../shared/record/topic.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { percentilesOf } from './measure.ts';
 import { readBenchOptions } from './options.ts';
+import { measureJson, measureSeries, measureTopics } from './scale/steps.ts';
 import { scratchFolder } from './scratch.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
@@ -19,8 +27,15 @@ const GROUP = new Uint8Array(16).fill(7);
 const PAGE_ROWS = 200;
 const BATCH = 1_000;
 
-const { messages, topics: topicCount } = readBenchOptions({
+const {
+  checkout,
+  messages,
+  selected,
+  topics: topicCount,
+} = readBenchOptions({
   counts: { messages: 1_000_000, topics: 50 },
+  texts: ['checkout'],
+  parts: ['rows', 'topics', 'series', 'json'],
 });
 const topics = Array.from({ length: topicCount }, (_, i) => i.toString(16).padStart(16, '0'));
 
@@ -79,8 +94,6 @@ function timed(folder: string, query: (view: ViewDatabase) => unknown): number {
   return took;
 }
 
-const folder = scratchFolder();
-build(folder);
 const anywhere = (i: number, rows: number): number =>
   1 + ((i * 7_919_317) % Math.max(1, rows - PAGE_ROWS));
 const queries: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
@@ -91,10 +104,20 @@ const queries: Record<string, (view: ViewDatabase, topic: string, i: number) => 
   'rows anywhere in a topic': (view, topic, i) =>
     view.rowsIn(topic, anywhere(i, view.countIn(topic)), PAGE_ROWS),
 };
-const turns = topics.map((topic, i) =>
-  Object.values(queries).map((query) => timed(folder, (view) => query(view, topic, i))),
-);
-for (const [column, name] of Object.keys(queries).entries()) {
-  const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
-  console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
+
+function measureRows(): void {
+  const folder = scratchFolder();
+  build(folder);
+  const turns = topics.map((topic, i) =>
+    Object.values(queries).map((query) => timed(folder, (view) => query(view, topic, i))),
+  );
+  for (const [column, name] of Object.keys(queries).entries()) {
+    const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
+    console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
+  }
 }
+
+if (selected('rows')) measureRows();
+if (selected('topics')) for (const count of [100, 1_000]) await measureTopics(count, checkout);
+if (selected('series')) for (const count of [10, 100]) await measureSeries(count, checkout);
+if (selected('json')) for (const count of [10, 100]) await measureJson(count, checkout);

@@ -15,7 +15,7 @@ import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
 import { hexOf } from '../../main/util/bytes.ts';
-import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import { APP_FOUNDER_ID, type MessageId } from '../../shared/model.ts';
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry, UnhashedEntry } from '../../shared/protocol/types.ts';
 import { encodeVoters, groupHash } from '../../shared/protocol/wire/codec.ts';
@@ -34,11 +34,22 @@ interface Person {
   readonly device: Identity;
 }
 
+/** Appends one device's records under one signature, and returns their ids. */
+type WriteRecords = (
+  by: Identity,
+  records: readonly (readonly [type: number, content: Uint8Array])[],
+  sentAt?: number,
+) => readonly MessageId[];
+
+/** Writes a group's conversation. The first of the `members` is the user. */
+export type FillGroup = (write: WriteRecords, members: readonly Identity[]) => void;
+
 /** `sizes` has the number of other members for each group. The people are dealt to the groups in turn. */
 export async function makeManyGroups(
   root: string,
   peopleCount: number,
   sizes: readonly number[],
+  fill?: FillGroup,
 ): Promise<void> {
   const people = Array.from({ length: peopleCount }, (_, i) => ({
     name: `Person ${i + 1}`,
@@ -49,7 +60,7 @@ export async function makeManyGroups(
   for (const [index, size] of sizes.entries()) {
     const ref = crypto.randomUUID();
     const members = Array.from({ length: size }, () => people[dealt++ % peopleCount] as Person);
-    const group = await writeGroup(join(root, 'groups', ref), members);
+    const group = await writeGroup(join(root, 'groups', ref), members, fill);
     const times = { openedAt: 1, activeAt: 1, joinedAt: 1 };
     const marks = { readTo: 0, announced: null, people: {}, compared: [], diverged: false };
     groups.push({
@@ -66,10 +77,14 @@ export async function makeManyGroups(
 }
 
 /** Resolves with the group's id, hex. */
-async function writeGroup(folder: string, members: readonly Person[]): Promise<string> {
+async function writeGroup(
+  folder: string,
+  members: readonly Person[],
+  fill?: FillGroup,
+): Promise<string> {
   const founder = createIdentity();
   const group = groupOf({ founder: founder.publicKey, salt: secureRandomBytes(16), fork: null });
-  const [first, ...entries] = logOf(group.id, founder, members);
+  const [first, ...entries] = logOf(group.id, founder, members, fill);
   const fail = ({ message }: { readonly message: string }): never => {
     throw new Error(message);
   };
@@ -103,17 +118,24 @@ async function writeGroup(folder: string, members: readonly Person[]): Promise<s
   return hexOf(group.id);
 }
 
-function logOf(origin: Uint8Array, founder: Identity, members: readonly Person[]): Entry[] {
+function logOf(
+  origin: Uint8Array,
+  founder: Identity,
+  members: readonly Person[],
+  fill?: FillGroup,
+): Entry[] {
   const log: Entry[] = [];
   const sentAt = Date.now();
   const append = (unhashed: Omit<UnhashedEntry, 'epoch' | 'seq'>): void => {
     const entry = { ...unhashed, seq: log.length + 1, epoch: EPOCH };
     log.push({ ...entry, hash: chainHash(log.at(-1)?.hash ?? groupHash(sha256, origin), entry) });
   };
-  const write = (by: Identity, records: readonly (readonly [number, Uint8Array])[]): void => {
-    const requests = records.map(([type, content]) => ({ type, content, sentAt }));
-    for (const { after, body, id } of new RecordWriter(origin, by, null).write(requests))
-      append({ kind: 'message', id, author: by.publicKey, after, sentAt, body });
+  const write: WriteRecords = (by, records, at = sentAt) => {
+    const requests = records.map(([type, content]) => ({ type, content, sentAt: at }));
+    const written = new RecordWriter(origin, by, null).write(requests);
+    for (const { after, body, id } of written)
+      append({ kind: 'message', id, author: by.publicKey, after, sentAt: at, body });
+    return written.map(({ id }) => id);
   };
   const author = founder.publicKey;
   const body = encodeVoters([{ id: SELF.id, key: author, name: SELF.name, address: '' }]);
@@ -141,5 +163,6 @@ function logOf(origin: Uint8Array, founder: Identity, members: readonly Person[]
       [DEVICE_PROOF, encodeDeviceProof({ id: device.publicKey, signature, colour: 0 })],
     ]);
   }
+  fill?.(write, [founder, ...phones.map(({ identity }) => identity)]);
   return log;
 }
