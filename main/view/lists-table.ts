@@ -111,7 +111,7 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     of: db
       .prepare(
-        `SELECT step, seq FROM steps WHERE list = ? AND seq <= ? AND (? OR step ->> 'kind' <> 'pick')
+        `SELECT step, seq FROM steps WHERE list = ? AND seq <= ? AND (? OR NOT instr(step, '"kind":"pick"'))
          UNION ALL SELECT step, seq FROM gone WHERE seq > ? AND seq <= ? ORDER BY seq`,
       )
       .pluck(),

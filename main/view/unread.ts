@@ -96,13 +96,18 @@ function othersIn(rows: string, condition: string): string {
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
+/** The unary plus hides a parameter from SQLite's planner, which would otherwise compile the statement anew for each value. */
 function prepare(db: SqlDatabase) {
-  const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
-  const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
+  const ordered = (select: string, order: 'ASC' | 'DESC') =>
+    db.prepare(`${select} ORDER BY place ${order} LIMIT +@limit`).raw();
+  // Materialised, so that the join gets an index.
+  const marks =
+    'WITH marks (read_topic, read_to) AS MATERIALIZED (SELECT key, value FROM json_each(@readIn))';
+  const isNewInTopic = 'coalesce(moved_at, seq) > coalesce(read_to, 0)';
   const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
-  const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
+  const movedIn = 'topic = +@topic AND moved_at > +@readTo AND place >= +@from AND place < +@next';
   const inAll = othersIn(
-    'rows',
+    'rows LEFT JOIN marks ON read_topic = +topic',
     `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`,
   );
   return {
@@ -113,12 +118,13 @@ function prepare(db: SqlDatabase) {
       )
       .raw(),
     inAll: {
-      first: first(inAll),
-      last: db.prepare(`${inAll} ORDER BY place DESC LIMIT @limit`).raw(),
+      first: ordered(`${marks} ${inAll}`, 'ASC'),
+      last: ordered(`${marks} ${inAll}`, 'DESC'),
     },
-    inTopic: first(
+    inTopic: ordered(
       `${othersIn('rows INDEXED BY rows_moved', movedIn)}
-       UNION ALL ${othersIn('rows', 'topic = @topic AND place >= @next')}`,
+       UNION ALL ${othersIn('rows', 'topic = +@topic AND place >= +@next')}`,
+      'ASC',
     ),
   };
 }

@@ -5,8 +5,8 @@ const BATCH = 50;
 
 export interface IncrementalList<Item> {
   readonly mounted: readonly Item[];
-  /** The ref for an item's element. When the last mounted one comes into view, the next batch follows. */
-  readonly refOf: (item: Item) => RefCallback<HTMLElement> | undefined;
+  /** The ref for the element of `mounted[index]`. When the last mounted one comes into view, the next batch follows. */
+  readonly refAt: (index: number) => RefCallback<HTMLElement> | undefined;
 }
 
 export function useIncrementalList<Item>(items: readonly Item[]): IncrementalList<Item> {
@@ -18,6 +18,9 @@ export function useIncrementalList<Item>(items: readonly Item[]): IncrementalLis
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
-  const last = items.length > count ? items[count - 1] : undefined;
-  return { mounted: items.slice(0, count), refOf: (item) => (item === last ? observe : undefined) };
+  const last = items.length > count ? count - 1 : null;
+  return {
+    mounted: items.slice(0, count),
+    refAt: (index) => (index === last ? observe : undefined),
+  };
 }

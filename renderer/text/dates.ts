@@ -3,36 +3,17 @@
  * peer may be any number, so nothing here throws: an invalid one has no day and is shown as unknown.
  */
 import { DAY_MS } from '../../shared/util/durations.ts';
-import { locale, t } from '../../shared/i18n/texts.ts';
+import { shiftToLocal, utcFormatOf } from '../../shared/i18n/date-formats.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { daysAfter } from './month.ts';
 
 function isTime(at: number): boolean {
   return !Number.isNaN(new Date(at).getTime());
 }
 
-/**
- * Cached, since formatters are slow to create and every row needs some. A formatter is bound to the time zone at its
- * creation, so all use UTC.
- */
-const formats = new Map<string, Intl.DateTimeFormat>();
-
 /** Formats a valid timestamp as its date and time in UTC. */
 export function formatInUtc(at: number, options: Intl.DateTimeFormatOptions): string {
-  const key = locale() + JSON.stringify(options);
-  const format =
-    formats.get(key) ?? new Intl.DateTimeFormat(locale(), { ...options, timeZone: 'UTC' });
-  formats.set(key, format);
-  return format.format(at);
-}
-
-/** Shifts a timestamp so that its time in UTC is the local time. */
-function shiftToLocal(at: number): number {
-  return at + zoneMsAt(at);
-}
-
-/** This device's offset from UTC. */
-export function zoneMsAt(at: number): number {
-  return -new Date(at).getTimezoneOffset() * 60_000;
+  return utcFormatOf(options).format(at);
 }
 
 function formatLocalTime(at: number, options: Intl.DateTimeFormatOptions): string {

@@ -4,6 +4,7 @@ import type { List, ListOption, NewList } from '../record/list.ts';
 import type { Schedule, ScheduleChange } from '../record/schedule.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import { lastScheduleOf, regularSchedule } from '../view/series.ts';
+import { shiftToLocal, utcFormatOf } from './date-formats.ts';
 import { events as german } from './de/events.ts';
 import { events as english } from './en/events.ts';
 import { locale, t } from './texts.ts';
@@ -39,17 +40,17 @@ export function optionLabelOf(list: List, option: ListOption): string {
   return answer === null ? sanitizeLine(option.label) : t.events.answers[answer];
 }
 
+const DAY = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
+const DAY_AND_TIME = { ...DAY, hour: 'numeric', minute: '2-digit' } as const;
+
 /** “Sat, 27 Mar 2027, 18:00–20:00”. */
 export function describeEventTime({ end, isAllDay, start }: Schedule, where: ReadWhere): string {
-  const format = new Intl.DateTimeFormat(locale(), {
-    weekday: 'short',
-    day: 'numeric',
-    month: 'short',
-    year: 'numeric',
-    ...(isAllDay ? { timeZone: 'UTC' } : { hour: 'numeric', minute: '2-digit' }),
-    ...(!isAllDay && where === 'anywhere' && { timeZoneName: 'short' }),
-  });
-  return format.formatRange(start, end ?? start);
+  const last = end ?? start;
+  if (isAllDay) return utcFormatOf(DAY).formatRange(start, last);
+  if (where === 'here')
+    return utcFormatOf(DAY_AND_TIME).formatRange(shiftToLocal(start), shiftToLocal(last));
+  const withZone = new Intl.DateTimeFormat(locale(), { ...DAY_AND_TIME, timeZoneName: 'short' });
+  return withZone.formatRange(start, last);
 }
 
 export function placeLineOf({ place }: Schedule): string {
@@ -58,10 +59,7 @@ export function placeLineOf({ place }: Schedule): string {
 
 /** “Tue, 9 Feb 2027”. */
 export function describeEventDay({ isAllDay, start }: Schedule): string {
-  const day = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
-  return new Intl.DateTimeFormat(locale(), { ...day, ...(isAllDay && { timeZone: 'UTC' }) }).format(
-    start,
-  );
+  return utcFormatOf(DAY).format(isAllDay ? start : shiftToLocal(start));
 }
 
 /** “Weekly until Tue, 29 Jun 2027”; empty for an event that doesn't repeat. */

@@ -47,7 +47,7 @@ import { wallNow } from '../../util/clock.ts';
 import { badCommand } from '../command-errors.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import type { ListIndex, ListResult } from './list-index.ts';
+import type { ListIndex, ListResult, OccurrenceFilter } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
@@ -207,8 +207,8 @@ export class ListCommands {
     );
   }
 
-  resultOf(messageId: MessageId): Promise<ListResult | null> {
-    return this.#deps.listIndex.resultOf(messageId);
+  resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {
+    return this.#deps.listIndex.resultOf(messageId, isWanted);
   }
 
   /** The number of a series' occurrence on a day, which is given as its midnight in UTC. */

@@ -66,7 +66,7 @@ interface ControlRef {
 }
 
 /** Selects the occurrences whose picks are read. */
-type OccurrenceFilter = (occurrence: number) => boolean;
+export type OccurrenceFilter = (occurrence: number) => boolean;
 
 type IndexedListChange = MessageChange | MemberLeftEvent;
 
@@ -154,13 +154,13 @@ export class ListIndex implements MessageListener {
   }
 
   /** The committed result of a list. Null for an unknown, deleted or hidden list. */
-  async resultOf(messageId: MessageId): Promise<ListResult | null> {
+  async resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {
     const list = await this.#find(messageId);
     if (list === null) return null;
     const { commit } = this.#deps.status.current();
     // A pending event has its first schedule, as a pending list has its options.
     const changes = isFinal(list)
-      ? this.#changesIn(await this.#entriesUpTo(list, commit), list)
+      ? this.#changesIn(await this.#entriesUpTo(list, commit, isWanted), list)
       : this.#pendingChangesOf(messageId).filter(
           (change) => change.kind === 'schedule' && change.notice === null,
         );

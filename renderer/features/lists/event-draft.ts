@@ -1,4 +1,5 @@
 /** Converts between a schedule and the fields of the event form, which are in this device's zone. */
+import { zoneMsAt } from '../../../shared/i18n/date-formats.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   EVENT_TIME_MAX,
@@ -10,7 +11,6 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { ownZone } from '../../../shared/util/zones.ts';
 import { repeated } from '../../../shared/view/series.ts';
-import { zoneMsAt } from '../../text/dates.ts';
 
 /** The values of a date input and a time input. Each may be empty. */
 interface MomentDraft {

@@ -1,12 +1,12 @@
 /** Text summaries of a list's state and of the user's own pick. Pure. */
 import type { PersonKey } from '../../../shared/model.ts';
 import type { List, ListOption } from '../../../shared/record/list.ts';
+import { zoneMsAt } from '../../../shared/i18n/date-formats.ts';
 import { answerOf, describeEventTime, describeRule } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
 import { presentListOf } from '../../../shared/view/series.ts';
-import { zoneMsAt } from '../../text/dates.ts';
 
 export interface PickSummary {
   /** Empty if there is nothing to report. */

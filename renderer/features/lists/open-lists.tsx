@@ -3,6 +3,7 @@ import { memo, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { List } from '../../../shared/record/list.ts';
 import type { Row } from '../../../shared/view/row.ts';
+import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import {
   isText,
@@ -57,11 +58,12 @@ export function useOpenLists() {
 
 export function ListLinks({ lists }: { readonly lists: ReturnType<typeof useOpenLists>['open'] }) {
   const { goTo, goToMessage } = useActions();
+  const { mounted, refAt } = useIncrementalList(lists);
   const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
   return (
     <ul className="open-lists">
-      {lists.map(({ list, row }) => (
-        <li key={row.id}>
+      {mounted.map(({ list, row }, at) => (
+        <li key={row.id} ref={refAt(at)}>
           <button type="button" className="open-list" onClick={() => show(row)}>
             <ListLabel question={row.content.text} list={list} />
           </button>

@@ -1,11 +1,11 @@
 /** The part of an event's head that a series adds: its rule, the buttons to other dates, and the cancelled dates before the next one. */
 import { ChevronLeft, ChevronRight, Repeat } from 'lucide-react';
+import { zoneMsAt } from '../../../shared/i18n/date-formats.ts';
 import { describeEventDay, describeRule } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { CalendarEvent } from '../../../shared/record/schedule.ts';
 import { comingOccurrences, neighbourOf } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
-import { zoneMsAt } from '../../text/dates.ts';
 import './series-line.css';
 
 /** Further ones are counted. */

@@ -32,9 +32,10 @@ export function TopicBar() {
   const groupUnread = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
   const closed = useChat(useShallow((state) => topics.filter((topic) => isPutAway(state, topic))));
   const putAway = new Set(closed);
-  const { mounted, refOf } = useIncrementalList(topics.filter((topic) => !putAway.has(topic)));
+  const { mounted, refAt } = useIncrementalList(topics.filter((topic) => !putAway.has(topic)));
   if (topics.length === 0) return null;
   const current = topics.find(({ id }) => id === shown);
+  // The shown topic comes first if its own place is not mounted yet.
   const chips =
     current === undefined || mounted.includes(current) ? mounted : [current, ...mounted];
   return (
@@ -53,7 +54,7 @@ export function TopicBar() {
         {chips.map((topic) => (
           <TopicButton
             key={topic.id}
-            ref={refOf(topic)}
+            ref={refAt(mounted.indexOf(topic))}
             topic={topic}
             isShown={topic.id === shown}
           />
@@ -85,11 +86,11 @@ function isPutAway(state: ChatState, { id, isClosed, isForAnnouncements }: Topic
 
 function ClosedTopics({ topics }: { readonly topics: readonly TopicView[] }) {
   const { selectTopic } = useActions();
-  const { mounted, refOf } = useIncrementalList(topics);
-  return mounted.map((topic) => (
+  const { mounted, refAt } = useIncrementalList(topics);
+  return mounted.map((topic, at) => (
     <Menu.Item
       key={topic.id}
-      ref={refOf(topic)}
+      ref={refAt(at)}
       className="menu-item"
       onClick={() => void selectTopic({ topic: topic.id })}
     >

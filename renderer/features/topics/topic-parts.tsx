@@ -67,11 +67,11 @@ export function MoveToTopicMenu(props: { readonly message: ShownText }) {
 }
 
 function TopicChoices(props: { readonly topics: readonly Pick<TopicView, 'id' | 'name'>[] }) {
-  const { mounted, refOf } = useIncrementalList(props.topics);
-  return mounted.map((topic) => (
+  const { mounted, refAt } = useIncrementalList(props.topics);
+  return mounted.map((topic, at) => (
     <Menu.RadioItem
       key={topic.id}
-      ref={refOf(topic)}
+      ref={refAt(at)}
       className="menu-item menu-choice"
       value={topic.id}
       closeOnClick

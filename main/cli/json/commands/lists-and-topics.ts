@@ -163,10 +163,15 @@ async function replyWithResult(
   { message, occurrence }: ListRef,
   { events, peer, correlationId }: JsonCommandContext,
 ): Promise<Result<null, PeerError>> {
-  const result = await peer.lists.resultOf(message);
+  // Of a series, only the picks on one date are read.
+  const outline = await peer.lists.resultOf(message, () => false);
+  const wanted =
+    occurrence ?? (outline ? targetIn(outline.list, undefined) : null)?.event?.occurrence;
+  const result =
+    wanted === undefined ? outline : await peer.lists.resultOf(message, (one) => one === wanted);
   if (result === null) return NO_LIST;
   const { seq, text } = result;
-  const list = targetIn(result.list, occurrence);
+  const list = targetIn(result.list, wanted);
   if (list === null) return NO_OCCURRENCE;
   const options = list.options.map((option) => {
     const { label, number, seats } = option;
