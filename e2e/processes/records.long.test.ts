@@ -94,6 +94,17 @@ describe('in a group of three', () => {
     expect(await refusal(1, { cmd: 'result', message })).toBe('that message is no list');
   });
 
+  test('the result of a series has the picks of its next date, or of the one that is named', async () => {
+    const series = { start: '2127-03-20T13:00Z', every: 'week', zone: 'UTC' };
+    const message = await says(2, { cmd: 'list', text: 'Training', ...series });
+    await says(3, { cmd: 'pick', message });
+    await says(1, { cmd: 'pick', message, date: '2127-03-27' });
+    for (const [id, date] of [[3], [1, '2127-03-27']])
+      expect((await peer(2).ask({ cmd: 'result', message, date })).options[0].seated).toEqual([
+        await keyOf(id),
+      ]);
+  });
+
   test('two members who open the same topic at once get one, and only authorised members change it', async () => {
     const said = await Promise.all([
       peer(2).say({ cmd: 'send', text: 'Who drives?', topic: 'Trip' }),

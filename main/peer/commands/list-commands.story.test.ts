@@ -120,7 +120,7 @@ test('a result reads only the picks on its own list, verifies each once, and lea
   const forgedPick = await finalAt(peer, pick(peer, forged, 1));
   await peer.close();
   const again = (await startPeer(1, { data })).peer;
-  const { isSignedByAuthor } = RecordVerifier.prototype;
+  const isSignedByAuthor = Reflect.get(RecordVerifier.prototype, 'isSignedByAuthor');
   const checks = vi
     .spyOn(RecordVerifier.prototype, 'isSignedByAuthor')
     .mockImplementation(function (message) {

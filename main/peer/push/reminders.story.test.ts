@@ -86,3 +86,18 @@ test.each(['a removal frees her seat', 'the event is shown again'])(
     expect(events.filter(({ kind }) => kind === 'reminder')).toMatchObject([{ message }]);
   },
 );
+
+test('a late yes gets the shorter lead, by the time of the pick in the log', async () => {
+  const { data, peer } = await startPeer(1);
+  const schedule = { isAllDay: false, start: Date.now() + 1.05 * HOUR_MS, end: null, place: '' };
+  const list = { ...eventListOf(0), text: 'Training', schedule };
+  const message = await finalAt(peer, peer.messages.sendList(list));
+  await finalAt(peer, peer.lists.checkedPick({ message, option: 1, isOn: true }));
+  await peer.close();
+  const { events } = await startPeer(1, { data, reminderLead: () => 3 });
+  const reminders = () => events.filter(({ kind }) => kind === 'reminder');
+  await advance(0.04 * HOUR_MS);
+  expect(reminders()).toEqual([]);
+  await advance(0.02 * HOUR_MS);
+  expect(reminders()).toMatchObject([{ message }]);
+});

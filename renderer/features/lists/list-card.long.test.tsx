@@ -237,15 +237,9 @@ test.each([
 
 test('of many topics the bar has the shown one and a batch, and more as it is scrolled', async () => {
   const watchers = new Map<Element, (entries: object[]) => void>();
-  vi.stubGlobal(
-    'IntersectionObserver',
-    class {
-      constructor(onChange) {
-        this.observe = (element) => watchers.set(element, onChange);
-        this.disconnect = this.unobserve = () => undefined;
-      }
-    },
-  );
+  vi.stubGlobal('IntersectionObserver', function (onChange) {
+    return { observe: (element) => watchers.set(element, onChange), disconnect: () => undefined };
+  });
   onTestFinished(() => vi.unstubAllGlobals());
   const topics = Array.from({ length: 1_000 }, (_, n) => ({
     id: n === 999 ? TRIP : `t${n}`,

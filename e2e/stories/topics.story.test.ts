@@ -1,12 +1,12 @@
 /** After its snapshot, a window is sent only the topics that change. */
 import { expect, test, vi } from 'vitest';
-import { advance } from '../../../e2e/host/clock.ts';
-import { applyEvent, INITIAL_STATE } from '../../../renderer/store/reducer.ts';
-import { valueOf } from '../../peer/testing/peers.ts';
-import { UnreadRows } from '../../view/unread.ts';
-import { meet, peerIn } from '../direct/testing/chats.ts';
-import { open } from '../people/testing/people.ts';
-import { EventBatcher } from './event-batcher.ts';
+import { advance } from '../host/clock.ts';
+import { applyEvent, INITIAL_STATE } from '../../renderer/store/reducer.ts';
+import { valueOf } from '../../main/peer/testing/peers.ts';
+import { UnreadRows } from '../../main/view/unread.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
+import { open } from '../../main/user/people/testing/people.ts';
+import { EventBatcher } from '../../main/user/window/event-batcher.ts';
 
 test('a change in one topic is counted for that topic alone, and sends no other to the window', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
@@ -27,7 +27,7 @@ test('a change in one topic is counted for that topic alone, and sends no other 
   const [trip, food, boats] = screen.status.topics;
 
   const sent = vi.spyOn(EventBatcher.prototype, 'push');
-  const { finderFor } = UnreadRows.prototype;
+  const finderFor = Reflect.get(UnreadRows.prototype, 'finderFor');
   const counted = new Set();
   vi.spyOn(UnreadRows.prototype, 'finderFor').mockImplementation(function (query, limit) {
     const find = finderFor.call(this, query, limit);
