@@ -79,22 +79,28 @@ const hasSeq = ({ seqRanges }: Deposit, seq: Seq | null): boolean =>
 const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
   relay !== null && relays.includes(relay);
 
+/** A device with its `shortKeyOf`. */
+interface Sender extends MailDeviceInfo {
+  readonly shortKey: number;
+}
+
 /**
- * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
- * key record, or the reader has addressed a letter to the sender.
+ * The senders whose mail keys `reader` may lack, so that it may not fetch their letters. It is known to have them if its log reaches the
+ * sender's key record, or it has addressed a letter to the sender.
  */
-function knowsSender(
+function unknownTo(
   reader: MailDeviceInfo,
   progress: DeviceProgress,
-  sender: MailDeviceInfo,
-): boolean {
+  senders: readonly Sender[],
+): readonly Sender[] {
   // A device that was admitted by mail may have no log yet, so trust its `coveredTo` only after it has reported a commit index above 0.
   const hasLog = reader.publishedBy === reader.member.key || progress.commit > 0;
-  return (
-    sender.member.key === reader.member.key ||
+  let addressed: ReadonlySet<number> | undefined;
+  const isKnown = (sender: Sender): boolean =>
     (hasLog && (sender.seq ?? Infinity) <= progress.coveredTo) ||
-    progress.knownSenders.includes(shortKeyOf(sender.member.key))
-  );
+    sender.member.key === reader.member.key ||
+    (addressed ??= new Set(progress.knownSenders)).has(sender.shortKey);
+  return senders.filter((sender) => !isKnown(sender));
 }
 
 /** Whether a device still needs this push subscription. False if its letters have no push section: its app can't use it. */
@@ -114,6 +120,9 @@ export class PostingNeeds {
   readonly #wall: number;
   /** The group's current devices, by `shortKeyOf`. Letters of other senders, such as former members, are not read and so don't count. */
   readonly #senders: ReadonlySet<number | null>;
+  /** This device and those with a deposit. It makes no difference whether a reader knows the others. */
+  readonly #posters: readonly Sender[];
+  readonly #introduced = new Map<Deposit, ReadonlySet<Sender>>();
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** Each relay's address: see `MailGroup.addressOf`. */
   readonly #addresses: ReadonlyMap<string | null, string>;
@@ -125,6 +134,10 @@ export class PostingNeeds {
     this.#self = shortKeyOf(group.self);
     this.#wall = wall;
     this.#senders = new Set(group.devices.map(({ member }) => shortKeyOf(member.key)));
+    const posters = new Set([this.#self, ...state.deposits.map(({ from }) => from)]);
+    this.#posters = group.devices
+      .map((device) => ({ ...device, shortKey: shortKeyOf(device.member.key) }))
+      .filter(({ shortKey }) => posters.has(shortKey));
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
     }
@@ -193,27 +206,37 @@ export class PostingNeeds {
     // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
     const isWaiting = !progress.hasJoined && wall - progress.askedAt < CLOCK_ERROR_MS;
     const isIntroduced = progress.introducedAt > 0 && wall - progress.introducedAt < RETENTION_MS;
-    let unknownSenders = this.#group.devices.filter(
-      (sender) =>
-        !knowsSender(device, progress, sender) &&
-        !(isIntroduced && sender.member.key === this.#group.self),
+    let unknownSenders = unknownTo(device, progress, this.#posters).filter(
+      ({ member }) => !(isIntroduced && member.key === this.#group.self),
     );
     for (;;) {
-      const unknown = new Set<number | null>(
-        unknownSenders.map(({ member }) => shortKeyOf(member.key)),
-      );
+      const unknown = new Set<number | null>(unknownSenders.map(({ shortKey }) => shortKey));
       const fetched = live.filter(
         ({ from, isWelcome }) =>
           (isWelcome && isWaiting) || (this.#senders.has(from) && !unknown.has(from)),
       );
-      const remaining = unknownSenders.filter(
-        ({ record, seq }) =>
-          !fetched.some((deposit) => deposit.ids.includes(record) || hasSeq(deposit, seq)),
-      );
+      let remaining = unknownSenders;
+      for (const deposit of remaining.length === 0 ? [] : fetched) {
+        const introduced = this.#introducedBy(deposit);
+        if (introduced.size > 0) remaining = remaining.filter((sender) => !introduced.has(sender));
+      }
       if (remaining.length === unknownSenders.length)
         return { fetched, knowsSelf: !unknown.has(this.#self) };
       unknownSenders = remaining;
     }
+  }
+
+  /** The posters whose key records a deposit holds. Cached, since every absent device asks. */
+  #introducedBy(deposit: Deposit): ReadonlySet<Sender> {
+    const introduced =
+      this.#introduced.get(deposit) ??
+      new Set(
+        this.#posters.filter(
+          ({ record, seq }) => deposit.ids.includes(record) || hasSeq(deposit, seq),
+        ),
+      );
+    this.#introduced.set(deposit, introduced);
+    return introduced;
   }
 
   #needOf(
