@@ -3,9 +3,12 @@
  * envelopes. The planner, the letters and the sealing are the product's; time and the members' visits are a model: each
  * message is written in a visit of its own, alone and without a quorum. The visitor reads the mail, and posts its receipt
  * before it writes.
+ *
+ * Then real peers run on virtual time (volume.story.test.ts): the bytes of a short text, the time until a lost letter is healed,
+ * and the CPU time of a text for 150 devices.
  */
 import '../set-up.ts';
-import { envelopeCapacity, Sealer } from '../../main/peer/sealing/envelope.ts';
+import { envelopeCapacity, paddingOf, Sealer } from '../../main/peer/sealing/envelope.ts';
 import {
   fragmentsOf,
   LETTER_OVERHEAD,
@@ -16,18 +19,22 @@ import { createIdentity } from '../../main/peer/keys/identity.ts';
 import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { assert, must } from '../../shared/util/assert.ts';
 import { encodeLetter } from '../../shared/mailbox/letter.ts';
-import { ackRangesOf, type Planned, selectMail } from '../../shared/mailbox/select-records.ts';
+import {
+  ackRangesOf,
+  type Planned,
+  selectMail,
+  withRepeats,
+} from '../../shared/mailbox/select-records.ts';
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import { shortKeyOf } from '../../shared/short-key.ts';
+import { type Reporter, startVitest } from 'vitest/node';
 
 const GROUP = new Uint8Array(16).fill(7);
 const MEMBERS = 40;
 const MESSAGES = 300;
 const OPENED = 500;
-/** As in letter-composer.ts. */
-const FILLED_ENVELOPE_BYTES = 8 * 1024;
 const START = Date.UTC(2026, 0, 1);
 
 const members = Array.from({ length: MEMBERS }, (_, index) => {
@@ -69,10 +76,11 @@ function post(member: (typeof members)[number], now: number): void {
     fork: new Uint8Array(0),
     welcome: null,
   };
-  const overhead = encodeLetter(blank).length + LETTER_OVERHEAD;
-  const fillBytes = envelopeCapacity(MEMBERS, FILLED_ENVELOPE_BYTES) - overhead;
+  const bytesWith = (messages: readonly Message[]): number =>
+    encodeLetter({ ...blank, messages }).length + LETTER_OVERHEAD;
+  const due = selectMail([], planned, capacity - bytesWith([]));
   const messages =
-    selectMail([], planned, { bytes: capacity - overhead, fillBytes })?.messages ?? [];
+    due === null ? [] : withRepeats(due, paddingOf(bytesWith(due.messages), MEMBERS)).messages;
   for (const { id } of messages) posted.add(id);
   for (const fragment of fragmentsOf({ ...blank, messages }, member.keys.identity, capacity)) {
     envelopes.push({ author: member.keys.nostr, bytes: member.sealer.seal(fragment, boxes) });
@@ -109,3 +117,16 @@ for (const [index, { author, bytes: envelope }] of envelopes.slice(-OPENED).entr
 console.log(
   `${OPENED} envelopes opened, and their letters' signatures verified: ${Math.round(performance.now() - begun)} ms`,
 );
+
+const reporter: Reporter = {
+  onTestCaseAnnotate: ({ fullName }, { message }) => console.log(`${fullName}: ${message}`),
+  onTestCaseResult: (test) => {
+    for (const { message } of test.result().errors ?? []) console.error(message);
+  },
+};
+await startVitest(['scenarios/volume.story'], {
+  run: true,
+  project: 'stories',
+  reporters: [reporter],
+  env: { LOCKSTEP_BENCHMARK: '1' },
+});

@@ -48,7 +48,7 @@ const CHECKPOINTS_MAX = 16;
 const RECIPIENTS_MAX = 255;
 export const ACK_RANGES_MAX = 1_024;
 
-const NO_PUSHES: PushSection = {
+export const NO_PUSHES: PushSection = {
   canPush: false,
   at: 0,
   claimed: [],

@@ -6,7 +6,7 @@ import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
 import { PostingNeeds } from './needs.ts';
 import { ensureProgress, freshState } from './state.ts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 const START = 1_000 * DAY_MS;
 const RELAYS = ['a', 'b', 'c'];
@@ -38,7 +38,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
       readTo: 0,
       claimUrgency: 'none',
       relays: machine.relays.map((url) => ({ url, state: 'synced', tokens: 10 })),
-      space: { bytes: 1_000, fillBytes: 0 },
+      roomBytes: 1_000,
       ...given,
     });
     let step = planning.next([]);
@@ -89,6 +89,27 @@ test('a text is left only for its recipients, and a later member gets a letter o
   machine.onGroup({ ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] });
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
   expect(plan()).toMatchObject({ task: 'resend', selection: { messages: [text(1)] } });
+});
+
+test('a deposit is searched for key records once, and not for each absent device', () => {
+  const devices = Array.from({ length: 50 }, (_, at) => {
+    const key = String(at + 40).repeat(32);
+    return {
+      ...ben,
+      member: { ...ben.member, key },
+      publishedBy: key,
+      record: idOf(1_000 + at),
+      seq: null,
+    };
+  });
+  const { machine, post, state, write } = adaWith({ devices: [ada, ...devices] });
+  write();
+  post();
+  // Nobody knows this poster yet.
+  state.deposits.push({ ...state.deposits[0], ids: [], from: shortKeyOf(devices[0].member.key) });
+  const search = vi.spyOn(state.deposits[0].ids, 'includes');
+  expect(new PostingNeeds(state, machine.group, START).firstSeq).toBe(1);
+  expect(search.mock.calls.length).toBeLessThanOrEqual(4);
 });
 
 test('the letters of a removed member count as gone', () => {

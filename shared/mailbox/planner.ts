@@ -7,7 +7,7 @@ import { must } from '../util/assert.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
 import type { PostingNeed, PostingNeeds } from './needs.ts';
 import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts';
-import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
+import { type Selection, selectMail, type Urgency } from './select-records.ts';
 import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
 
 /** How long other peers wait for the poster (see `isPoster`) before they post themselves: it may be cut off from the relays. */
@@ -29,7 +29,7 @@ const RESEND_BYTES_A_DAY = 256 * 1024;
 const RESERVED_TOKENS = 2;
 /** How often to plan again while waiting for rate-limit tokens. */
 const TOKEN_POLL_INTERVAL_MS = 10_000;
-/** How many entries before the first due entry are also read, to fill spare room in the letter with retransmissions. */
+/** How many entries before the first due entry are also read, to fill the letter's padding with repeats. */
 const LOOKBACK_ENTRIES_MAX = 64;
 
 export interface RelayAvailability {
@@ -61,7 +61,8 @@ export interface PlannerInput {
   readonly isFlushing: boolean;
   /** The state of each relay in `MailMachine.relays`. */
   readonly relays: readonly RelayAvailability[];
-  readonly space: LetterBudget;
+  /** The room for records in one letter. */
+  readonly roomBytes: number;
 }
 
 export type PostJob = { readonly task: MailTask; readonly relays: readonly string[] } & (
@@ -285,12 +286,12 @@ export class Planner {
     this.#wakeAt = Math.min(this.#wakeAt, at);
   }
 
-  /** Fills a letter that begins with the first due entry. Null if no record is due. */
+  /** Selects a letter that begins with the first due entry. Null if no record is due. */
   *#select(
     isDue: (need: PostingNeed) => boolean,
     takesMessages = true,
   ): Planning<Selection | null> {
-    const { pending, space } = this.#situation;
+    const { pending, roomBytes } = this.#situation;
     const urgencyOf = (need: PostingNeed | undefined, mayBeDue = true): Urgency => {
       if (need === undefined || need.kind === 'acknowledged') return 'acknowledged';
       return mayBeDue && isDue(need) ? 'due' : 'repeat';
@@ -302,7 +303,7 @@ export class Planner {
     let selection: Selection | null = null;
     let index = this.#entryNeeds.findIndex(isDue);
     if (index < 0 && !messages.some(({ urgency }) => urgency === 'due')) return null;
-    if (this.#entryNeeds.length === 0) return selectMail([], messages, space);
+    if (this.#entryNeeds.length === 0) return selectMail([], messages, roomBytes);
     if (index < 0) index = this.#entryNeeds.length - 1;
     // `selectMail` returns null if none of the due entries that were read is a message. In that case, continue at the next due entry.
     while (selection === null && index >= 0) {
@@ -311,7 +312,7 @@ export class Planner {
         item,
         urgency: urgencyOf(this.#entryNeeds[item.seq - this.#firstSeq]),
       }));
-      selection = selectMail(entries, messages, space);
+      selection = selectMail(entries, messages, roomBytes);
       const end = must(read.at(-1), 'at least one entry').seq - this.#firstSeq;
       index = this.#entryNeeds.findIndex((need, at) => at > end && isDue(need));
     }

@@ -1,10 +1,9 @@
 import { chain, epoch, idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
-import { REDUCED_PICTURE } from '../record/record-types.ts';
-import { ackRangesOf, selectMail, sizeOf, type Urgency } from './select-records.ts';
+import { ackRangesOf, selectMail, sizeOf, type Urgency, withRepeats } from './select-records.ts';
 import { describe, expect, test } from 'vitest';
 
-const SPACE = { bytes: 1_000, fillBytes: 600 };
+const ROOM = 1_000;
 /** Records 1 to n of author 1. */
 const written = (n: number) => Array.from({ length: n }, (_, i) => messageOf(i + 1, 1, i || null));
 const head = (first: number | null, last: number) => ({
@@ -23,25 +22,27 @@ describe('selectMail', () => {
       'due',
       'due',
     ]);
-    expect(selectMail(entries, as(written(1), ['repeat']), SPACE)).toBeNull();
+    expect(selectMail(entries, as(written(1), ['repeat']), ROOM)).toBeNull();
   });
 
   test('due records go first, and the newest repeats fill the rest, in author order', () => {
     const records = written(12);
     const due = as(records, Array<Urgency>(12).fill('due'));
-    expect(selectMail([], due, SPACE)).toMatchObject({
+    expect(selectMail([], due, ROOM)).toMatchObject({
       messages: records.slice(0, 7),
       isFull: true,
     });
     const repeats = as(records, [...Array<Urgency>(11).fill('repeat'), 'due']);
-    expect(selectMail([], repeats, SPACE)?.messages).toEqual(records.slice(8));
+    const selection = selectMail([], repeats, ROOM);
+    expect(withRepeats(selection, 0).messages).toEqual(records.slice(11));
+    expect(withRepeats(selection, 3 * sizeOf(records[11])).messages).toEqual(records.slice(8));
   });
 
-  test('a reduced picture does not keep the records before it from being repeated', () => {
-    const body = new Uint8Array(20_000).fill(REDUCED_PICTURE);
+  test('a large record does not keep the records before it from being repeated', () => {
+    const body = new Uint8Array(20_000);
     const records = written(3).map((record, i) => (i === 1 ? { ...record, body } : record));
-    const selection = selectMail([], as(records, ['repeat', 'repeat', 'due']), SPACE);
-    expect(selection?.messages).toEqual([records[0], records[2]]);
+    const selection = selectMail([], as(records, ['repeat', 'repeat', 'due']), ROOM);
+    expect(withRepeats(selection, 600).messages).toEqual([records[0], records[2]]);
   });
 
   test('entries stay consecutive, and begin after those that every member holds', () => {
@@ -49,17 +50,18 @@ describe('selectMail', () => {
     const selection = selectMail(
       as(entries, ['acknowledged', 'repeat', 'due', 'due', 'due']),
       [],
-      SPACE,
+      ROOM,
     );
-    expect(selection?.entries.map(({ seq }) => seq)).toEqual([2, 3, 4, 5]);
+    expect(selection?.entries.map(({ seq }) => seq)).toEqual([3, 4, 5]);
+    expect(withRepeats(selection, 600).entries.map(({ seq }) => seq)).toEqual([2, 3, 4, 5]);
     expect(selection?.dueBytes).toBe(sizeOf(entries[2] as Entry) + sizeOf(entries[3] as Entry));
   });
 
   test('a record that is larger than an envelope goes alone', () => {
     const large = { ...messageOf(1, 1), body: new Uint8Array(60_000) };
-    expect(
-      selectMail([], as([large, messageOf(2, 1, 1)], ['due', 'due']), SPACE)?.messages,
-    ).toEqual([large]);
+    expect(selectMail([], as([large, messageOf(2, 1, 1)], ['due', 'due']), ROOM)?.messages).toEqual(
+      [large],
+    );
   });
 });
 

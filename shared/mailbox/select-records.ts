@@ -1,8 +1,6 @@
 /** Selects the entries and pending records that fit into one letter, and finds what its receipt acknowledges of each author. */
 import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import { REDUCED_PICTURE } from '../record/record-types.ts';
-import { recordTypeOf } from '../record/record.ts';
 import { must } from '../util/assert.ts';
 import type { AckRange } from './letter.ts';
 
@@ -11,7 +9,7 @@ const FRAMING_BYTES = 128;
 
 /**
  * - `due`: the reason for this letter.
- * - `repeat`: an absent device lacks it; it only fills free space.
+ * - `repeat`: an absent device lacks it; it only fills the letter's padding.
  * - `acknowledged`: no absent device lacks it.
  */
 export type Urgency = 'due' | 'repeat' | 'acknowledged';
@@ -25,72 +23,90 @@ export function sizeOf({ body }: Message): number {
   return body.length + FRAMING_BYTES;
 }
 
-export interface LetterBudget {
-  /** Bytes for due items. The first one is taken whatever its size. */
-  readonly bytes: number;
-  /** Repeats fill the letter up to this size. */
-  readonly fillBytes: number;
+export interface LetterRecords {
+  /** Consecutive. */
+  readonly entries: readonly Entry[];
+  /** In author order. */
+  readonly messages: readonly Message[];
 }
 
-export interface Selection {
-  readonly entries: readonly Entry[];
-  readonly messages: readonly Message[];
+/** The due records of one letter. */
+export interface Selection extends LetterRecords {
   readonly dueBytes: number;
   /** Some due items did not fit into the letter. */
   readonly isFull: boolean;
+  /** What they were selected from, for {@link withRepeats}. */
+  readonly among: {
+    readonly entries: readonly Planned<Entry>[];
+    readonly messages: readonly Planned<Message>[];
+  };
 }
 
 /**
- * Takes the due items, and then the newest repeats. `entries` must be consecutive, and so is their selection. Entries without
+ * Takes the due items that fit into `bytesMax`, and the first one whatever its size. `entries` must be consecutive. Entries without
  * a message, such as a leader's first one, are no reason to post, but they go along: a reader whose log ends below the letter's receipt
  * has to assume that it lacks messages. Null if nothing is due.
  */
 export function selectMail(
   entries: readonly Planned<Entry>[],
   messages: readonly Planned<Message>[],
-  space: LetterBudget,
+  bytesMax: number,
 ): Selection | null {
   let usedBytes = 0;
-  const tryReserve = ({ item }: Planned<Message>, limit: number): boolean => {
-    if (usedBytes > 0 && usedBytes + sizeOf(item) > limit) return false;
+  const tryReserve = ({ item }: Planned<Message>): boolean => {
+    if (usedBytes > 0 && usedBytes + sizeOf(item) > bytesMax) return false;
     usedBytes += sizeOf(item);
     return true;
   };
-  const chosen = new Set<Planned<Message>>();
-  const tryAddAll = (planned: readonly Planned<Message>[], limit: number): boolean =>
-    planned.every((message) => tryReserve(message, limit) && chosen.add(message));
   const isDue = ({ urgency }: Planned<Message>): boolean => urgency === 'due';
   const last = entries.findLastIndex((entry) => isDue(entry) && entry.item.kind === 'message');
-  let from = last < 0 ? 0 : entries.findIndex(isDue);
+  const from = last < 0 ? 0 : entries.findIndex(isDue);
   let to = from;
-  while (to <= last && tryReserve(must(entries[to], 'the entry index is in range'), space.bytes))
-    to++;
-  const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
+  while (to <= last && tryReserve(must(entries[to], 'the entry index is in range'))) to++;
+  const chosen: Message[] = [];
+  const hasAllMessages = messages
+    .filter(isDue)
+    .every((message) => tryReserve(message) && chosen.push(message.item));
+  const isFull = !hasAllMessages || to <= last;
   const dueBytes = usedBytes;
   if (dueBytes === 0) return null;
   for (const next of from < to ? entries.slice(to) : []) {
-    if (next.item.kind === 'message' || !tryReserve(next, space.bytes)) break;
+    if (next.item.kind === 'message' || !tryReserve(next)) break;
     to++;
-  }
-  // Reduced pictures are skipped: they exceed the retransmission budget, and would block the older messages.
-  const repeats = messages.filter(
-    ({ item, urgency }) => urgency === 'repeat' && recordTypeOf(item.body) !== REDUCED_PICTURE,
-  );
-  tryAddAll(repeats.reverse(), space.fillBytes);
-  if (from === to) from = to = entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;
-  for (
-    let before = entries[from - 1];
-    before && before.urgency !== 'acknowledged';
-    before = entries[from - 1]
-  ) {
-    if (!tryReserve(before, space.fillBytes)) break;
-    from--;
   }
   return {
     entries: entries.slice(from, to).map(({ item }) => item),
-    messages: messages.filter((message) => chosen.has(message)).map(({ item }) => item),
+    messages: chosen,
     dueBytes,
     isFull,
+    among: { entries, messages },
+  };
+}
+
+/** The due records, and the newest repeats that fit into `spareBytes`. A pending record that is too large doesn't keep out older ones. */
+export function withRepeats(due: Selection, spareBytes: number): LetterRecords {
+  const { entries, messages } = due.among;
+  let leftBytes = spareBytes;
+  const tryReserve = (item: Message): boolean => {
+    if (sizeOf(item) > leftBytes) return false;
+    leftBytes -= sizeOf(item);
+    return true;
+  };
+  const chosen = new Set(due.messages);
+  for (const { item, urgency } of messages.toReversed())
+    if (urgency === 'repeat' && tryReserve(item)) chosen.add(item);
+  const end =
+    due.entries.length > 0
+      ? entries.findIndex(({ item }) => item === due.entries[0])
+      : entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;
+  const repeats: Entry[] = [];
+  for (const { item, urgency } of entries.slice(0, end).reverse()) {
+    if (urgency === 'acknowledged' || !tryReserve(item)) break;
+    repeats.unshift(item);
+  }
+  return {
+    entries: [...repeats, ...due.entries],
+    messages: messages.map(({ item }) => item).filter((item) => chosen.has(item)),
   };
 }
 

@@ -68,7 +68,8 @@ export class ExclusionNotices {
   }
 
   async #tell(device: MailDevice): Promise<void> {
-    const { closed, mailStore, runner, topology } = this.#deps;
+    const { closed, mailStore, runner, sealer, topology } = this.#deps;
+    await sealer.prepare(topology.devices.map(({ box }) => box));
     await runner.whenDurable();
     const posted = await postStamped(this.#deps, {
       relays: topology.relays,

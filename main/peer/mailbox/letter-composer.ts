@@ -6,9 +6,14 @@ import {
   encodeLetter,
   type LogSegment,
   type Letter,
+  recordsIn,
 } from '../../../shared/mailbox/letter.ts';
 import type { PlannerDecision, PlannerInput } from '../../../shared/mailbox/planner.ts';
-import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
+import {
+  ackRangesOf,
+  type Selection,
+  withRepeats,
+} from '../../../shared/mailbox/select-records.ts';
 import type { Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
@@ -19,14 +24,12 @@ import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
-import { envelopeCapacity } from '../sealing/envelope.ts';
+import { envelopeCapacity, paddingOf } from '../sealing/envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 
-/** Unacknowledged records are repeated in a letter's spare room, up to this envelope size. */
-const FILLED_ENVELOPE_BYTES = 8 * 1024;
 /** See {@link ReplicaSnapshot.trailing}. A sole voter adds one at each start. */
 const TRAILING_ENTRIES_MAX = 32;
 
@@ -156,8 +159,6 @@ export class LetterComposer {
       SEGMENT_OVERHEAD +
       (topology.fileServers.length > 0 ? BLOB_LISTS_BYTES : 0) +
       PUSH_BYTES_EACH * blank.recipients.length;
-    const room = (size?: number): number =>
-      envelopeCapacity(blank.recipients.length + 1, size) - overhead;
     const { hasQuorum, isPoster, mailGroup } = topology;
     mailStore.machine.onGroup({ ...mailGroup, commit });
     const planning = mailStore.machine.plan({
@@ -170,7 +171,7 @@ export class LetterComposer {
       canWelcome: commit > 0 && commit >= mailStore.data.coveredTo,
       readTo: blank.receipt.readTo,
       detached: new Set(detachedMessages.all().map(({ id }) => id)),
-      space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
+      roomBytes: envelopeCapacity(blank.recipients.length + 1) - overhead,
     });
     let step = planning.next([]);
     while (step.done !== true)
@@ -207,10 +208,26 @@ export class LetterComposer {
     );
     return { ...letter, segment, checkpoints: [...letter.checkpoints, ...newCheckpoints] };
   }
+
+  /** Fills the padding of a letter's envelope with repeats. The letter has its `due` records, and lacks only its push claim. */
+  async fillPadding(letter: Letter, due: Selection): Promise<Letter> {
+    const bytes = LETTER_OVERHEAD + encodeLetter(letter).length;
+    const recipients = letter.recipients.length;
+    if (bytes > envelopeCapacity(recipients)) return letter;
+    const claimBytes = SHORT_ID_BYTES * (recipients + recordsIn(letter).length);
+    const mayAddSegment = due.entries.length === 0 && due.among.entries.length > 0;
+    const spareBytes =
+      paddingOf(bytes, recipients) - claimBytes - (mayAddSegment ? SEGMENT_OVERHEAD : 0);
+    const { entries, messages } = withRepeats(due, spareBytes);
+    const filled = { ...letter, messages: [...new Set([...messages, ...letter.messages])] };
+    const isLonger = entries.length > (letter.segment?.entries.length ?? 0);
+    return isLonger ? this.withEntries(filled, entries) : filled;
+  }
 }
 
 /** A segment's position and hash, its checkpoint, and the counts. */
 const SEGMENT_OVERHEAD = 272;
+const SHORT_ID_BYTES = 4;
 /** Bytes per device in a push section, which may list the device in `pushedTo` and its subscription in `held`. */
-const PUSH_BYTES_EACH = 8;
-const BLOB_LISTS_BYTES = 4 * (HAS_MAX + WANTS_MAX);
+const PUSH_BYTES_EACH = 2 * SHORT_ID_BYTES;
+const BLOB_LISTS_BYTES = SHORT_ID_BYTES * (HAS_MAX + WANTS_MAX);

@@ -21,7 +21,8 @@ test('a post is not cancelled for want of the token that it has taken itself', a
       },
     },
     pushSender: { claimUrgency: async () => 'none' },
-    topology: { relays: ['a'] },
+    sealer: { prepare: async () => undefined },
+    topology: { relays: ['a'], devices: [] },
     mailStore: {
       machine: {
         relays: ['a'],

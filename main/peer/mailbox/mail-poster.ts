@@ -3,7 +3,7 @@
  * limit lets it go, so it is never sealed for a member whose removal is known by then.
  */
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
-import { type Letter } from '../../../shared/mailbox/letter.ts';
+import { type Letter, NO_PUSHES } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import type { PostJob, RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
@@ -231,7 +231,8 @@ export class MailPoster {
   }
 
   async #prepare(first: PostPlan): Promise<OutgoingLetter | null> {
-    const { keys, pushSender, topology, mailStore } = this.#deps;
+    const { composer, keys, pushSender, sealer, topology, transfers, mailStore } = this.#deps;
+    await sealer.prepare(topology.devices.map(({ box }) => box));
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
@@ -240,18 +241,16 @@ export class MailPoster {
       mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
-    const pushes = await pushSender.claim(job, composed);
-    const push = {
-      ...pushes.claim,
-      ...mailStore.machine.subscriptionsFor(job, now()),
-      canPush: pushSender.canPush,
-    };
+    const subscriptions = mailStore.machine.subscriptionsFor(job, now());
+    const push = { ...NO_PUSHES, ...subscriptions, canPush: pushSender.canPush };
+    const isForAll = job.task !== 'welcome' && job.task !== 'copy';
+    const due = transfers.addSection({ ...composed, push }, isForAll);
+    const filled = job.kind === 'records' ? await composer.fillPadding(due, job.selection) : due;
+    const pushes = await pushSender.claim(job, filled);
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
-    const letter = this.#deps.transfers.addSection(
-      { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
-      job.task !== 'welcome' && job.task !== 'copy',
-    );
+    const receipt = { ...filled.receipt, wantsRefill };
+    const letter = { ...filled, push: { ...push, ...pushes.claim }, sentAt, receipt };
     const addressed = topology.otherDevices.filter((device) => isAddressed(letter, device));
     // Encrypt a welcome for all other members too, so that they know which records its recipient has.
     const devices = job.kind === 'welcome' ? topology.otherDevices : addressed;

@@ -1,3 +1,4 @@
+import { runtime } from '#platform/runtime';
 import { DEVICES_MAX } from '../../../shared/mailbox/directory.ts';
 import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import { memberOf } from '../../../shared/protocol/testing/entries.ts';
@@ -9,7 +10,7 @@ import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from '../mailbox/fragments.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
 import { createRequire } from 'node:module';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 const sodium = createRequire(import.meta.url)('sodium-native');
 const [ada, ben, eve] = [1, 2, 3].map((n) =>
@@ -71,6 +72,15 @@ test.each([
 ])('nothing is sealed for the key of low order %s', (box) => {
   const sealer = new Sealer(ada);
   expect(sealer.seal(text, [box, ben.box])[57]).toBe(1);
+});
+
+test('each new shared key is prepared in a task of its own, and only once', async () => {
+  const sealer = new Sealer(ada);
+  const tasks = vi.spyOn(runtime, 'setImmediate');
+  onTestFinished(() => tasks.mockRestore());
+  await sealer.prepare([ben.box, eve.box]);
+  await sealer.prepare([ada.box, ben.box, eve.box]);
+  expect(tasks).toHaveBeenCalledTimes(3);
 });
 
 test('a changed byte anywhere makes an envelope unreadable', () => {

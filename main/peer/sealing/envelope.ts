@@ -6,6 +6,7 @@
  *
  * In an old envelope that waits on a relay, a box may use the nonce with its last bit flipped.
  */
+import { runtime } from '#platform/runtime';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -33,6 +34,17 @@ const SIGMA = uint32sOf(encodeUtf8('expand 32-byte k'));
 /** The room for content in an envelope of at most `size` bytes. */
 export function envelopeCapacity(recipients: number, size = EVENT_BYTES_MAX): number {
   return size - FIXED_BYTES - recipients * BOX_BYTES;
+}
+
+/** The padding of an envelope with this much content. So much more content leaves its size as it is. */
+export function paddingOf(
+  contentBytes: number,
+  recipients: number,
+  smallest = SMALLEST_BYTES,
+): number {
+  let size = smallest;
+  while (envelopeCapacity(recipients, size) < contentBytes) size *= 2;
+  return envelopeCapacity(recipients, size) - contentBytes;
 }
 
 function uint32sOf(bytes: Uint8Array): Uint32Array {
@@ -81,6 +93,14 @@ export class Sealer {
     return key;
   }
 
+  /** Computes the missing shared keys, each in a task of its own: one takes milliseconds, and a group may have 150 devices. */
+  async prepare(recipients: readonly string[]): Promise<void> {
+    for (const box of recipients.filter((one) => !this.#sharedKeyCache.has(one))) {
+      await new Promise<void>((resolve) => runtime.setImmediate(resolve));
+      this.#sharedKey(box);
+    }
+  }
+
   /** `content` must fit {@link envelopeCapacity}. Recipients with a key of low order are left out. */
   seal(
     content: Uint8Array,
@@ -89,9 +109,8 @@ export class Sealer {
   ): Uint8Array {
     const shared = recipients.map((box) => this.#sharedKey(box)).filter((key) => key !== null);
     assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
-    let size = smallest;
-    while (envelopeCapacity(shared.length, size) < content.length) size *= 2;
-    const padded = new Uint8Array(4 + envelopeCapacity(shared.length, size));
+    const padding = paddingOf(content.length, shared.length, smallest);
+    const padded = new Uint8Array(4 + content.length + padding);
     new DataView(padded.buffer).setUint32(0, content.length);
     padded.set(content, 4);
     const key = secureRandomBytes(KEY_BYTES);

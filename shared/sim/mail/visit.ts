@@ -10,7 +10,7 @@ import {
   type PostedEvent,
 } from '../../mailbox/machine.ts';
 import type { PlannerDecision, PostJob, RelayAvailability } from '../../mailbox/planner.ts';
-import { ackRangesOf } from '../../mailbox/select-records.ts';
+import { ackRangesOf, withRepeats } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { PeerInfo, PeerKey, Seq } from '../../model.ts';
 import { type Entry, messageOf, POSITION_ZERO } from '../../protocol/types.ts';
@@ -25,7 +25,9 @@ import type { MailWorld, SimDevice } from './world.ts';
 
 const INVITE_TAG = 'invite';
 /** Small, so that a backlog takes several letters. */
-const SPACE = { bytes: 2_000, fillBytes: 500 };
+const ROOM_BYTES = 2_000;
+/** Repeats fill a letter up to this size. */
+const PADDED_BYTES = 500;
 const STALL_EVENTS = 5;
 const NO_BYTES = new Uint8Array(0);
 const { epoch } = POSITION_ZERO;
@@ -334,7 +336,7 @@ export class Visit {
       hasQuorum: false,
       isPoster: true,
       isFlushing,
-      space: SPACE,
+      roomBytes: ROOM_BYTES,
       detached: new Set(detached.map(({ id }) => id)),
       committed: new Set(log.map(({ id }) => id)),
       relays: this.#world.relays
@@ -359,7 +361,11 @@ export class Visit {
     const context = replica.detached.filter(({ body }) => isControlRecord(body));
     const all = { entries: [...replica.log], messages: [...replica.pending, ...context] };
     const { entries, messages } =
-      job.kind === 'records' ? job.selection : isWelcome ? all : { entries: [], messages: [] };
+      job.kind === 'records'
+        ? withRepeats(job.selection, PADDED_BYTES - job.selection.dueBytes)
+        : isWelcome
+          ? all
+          : { entries: [], messages: [] };
     const prev = { epoch, seq: (entries[0]?.seq ?? 1) - 1 };
     return {
       sender: member,

@@ -32,7 +32,7 @@ async function writeBacklog(
   world: World,
   ada: Person,
   letters: number,
-  { chars = 800, each = 2 } = {},
+  { chars = 2_000, each = 2 } = {},
 ) {
   const before = world.relays.map(({ events }) => events.length);
   const peer = await ada.startAndRead();
