@@ -106,18 +106,28 @@ async function returnAfter(ms: number): Promise<void> {
   }
 }
 
-/** The most elements that Chromium restyles at once, when an empty element is inserted after the first match. */
-async function restyledAfter(page: Page, selector: string): Promise<number> {
+function insertAfter(element: Element): void {
+  const added = document.createElement('div');
+  element.after(added);
+  added.getBoundingClientRect();
+  added.remove();
+}
+
+/** Marks the list as moving, and as at rest again. */
+function stir(list: HTMLElement): void {
+  for (const still of ['false', 'true']) {
+    list.dataset['still'] = still;
+    list.getBoundingClientRect();
+  }
+}
+
+/** The most elements that Chromium restyles at once during a change of the first match. */
+async function restyledBy(page: Page, selector: string, change: typeof stir): Promise<number> {
   const session = await page.context().newCDPSession(page);
   const events: { name: string; args: { elementCount?: number } }[] = [];
   session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
   await session.send('Tracing.start', { categories: 'devtools.timeline' });
-  await page.locator(selector).evaluate((element) => {
-    const added = document.createElement('div');
-    element.after(added);
-    added.getBoundingClientRect();
-    added.remove();
-  });
+  await page.locator(selector).evaluate(change);
   const ended = new Promise((resolve) => session.once('Tracing.tracingComplete', resolve));
   await session.send('Tracing.end');
   await ended;
@@ -196,7 +206,8 @@ test('in Chromium the list follows its end, jumps, otherwise stays put, and is n
   const elements = await page.locator('.list *').count();
   // A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
   for (const before of ['.list-slot:first-child', '.list'])
-    expect.soft(await restyledAfter(page, before), before).toBeLessThan(elements / 3);
+    expect.soft(await restyledBy(page, before, insertAfter), before).toBeLessThan(elements / 3);
+  expect.soft(await restyledBy(page, '.list', stir)).toBeLessThan(ROWS_MIN);
   await expectListToFollowJumpAndStay(page.evaluate.bind(page) as Run, ada);
 });
 

@@ -17,6 +17,7 @@ import {
   PAGE_SIZE,
   pageOf,
   topicFilterOf,
+  VIEWPORT_SLACK,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
 import { messageById, pendingIndexOf, rowIndexOf } from './conversation/references.ts';
@@ -403,7 +404,7 @@ function createPageLoader(
     if (group === null) return;
     const loadingPages = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
     range = { group, rowGeneration, first, last, loadingPages };
-    if (pageOf(Math.max(1, viewport)) !== first) {
+    if (Math.abs(pageOf(Math.max(1, viewport)) - first) > VIEWPORT_SLACK) {
       store.apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
     }
     loadMissingPages();

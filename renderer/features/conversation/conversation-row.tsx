@@ -21,7 +21,7 @@ import { announcementScopeOf, isAnnouncement } from '../../../shared/announcemen
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PendingCall } from '../../../shared/view/fold-pending.ts';
 import { isFolded } from '../../../shared/ipc/contract.ts';
-import type { PersonKey, Seq } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary, RowIndex } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -41,7 +41,9 @@ import {
   type ShownRow,
   effectiveStateOf,
 } from '../../store/conversation/rows.ts';
-import { isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
+import { type Display, isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
+import { replyCountOf } from '../../store/conversation/threads.ts';
+import { pinOf } from '../../store/group-info.ts';
 import { authorName, selectedGroup, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
@@ -79,15 +81,11 @@ export function ConversationRow(props: ConversationRowProps) {
   const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
   const { rowIndex, showsProtocol, protocolEventsAfter } = props;
   const mode = { showsProtocol, isTouch: useIsTouch() };
-  const isHidden = useChat((chat) => row.kind === 'system' && isHiddenRow(chat, rowIndex, mode));
-  const seqAbove = useChat((chat) => (isHidden ? null : shownSeqAbove(chat, rowIndex, mode)));
-  const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
+  const display = useChat(useShallow((chat) => displayStateOf(chat, props, mode)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
-  const isByBlocked = useChat(
-    ({ app }) => row.kind === 'message' && isFolded(row, selectedGroup(app) ?? {}),
-  );
+  const isByBlocked = display?.isByBlocked === true;
   if (row.kind === 'placeholder') return <PlaceholderLine />;
   const { beginsDay, isOfOtherDay } = dayDividerFor(props.calendarTime, newestAbove, today);
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
@@ -116,11 +114,12 @@ export function ConversationRow(props: ConversationRowProps) {
       {props.callsAbove?.map((call) => (
         <PendingCallLine key={call.call} call={call} />
       ))}
-      {row.kind === 'system' && !isHidden && (
+      {row.kind === 'system' && (
         <SystemLine
           row={row}
+          rowIndex={rowIndex}
           above={above}
-          seqAbove={seqAbove}
+          mode={mode}
           collapsedJoins={showsProtocol ? null : props.collapsedJoins}
         />
       )}
@@ -131,7 +130,6 @@ export function ConversationRow(props: ConversationRowProps) {
         <MessageLine
           {...row}
           {...display}
-          seqAbove={seqAbove}
           delivery={delivery}
           arrivedAt={isOutOfOrder(row.writtenAt, messageAboveAt) ? row.arrivedAt : undefined}
           isOfOtherDay={isOfOtherDay}
@@ -155,21 +153,31 @@ export function ConversationRow(props: ConversationRowProps) {
   );
 }
 
-/** The author's name and colour and the state of a message. Null for other rows. */
-function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
+/** What a message shows of the store, in one subscription: each makes a row slower to mount. Null for other rows. */
+function displayStateOf(chat: ChatState, props: ConversationRowProps, mode: Display) {
+  const { row, rowIndex, selfPerson } = props;
   if (row.kind !== 'message') return null;
   const { author, content, id } = row;
+  const pin = pinOf(chat.status, id);
   const digest = content.kind === 'text' ? content.file?.digest : undefined;
   return {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
     state: effectiveStateOf(chat, row),
+    seqAbove: shownSeqAbove(chat, rowIndex, mode),
     isAnnouncement:
       row.topic !== undefined &&
       content.kind === 'text' &&
       isAnnouncement({ ...content, author, topic: row.topic }, announcementScopeOf(chat.status)),
     isNewestOwn: author === selfPerson && id === newestOwnMessage(chat.conversation, selfPerson),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
+    isByBlocked: isFolded(row, selectedGroup(chat.app) ?? {}),
+    isSelected: chat.selection?.messages.has(id),
+    isDirect: chat.status?.direct !== undefined,
+    isBookmarked: chat.bookmarks.has(id),
+    pinnedBy: pin && authorName(chat.status, pin.by),
+    replies: replyCountOf(chat.conversation, row),
+    alwaysShowsNumber: chat.app.settings.showsProtocol,
   };
 }
 
@@ -293,16 +301,23 @@ const SYSTEM_ICONS = {
 function SystemLine(props: {
   readonly row: ShownSystemRow;
   readonly above: ShownRow | null;
-  readonly seqAbove: Seq | null;
+  readonly rowIndex: RowIndex;
+  readonly mode: Display;
   readonly collapsedJoins: readonly PersonKey[] | null;
 }) {
-  const { above, collapsedJoins, row, seqAbove } = props;
+  const { above, collapsedJoins, mode, row, rowIndex } = props;
+  const isHidden = useChat((chat) => isHiddenRow(chat, rowIndex, mode));
+  const seqAbove = useChat((chat) => (isHidden ? null : shownSeqAbove(chat, rowIndex, mode)));
   const { content, id, writtenAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
-  const words = useChat(({ status }) =>
-    collapsedJoins === null ? describeRow(status, content) : describeJoin(status, collapsedJoins),
-  );
+  const words = useChat(({ status }) => {
+    if (isHidden) return null;
+    return collapsedJoins === null
+      ? describeRow(status, content)
+      : describeJoin(status, collapsedJoins);
+  });
+  if (words === null) return null;
   const pinned =
     content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
   const iconOfKind = 'replacedBy' in content ? Smartphone : SYSTEM_ICONS[content.kind];

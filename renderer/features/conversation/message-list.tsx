@@ -53,6 +53,7 @@ function VirtualMessageList(props: MessageListProps) {
   useEffect(() => setConversationVisible(focused), [focused, setConversationVisible]);
 
   const { atEnd, controller, isMoving, range } = list;
+  const isStill = hasOpened && !isMoving;
   useEffect(() => {
     // With missed messages, check the actual scroll position too: those that just arrived may extend beyond the viewport.
     const showsEnd = atEnd && (!hasMissedMessages || controller.current?.showsEnd() === true);
@@ -83,12 +84,17 @@ function VirtualMessageList(props: MessageListProps) {
         // A scroll area must be focusable to be scrolled by keyboard.
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
-        // Enables the style sheet's entry animation for rows that mount from now on.
-        data-still={hasOpened && !isMoving}
+        // Enables the style sheet's entry animation for reactions that mount from now on.
+        data-still={isStill}
         onKeyDown={onKeyDown}
       >
         <MessagePopups>
-          <VirtualRows list={list} conversation={conversation} selfPerson={props.selfPerson} />
+          <VirtualRows
+            list={list}
+            conversation={conversation}
+            selfPerson={props.selfPerson}
+            isStill={isStill}
+          />
         </MessagePopups>
         {!isOpening && <EmptyConversation conversation={conversation} />}
       </div>

@@ -39,6 +39,8 @@ export function VirtualRows(props: {
   readonly list: List;
   readonly conversation: ConversationState;
   readonly selfPerson: PersonKey;
+  /** The list has opened and is at rest, so a row that mounts near its end has just arrived. */
+  readonly isStill: boolean;
 }) {
   const { conversation, list } = props;
   const dividerIndex = useChat((state) => state.attention.dividerIndex);
@@ -78,7 +80,7 @@ export function VirtualRows(props: {
         // A message keeps its element while it turns from pending to final.
         key={id === null || isRepeated ? rowIndex : id}
         rowIndex={rowIndex}
-        isNearEnd={rowIndex > totalRowCount(conversation) - ANIMATED_ROWS}
+        animates={props.isStill && rowIndex > totalRowCount(conversation) - ANIMATED_ROWS}
         onHighlightEnd={rowIndex === highlighted ? fade : null}
         {...context}
         newestAbove={newestAbove}
@@ -111,14 +113,14 @@ function mountedRanges({ range, scroller }: List, total: number): readonly RowRa
 }
 
 interface SlotProps extends Omit<ConversationRowProps, 'tile'>, AlbumTile {
-  readonly isNearEnd: boolean;
+  readonly animates: boolean;
   /** Ends the highlight of a jump's target row; null for every other row. */
   readonly onHighlightEnd: (() => void) | null;
 }
 
 /** Memoised: a batch of rows re-renders the list, but leaves the props of the other slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
-  const { onHighlightEnd, isNearEnd, ...rest } = props;
+  const { animates, onHighlightEnd, ...rest } = props;
   const { captioned, column, columns, isOpen, part, ...shown } = rest;
   const { row, rowIndex } = shown;
   return (
@@ -126,7 +128,7 @@ const Slot = memo(function Slot(props: SlotProps) {
       className="list-slot"
       data-row-index={rowIndex}
       data-sought={onHighlightEnd === null ? undefined : true}
-      data-near-end={isNearEnd ? true : undefined}
+      data-animates={animates || undefined}
       onAnimationEnd={({ animationName }) => {
         if (animationName === 'sought') onHighlightEnd?.();
       }}

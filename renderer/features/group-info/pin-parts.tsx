@@ -3,7 +3,6 @@ import { Pin, PinOff } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { mayEditInfo, pinOf } from '../../store/group-info.ts';
-import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
@@ -22,14 +21,6 @@ export function PinItem({ messageId }: { readonly messageId: MessageId }) {
       onClick={() => void pinMessage({ message: messageId, isOn: !isPinned })}
     />
   );
-}
-
-export function PinMark({ messageId }: { readonly messageId: MessageId }) {
-  const by = useChat(({ status }) => {
-    const pin = pinOf(status, messageId);
-    return pin && authorName(status, pin.by);
-  });
-  return by !== undefined && <PinCaption text={t.pins.by(by)} />;
 }
 
 export function PinCaption({ text }: { readonly text: string }) {

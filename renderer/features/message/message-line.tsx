@@ -32,7 +32,7 @@ import { SelectionCheckbox } from './selection-checkbox.tsx';
 import { skipsNumbers, useSeqGap } from './use-seq-gap.ts';
 import { AttachedFile } from '../attachments/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { PinMark } from '../group-info/pin-parts.tsx';
+import { PinCaption } from '../group-info/pin-parts.tsx';
 import { ReplyText } from '../lists/event-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
 import { BookmarkSign } from '../overview/bookmark.tsx';
@@ -68,6 +68,16 @@ type MessageLineProps = ShownMessage &
     readonly showsAuthor: boolean;
     readonly isLast: boolean;
     readonly isAnnouncement: boolean;
+    /** Undefined outside selection mode. */
+    readonly isSelected: boolean | undefined;
+    readonly isDirect: boolean;
+    readonly isBookmarked: boolean;
+    /** The name of the member who has pinned the message. */
+    readonly pinnedBy: string | undefined;
+    /** See `replyCountOf`. */
+    readonly replies: number;
+    /** The `showsProtocol` setting. Without it, touch mode shows a sequence number only in the message's details. */
+    readonly alwaysShowsNumber: boolean;
     readonly unfolded: boolean;
     readonly onToggle: (id: string) => void;
   };
@@ -78,7 +88,9 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
     columns,
     showsAuthor,
     id,
+    isDirect,
     isOfOtherDay,
+    isSelected,
     name,
     selfPerson,
     writtenAt,
@@ -91,12 +103,10 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const words = describeState(props);
   const gap = useSeqGap(props.seqAbove, seq, isHoveredOrFocused);
   const { toggleSelected } = useActions();
-  const isSelected = useChat(({ selection }) => selection?.messages.has(id));
   const isSelecting = isSelected !== undefined;
   const isActive = isHoveredOrFocused && !isSelecting;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
-  const isDirect = useChat(({ status }) => status?.direct !== undefined);
   const touch = useMessageTouch(isTouch && !isSelecting && isText(props) ? props : null);
   return (
     <article
@@ -174,9 +184,7 @@ function MessageParts(
   const { author, captioned, isActive, isSelecting, name, showsAuthor, time, topic, words } = props;
   const written = formatFull(props.writtenAt);
   const isTouch = useIsTouch();
-  // In touch mode, rows show sequence numbers only if the `showsProtocol` setting is on. A message's details always do.
-  const showsNumber = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
-  const place = showsNumber || props.seq === null ? words.place : '';
+  const place = !isTouch || props.alwaysShowsNumber || props.seq === null ? words.place : '';
   const number = (
     <RowNumber
       text={isTouch ? [place, time].filter((part) => part !== '').join(' · ') : place}
@@ -270,7 +278,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
         {content.kind === 'erased' && <ErasedNote by={content.by} />}
         {content.kind === 'unknown' && t.rows.unknown}
       </p>
-      <RepliesButton message={props} isTabbable={props.isActive} />
+      {repliesButtonOf(props)}
     </div>
   );
 }
@@ -353,8 +361,8 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           {t.message.edited}
         </button>
       )}
-      <BookmarkSign messageId={id} />
-      <PinMark messageId={id} />
+      {props.isBookmarked && <BookmarkSign />}
+      {props.pinnedBy !== undefined && <PinCaption text={t.pins.by(props.pinnedBy)} />}
       {mayBeForged && (
         <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
@@ -371,8 +379,17 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           isTabbable={isActive}
         />
       )}
-      <RepliesButton message={props} isTabbable={isActive} isTile={props.columns > 1} />
+      {repliesButtonOf(props)}
     </div>
+  );
+}
+
+function repliesButtonOf(row: MessageLineProps & { readonly isActive: boolean }) {
+  const { columns, id, isActive, replies } = row;
+  return (
+    replies > 0 && (
+      <RepliesButton messageId={id} count={replies} isTabbable={isActive} isTile={columns > 1} />
+    )
   );
 }
 

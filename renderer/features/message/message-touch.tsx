@@ -28,8 +28,10 @@ export function Bubble(props: {
   readonly head: ReactNode;
   readonly children: ReactNode;
 }) {
+  // An element that sets a custom property shares no computed styles with its like, nor do its descendants.
+  const style = props.head ? { '--face': `var(--face-${props.colour})` } : undefined;
   return (
-    <div className="bubble" style={{ '--face': `var(--face-${props.colour})` } as CSSProperties}>
+    <div className="bubble" style={style as CSSProperties | undefined}>
       {props.head}
       <div className="bubble-line">{props.children}</div>
     </div>

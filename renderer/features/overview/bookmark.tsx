@@ -24,9 +24,7 @@ export function BookmarkItem({ messageId }: { readonly messageId: MessageId }) {
   );
 }
 
-export function BookmarkSign({ messageId }: { readonly messageId: MessageId }) {
-  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(messageId));
-  if (!isBookmarked) return null;
+export function BookmarkSign() {
   return (
     <p className="row-bookmarked" title={t.bookmarks.hint}>
       <Bookmark size={12} fill="currentColor" aria-hidden />

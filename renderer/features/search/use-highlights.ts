@@ -19,12 +19,14 @@ export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
       CSS.highlights.set(NAME, new Highlight(...rangesIn(element, search)));
     };
     mark();
+    element.toggleAttribute('data-highlights', true);
     // Rows mount and unmount while scrolling.
     const observer = new MutationObserver(mark);
     observer.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {
       observer.disconnect();
       CSS.highlights.delete(NAME);
+      element.removeAttribute('data-highlights');
     };
   }, [list, highlightedQuery]);
 }

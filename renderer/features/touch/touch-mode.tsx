@@ -46,11 +46,15 @@ function followInputKind(signal: AbortSignal): void {
   }
 }
 
-/** Sets `:root[data-field-focused]` if the element that was focused last is a field. */
+/** Sets `:root[data-field-focused]` if the element that was focused last is a field, to `composer` for a message's. */
 function followFieldFocus(signal: AbortSignal): void {
   const mark = (): void => {
-    const isField = document.activeElement?.matches('input, textarea') === true;
-    document.documentElement.toggleAttribute('data-field-focused', isField);
+    const { activeElement, documentElement } = document;
+    if (activeElement?.matches('input, textarea') === true)
+      documentElement.dataset['fieldFocused'] = activeElement.matches('.composer-field')
+        ? 'composer'
+        : '';
+    else delete documentElement.dataset['fieldFocused'];
   };
   mark();
   document.addEventListener('focusin', mark, { signal });

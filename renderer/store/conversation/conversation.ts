@@ -21,6 +21,9 @@ export const PAGE_SIZE = 100;
 /** Cache size in pages: 6,000 rows, a few megabytes. */
 export const PAGES_MAX = 60;
 
+/** Pages by which the stored viewport may lag, since storing it renders the list. Eviction spares twice as many on each side. */
+export const VIEWPORT_SLACK = 8;
+
 /** PAGE_SIZE slots; an empty slot is a row that this window has not loaded. */
 export type RowPage = readonly (Row | undefined)[];
 

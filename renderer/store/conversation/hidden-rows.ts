@@ -9,7 +9,7 @@ import { isSetupRow } from './setup-rows.ts';
 
 type Chat = Pick<ChatState, 'conversation' | 'status'>;
 
-interface Display {
+export interface Display {
   readonly showsProtocol: boolean;
   readonly isTouch: boolean;
 }

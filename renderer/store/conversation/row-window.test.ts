@@ -56,6 +56,17 @@ test.each([-200, 200])(
   },
 );
 
+test('a fling mounts no more rows in a frame than it passes, and one to spare', () => {
+  const [step, px] = [400, 100];
+  let range = { from: 495, to: 512 };
+  for (let top = 500 * px - step; top > 400 * px; top -= step) {
+    const next = nextWindow(geometry(range, top, px), MARGINS.scrolling);
+    expect(range.from - next.from).toBeLessThanOrEqual(step / px + 1);
+    expect(showsSpacer(geometry(next, top - step, px), MARGINS.least)).toBe(false);
+    range = next;
+  }
+});
+
 test('a viewport deep in a spacer gets the row of its position', () => {
   const tops = [0, 4_400, 21_500, 22_000, 35_200, 44 * TOTAL - HEIGHT];
   const rows = tops.map((top) => rowInSpacer(geometry({ from: 500, to: 520 }, top)));

@@ -17,8 +17,10 @@ const UNSCALED_ROWS = 100;
 
 /** A new window starts this far above its target, so that it has a whole line of an album. */
 const ROWS_ABOVE = 3;
-/** Rows that are mounted at once. */
+/** Rows that are mounted at once, on average. */
 const BATCH = 8;
+const BATCH_MIN = 4;
+const BATCH_MAX = 12;
 
 /** How far the window reaches beyond each edge of the viewport, in viewport heights. */
 export const MARGINS = { none: 0, least: 0.25, scrolling: 1, idle: 3 } as const;
@@ -95,9 +97,19 @@ function growthOf(reaches: readonly number[], least: number, most: number): numb
   const [outermost = 0] = reaches;
   if (outermost < 0) return Math.max(BATCH, rowsIn(-outermost));
   const outside = reaches.filter((reach) => reach >= 0).length;
-  if (outermost < least && outside < MARGIN_ROWS_MAX) return BATCH;
+  if (outermost < least && outside < MARGIN_ROWS_MAX) return batchFor(least - outermost, reaches);
   const distant = reaches.filter((reach) => reach >= most).length;
   return Math.min(0, BATCH - Math.max(distant, outside - MARGIN_ROWS_MAX));
+}
+
+/**
+ * As many rows as fill `length`, judging by the mounted ones, and one to spare. A fling thus mounts a few rows in each frame, where a fixed
+ * batch would leave some frames idle and give others two.
+ */
+function batchFor(length: number, reaches: readonly number[]): number {
+  const rowHeight = ((reaches[0] ?? 0) - (reaches.at(-1) ?? 0)) / (reaches.length - 1);
+  const rows = rowHeight > 0 ? Math.ceil(length / rowHeight) + 1 : BATCH;
+  return Math.max(BATCH_MIN, Math.min(rows, BATCH_MAX));
 }
 
 /** Whether a part of the viewport, widened by `margin`, lies in a spacer. */
