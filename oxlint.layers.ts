@@ -33,7 +33,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['direct-partner.ts'],
   ],
   'renderer/': [
-    ['bridge.ts', 'browser-kind.ts', 'double-tap.ts', 'idle-caret.ts'],
+    ['bridge.ts', 'browser-kind.ts', 'double-tap.ts', 'idle-caret.ts', 'trusted-types.ts'],
     ['text/'],
     ['store/'],
     ['hooks/'],

@@ -138,6 +138,21 @@ test('a table and formulas are shown and copied as their source, and their threa
   await page.getByText('run.csv').waitFor();
   await ada.say('The data');
   await message('The data').getByRole('columnheader', { name: 'Größe' }).waitFor();
+
+  // Many cells are pasted in two edits, not line by line.
+  const cells = Array.from({ length: 40 }, (_, row) => `<b>&amp;\t${row}`).join('\n');
+  await electron.evaluate(({ clipboard }, copied) => clipboard.writeText(copied), cells);
+  const inputs = await ada.composer.evaluateHandle((field) => {
+    const events: Event[] = [];
+    field.addEventListener('input', (event) => events.push(event));
+    return events;
+  });
+  await ada.composer.press('Control+v');
+  await expect.poll(() => ada.composer.inputValue()).toMatch(/^\| <b>&amp; \| 0 \|\n[^]* 39 \|\n$/);
+  expect(await inputs.evaluate(({ length }) => length)).toBe(2);
+  await page.keyboard.press('Control+z');
+  expect((await ada.composer.inputValue()).trimEnd()).toBe(cells);
+  await ada.composer.fill('');
 });
 
 test('members reply, react, edit and mention, also while the other member is offline', async () => {

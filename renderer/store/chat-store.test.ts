@@ -170,6 +170,20 @@ test('missing pages near the viewport are requested once', async () => {
   expect(finalRowAt(conversation, 900)).toEqual(textRow(900));
 });
 
+test('the stored viewport follows a scroll only every few pages', async () => {
+  const chat = createChatStore(openFake(3_000).bridge);
+  await settle();
+  const viewports = new Set<number>();
+  for (let from = 2_901; from > 0; from -= 100) {
+    chat.actions.showRange(from, from + 50);
+    const { viewport } = chat.store.getState().conversation;
+    expect(viewport - from).toBeLessThan(1_000);
+    viewports.add(viewport);
+  }
+  expect(viewports.size).toBe(4);
+  chat.close();
+});
+
 test('rows requested before the group was reopened are requested again', async () => {
   const fake = openFake(300);
   const chat = createChatStore(fake.bridge);

@@ -3,6 +3,14 @@
  * makes each letter a step of its own.
  */
 import { type ComponentProps, type RefObject, useLayoutEffect } from 'react';
+import { trustedPolicy } from '../trusted-types.ts';
+
+/** Chromium's `insertText` types line by line, with a layout for each. A longer text goes in at once, as escaped HTML. */
+const TYPED_LINES_MAX = 10;
+
+const PLAIN_TEXT = trustedPolicy('plain-text', {
+  createHTML: (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+});
 
 export function TextArea(
   props: ComponentProps<'textarea'> & {
@@ -50,10 +58,19 @@ export function replaceInputText(
   if (field === null) return;
   const { from, text, to } = replacement;
   field.focus();
-  field.setSelectionRange(from, to);
-  // This is the only way to write to the undo history, and no browser plans to remove it.
-  // oxlint-disable-next-line typescript/no-deprecated
-  document.execCommand(text === '' ? 'delete' : 'insertText', false, text);
+  const { value } = field;
+  const edit = (command: string, input: string): void => {
+    field.setSelectionRange(from, to + field.value.length - value.length);
+    // This is the only way to write to the undo history, and no browser plans to remove it.
+    // oxlint-disable-next-line typescript/no-deprecated
+    document.execCommand(command, false, input);
+  };
+  if (text.split('\n', TYPED_LINES_MAX + 1).length > TYPED_LINES_MAX) {
+    edit('insertHTML', PLAIN_TEXT.createHTML(text));
+    // A browser that takes no HTML in a text area, or changes it, gets the text typed over it.
+    if (field.value === value.slice(0, from) + text + value.slice(to)) return;
+  }
+  edit(text === '' ? 'delete' : 'insertText', text);
 }
 
 /** Inserts text at the cursor, replacing the selection. */

@@ -4,6 +4,7 @@ import { type FocusEvent, type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { bidiIsolate } from '../../../shared/util/sanitize-line.ts';
+import { useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -13,6 +14,8 @@ import './nearby.css';
 
 /** After any change the list takes no answer for this long: that answer was meant for what stood there before. */
 const ARMING_MS = 500;
+
+const CARDS_PER_FRAME = 40;
 
 /** Renders inside the topmost modal dialog, if there is one. */
 export function InviteRequestNotice() {
@@ -82,10 +85,12 @@ export function Requests<Id extends number | string>(props: {
     const timer = setTimeout(() => setArmedIds(shownIds), ARMING_MS);
     return () => clearTimeout(timer);
   }, [shownIds]);
+  const mountedCount = useGrowingCount(shown.length, CARDS_PER_FRAME);
   const [first] = shown;
   if (first === undefined) return null;
+  const pendingIds = new Set(pending.map(({ id }) => id));
   const pendingAmong = (requests: typeof pending): typeof pending =>
-    requests.filter(({ id }) => pending.some((request) => request.id === id));
+    requests.filter(({ id }) => pendingIds.has(id));
   const answerFor = (requests: typeof pending): ((isAccepted: boolean) => void) | null => {
     const open = isArmed ? pendingAmong(requests) : [];
     return open.length === 0 ? null : (isAccepted) => onAnswer(open, isAccepted);
@@ -134,7 +139,7 @@ export function Requests<Id extends number | string>(props: {
         </>
       ) : (
         <ul className="request-list">
-          {shown.map((request) => (
+          {shown.slice(0, mountedCount).map((request) => (
             <li key={request.id}>
               {request.number && <strong>{request.number}</strong>}
               <span className="truncate" id={`request-${request.id}`} title={request.name}>

@@ -7,6 +7,7 @@ import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import type { Mention, PersonKey, Seq } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
+import { useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
@@ -19,6 +20,7 @@ import { Button } from '../../ui/button.tsx';
 import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
 import { copySources } from './copy-sources.ts';
+import { firstNodes, weightOf } from './first-nodes.ts';
 import { Formula } from './formula.tsx';
 import { Table, TableNote } from './table.tsx';
 import { lazy } from '../../../shared/util/lazy.ts';
@@ -30,6 +32,9 @@ const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
  * Size of a collapsed text. It is well below the threshold, so collapsing always saves more room than the button takes.
  */
 const FOLDED_SIZE = { length: 1_000, lines: 12 } as const;
+
+/** More than a collapsed text usually has, so that it has its final height at once. */
+const ELEMENTS_PER_FRAME = 400;
 
 /** Matches the partial word at the cut; a longer word is cut in the middle. */
 const CUT_WORD = /\s\S{0,40}$/;
@@ -75,6 +80,10 @@ export const MessageText = memo(function MessageText(props: {
 }) {
   const folded = foldText(props.text);
   const isLong = folded.length < props.text.length;
+  const nodes = withReferences(
+    parseText(props.unfolded ? props.text : folded),
+    props.mentions ?? [],
+  );
   const button = useRef<HTMLButtonElement>(null);
   const wasUnfolded = useRef(props.unfolded);
   useLayoutEffect(() => {
@@ -85,9 +94,7 @@ export const MessageText = memo(function MessageText(props: {
   }, [props.unfolded]);
   return (
     <div className="text" data-emoji={isFewEmoji(props.text)} onCopy={copySources}>
-      {withReferences(parseText(props.unfolded ? props.text : folded), props.mentions ?? []).map(
-        render,
-      )}
+      {isLong ? <LongText nodes={nodes} /> : nodes.map(render)}
       {isLong && (
         <Button ref={button} look="link" aria-expanded={props.unfolded} onClick={props.onToggle}>
           {props.unfolded ? t.message.showLess : t.message.showAll(props.text.length)}
@@ -96,6 +103,11 @@ export const MessageText = memo(function MessageText(props: {
     </div>
   );
 });
+
+/** Mounts over several frames: a table or formulas can make thousands of elements. */
+function LongText({ nodes }: { readonly nodes: readonly TextNode[] }): ReactNode {
+  return firstNodes(nodes, useGrowingCount(weightOf(nodes), ELEMENTS_PER_FRAME)).map(render);
+}
 
 /** A line that is no markup, but whose addresses are links. */
 export function LinkedLine({ text }: { readonly text: string }): ReactNode {

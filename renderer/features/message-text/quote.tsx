@@ -1,7 +1,9 @@
 /** One-line quote of the message being replied to. A click jumps to it. */
 import { CornerUpLeft } from 'lucide-react';
-import { useEffect, useEffectEvent, useMemo } from 'react';
+import { useEffect, useEffectEvent } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { MessageId } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import { withLabels } from '../../../shared/mentions.ts';
@@ -45,12 +47,7 @@ export function Quote(props: {
 /** Looks up a message, loading it if needed; null if this peer lacks it, undefined while loading. */
 export function useMessage(id: MessageId): ShownMessage | null | undefined {
   const { ensureMessageLoaded } = useActions();
-  const conversation = useChat((state) => state.conversation);
-  const referencedRows = useChat((state) => state.referencedRows);
-  const message = useMemo(
-    () => messageById({ conversation, referencedRows }, id),
-    [conversation, referencedRows, id],
-  );
+  const message = useChat(useShallow((state) => messageById(state, id)));
   const isUnknown = message === undefined;
   useEffect(() => {
     if (isUnknown) ensureMessageLoaded(id);
@@ -78,12 +75,15 @@ export function useTextMessage(
 }
 
 function QuotedText({ message }: { readonly message: ShownMessage | null | undefined }) {
-  const status = useChat((state) => state.status);
+  const text = useChat(({ status }) => (message ? quotedTextOf(status, message) : ''));
   const className = 'quote-text truncate';
   if (!message)
     return <bdi className={className}>{message === null ? t.message.notHere : '…'}</bdi>;
-  const text = rowAsText(message.content, (who) => authorName(status, who));
   if (!isText(message)) return <bdi className={className}>{text}</bdi>;
-  const labelled = withLabels({ ...message.content, text }, status?.members ?? []);
-  return <PreviewLine className={className} text={labelled} />;
+  return <PreviewLine className={className} text={text} />;
+}
+
+function quotedTextOf(status: PeerStatus | null, message: ShownMessage): string {
+  const text = rowAsText(message.content, (who) => authorName(status, who));
+  return isText(message) ? withLabels({ ...message.content, text }, status?.members ?? []) : text;
 }

@@ -1,6 +1,6 @@
 /** A message with its direct and indirect replies, and a field to answer it. */
 import { X } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { useToday } from '../../hooks/use-today.ts';
@@ -18,6 +18,7 @@ import { ConversationRow, RowErrorFallback } from '../conversation/conversation-
 import { useMessage } from '../message-text/quote.tsx';
 import { MessagePopups } from '../message/message-popups.tsx';
 import { ThreadComposer } from './thread-composer.tsx';
+import { useMountedReplies } from './use-mounted-replies.ts';
 import { useReplies } from './use-replies.ts';
 import './thread-panel.css';
 
@@ -41,6 +42,8 @@ export function ThreadPanel(props: {
   const panel = useRef<HTMLElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const followsEnd = useRef(false);
+  const messages = message ? [message, ...replies] : replies;
+  const { above, below, mounted, onScroll } = useMountedReplies(list, messages);
   useReturnFocus();
   useBackGesture(true, close);
   useCloseForConversation(isCovering);
@@ -49,14 +52,13 @@ export function ThreadPanel(props: {
   }, []);
   useLayoutEffect(() => {
     if (followsEnd.current && list.current) list.current.scrollTop = list.current.scrollHeight;
-  }, [replies]);
+  }, [above, replies]);
 
   function onKeyDown({ defaultPrevented, key, target }: KeyboardEvent): void {
     const isInPopup = target instanceof Element && target.closest('dialog, .menu') !== null;
     if (key === 'Escape' && !defaultPrevented && !isInPopup) close();
   }
 
-  const messages = message ? [message, ...replies] : replies;
   return (
     <aside
       ref={panel}
@@ -76,17 +78,20 @@ export function ThreadPanel(props: {
         className="thread-list"
         onScroll={({ currentTarget: { clientHeight, scrollHeight, scrollTop } }) => {
           followsEnd.current = scrollHeight - scrollTop - clientHeight < END_DISTANCE;
+          onScroll(scrollTop);
         }}
       >
         <MessagePopups>
-          {messages.map((row, index) => (
+          <div className="thread-spacer" style={{ height: above }} />
+          {mounted.map((row, index) => (
             <div
               key={row.id}
               className="list-slot"
+              data-id={row.id}
               data-root={row.id === root}
               data-answers-root={isText(row) && row.content.replyTo === root}
             >
-              <ThreadRow row={row} selfPerson={selfPerson} isLast={index === messages.length - 1} />
+              <ThreadRow row={row} selfPerson={selfPerson} isLast={index === mounted.length - 1} />
               {row.id === root && showEarlier !== null && (
                 <Button look="link" className="thread-earlier" onClick={showEarlier}>
                   {t.thread.earlier}
@@ -94,6 +99,7 @@ export function ThreadPanel(props: {
               )}
             </div>
           ))}
+          <div className="thread-spacer" style={{ height: below }} />
         </MessagePopups>
       </div>
       {canAnswer && (
@@ -124,7 +130,7 @@ function useCloseForConversation(isCovering: boolean): void {
 }
 
 /** A row of the conversation without its neighbours. A thread has no day dividers, so a message of an earlier day names its date. */
-function ThreadRow(props: {
+const ThreadRow = memo(function ThreadRow(props: {
   readonly row: ShownMessage;
   readonly selfPerson: PersonKey;
   readonly isLast: boolean;
@@ -156,4 +162,4 @@ function ThreadRow(props: {
       />
     </ErrorBoundary>
   );
-}
+});

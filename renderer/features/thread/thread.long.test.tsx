@@ -87,3 +87,13 @@ test('a long thread starts with its newest replies', async () => {
   await panel.findByText('message 10');
   expect(panel.queryByText(t.thread.earlier)).toBeNull();
 });
+
+test('a thread that is paged far back mounts only the replies near the viewport', async () => {
+  start({ thread: Array.from({ length: 150 }, (_, at) => textRow(10 + at, { replyTo: 'm1' })) });
+  const panel = await openThread();
+  for (const first of ['message 60', 'message 10']) {
+    await userEvent.click(await panel.findByText(t.thread.earlier));
+    await panel.findByText(first);
+  }
+  expect(panel.getAllByText(/^message \d+$/).length).toBeLessThan(100);
+});

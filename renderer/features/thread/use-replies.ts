@@ -1,5 +1,5 @@
 /** Loads a thread's replies, the newest page first, and again whenever the log or the pending messages change. */
-import { useCallback, useState } from 'react';
+import { useCallback, useDeferredValue, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
@@ -9,33 +9,52 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 
 const PAGE_SIZE = 50;
 
+const REQUEST_SIZE = 500;
+
 const NO_REPLIES: readonly ShownMessage[] = [];
+
+type KnownRows = Map<MessageId, { readonly json: string; readonly row: Row }>;
+
+/** A row that is loaded again keeps its identity unless it has changed, and so is not rendered again. */
+function interned(known: KnownRows, row: Row): Row {
+  const json = JSON.stringify(row);
+  const before = known.get(row.id);
+  if (before?.json === json) return before.row;
+  known.set(row.id, { json, row });
+  return row;
+}
 
 export function useReplies(root: MessageId) {
   const { getThread } = useActions();
   const conversation = useChat((state) => state.conversation);
   const [pages, setPages] = useState(1);
+  const [known] = useState<KnownRows>(() => new Map());
   // Rows and pending messages are combined once per answer, so a reply that becomes final is never missing in between.
   const load = useCallback(async () => {
+    // One more than is shown tells whether there are earlier ones.
+    const wanted = pages * PAGE_SIZE + 1;
     const rows: Row[] = [];
-    let hasEarlier = true;
-    for (let page = 0; page < pages && hasEarlier; page += 1) {
+    while (rows.length < wanted) {
       const before = rows[0]?.seq ?? Number.MAX_SAFE_INTEGER;
-      const found = await getThread({ message: root, before, limit: PAGE_SIZE + 1 });
-      hasEarlier = found.length > PAGE_SIZE;
-      rows.unshift(...found.slice(-PAGE_SIZE));
+      const limit = Math.min(wanted - rows.length, REQUEST_SIZE);
+      const found = await getThread({ message: root, before, limit });
+      rows.unshift(...found.map((row) => interned(known, row)));
+      if (found.length < limit) break;
     }
-    return { replies: repliesIn(conversation, root, rows), hasEarlier };
+    const hasEarlier = rows.length === wanted;
+    return { replies: repliesIn(conversation, root, rows.slice(Number(hasEarlier))), hasEarlier };
     // oxlint-disable-next-line react/exhaustive-deps -- Scrolling changes `conversation` too, but no thread.
   }, [
     conversation.seq,
     conversation.rowGeneration,
     conversation.foldedPending,
     getThread,
+    known,
     pages,
     root,
   ]);
-  const loaded = useAsyncValue(load);
+  // Deferred, so that React renders a page of replies in slices.
+  const loaded = useDeferredValue(useAsyncValue(load));
   return {
     replies: loaded?.replies ?? NO_REPLIES,
     showEarlier: loaded?.hasEarlier === true ? () => setPages(pages + 1) : null,

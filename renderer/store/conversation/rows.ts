@@ -230,8 +230,11 @@ export function rowsBetween(
   return rows;
 }
 
-/** Memoises rows without pending changes, so that the list does not re-render them. */
-const shownRowCache = new WeakMap<Row, ShownMessage | ShownSystemRow>();
+/** Memoises rows, so that the list does not re-render them. */
+const shownRowCache = new WeakMap<
+  Row,
+  { readonly changes: unknown; readonly shown: ShownMessage | ShownSystemRow }
+>();
 
 /** A final row with its pending changes applied. */
 export function withPendingChanges(
@@ -239,9 +242,10 @@ export function withPendingChanges(
   stored: Row,
 ): ShownMessage | ShownSystemRow {
   const changes = foldedPending.changes.get(stored.id);
-  if (changes !== undefined) return toShownRow(rowAfter(stored, changes), stored);
-  const shown = shownRowCache.get(stored) ?? toShownRow(stored, stored);
-  shownRowCache.set(stored, shown);
+  const cached = shownRowCache.get(stored);
+  if (cached !== undefined && cached.changes === changes) return cached.shown;
+  const shown = toShownRow(changes === undefined ? stored : rowAfter(stored, changes), stored);
+  shownRowCache.set(stored, { changes, shown });
   return shown;
 }
 
