@@ -8,6 +8,9 @@ import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
+/** The app listens on all interfaces, because the other members are on other computers. */
+export const ALL_INTERFACES = '0.0.0.0';
+
 /** The first port that the app proposes for a new group. */
 export const FIRST_PROPOSED_PORT = 6001;
 

@@ -1,6 +1,7 @@
 /** Fuzzes the parsers of invite links and addresses. Accepted input must round-trip. */
 import { formatAddress, parseAddress, parseAddressList } from '../../../main/util/addresses.ts';
-import { formatInvite, INVITE_SEEDS_MAX, parseInvite } from '../../../main/peer/keys/invite.ts';
+import { INVITE_SEEDS_MAX } from '../../../main/peer/keys/invite-route.ts';
+import { formatInvite, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import {
   assertInvariant,

@@ -1,7 +1,7 @@
 /** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
 import { network } from '#platform/network';
 import type { RequestedProfile } from '../../../shared/ipc/contract.ts';
-import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
+import { ALL_INTERFACES, FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 
 /** Form values that are known before the user types. */
@@ -11,9 +11,6 @@ export interface Prefill extends Partial<RequestedProfile> {
   /** The invite link came from the clipboard. */
   readonly isFromClipboard?: boolean;
 }
-
-/** The app listens on all interfaces, because the other members are on other computers. */
-export const ALL_INTERFACES = '0.0.0.0';
 
 export async function proposeProfile(
   groups: readonly GroupSettings[],

@@ -9,7 +9,7 @@ import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupOpener } from './group-opener.ts';
-import { ALL_INTERFACES } from './onboarding-defaults.ts';
+import { ALL_INTERFACES } from '../../util/addresses.ts';
 
 export class ReachSetup {
   readonly #context: SessionContext;

@@ -2,13 +2,8 @@
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from './identity.ts';
-import {
-  type ParsedInviteLink,
-  formatInvite,
-  INVITE_SEEDS_MAX,
-  parseInvite,
-  seedsFor,
-} from './invite.ts';
+import { type ParsedInviteLink, formatInvite, parseInvite, seedsFor } from './invite.ts';
+import { INVITE_SEEDS_MAX } from './invite-route.ts';
 import { founder, ticketBy } from './testing/groups.ts';
 import * as fc from 'fast-check';
 import encodeQR from 'qr';

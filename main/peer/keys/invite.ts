@@ -9,7 +9,6 @@ import {
   NO_INVITE_LINK,
 } from '../../../shared/invites/join-text.ts';
 import { DEVICE_LINK_AS_INVITE, type InviteLinkFields } from '../../../shared/invites/link.ts';
-import type { InvitePeople } from '../../../shared/invites/people.ts';
 import {
   readInviteTerms,
   type SignedTerms,
@@ -21,7 +20,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
+import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import {
   type Admission,
   admissionSignedBytes,
@@ -34,14 +33,7 @@ import {
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import {
-  formatAddress,
-  hasDhtAddress,
-  isLoopbackHost,
-  parseAddress,
-  parseAddressList,
-  type SeedAddress,
-} from '../../util/addresses.ts';
+import { hasDhtAddress, isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { concatBytes } from '../../util/bytes.ts';
 import {
   createIdentity,
@@ -50,9 +42,7 @@ import {
   identityFromPrivateKey,
   secureRandomBytes,
 } from './identity.ts';
-
-/** The most seeds in one invite link; more would make it unwieldy. */
-export const INVITE_SEEDS_MAX = 16;
+import { INVITE_SEEDS_MAX, type InviteRoute, leadsNowhere, routeOf } from './invite-route.ts';
 
 /** An invite with its private key. Anyone who has it can join. */
 export interface BearerInvite {
@@ -61,23 +51,10 @@ export interface BearerInvite {
   readonly privateKey: Uint8Array;
 }
 
-export interface ParsedInviteLink {
-  readonly groupId: Uint8Array;
+export interface ParsedInviteLink extends InviteRoute {
   readonly bearerInvite: BearerInvite;
   /** In a device link: the person who made it. The log confirms this later. */
   readonly person?: PersonKey;
-  /** The group's name when the link was made, or empty. Not authenticated. */
-  readonly groupName: string;
-  /** Not authenticated. */
-  readonly inviterName?: string;
-  /** The group's id before any fork (`GroupIdentity.origin`), for signing the messages that accompany a join request. Not authenticated. */
-  readonly origin?: Uint8Array;
-  /** Left out of a device link. */
-  readonly people?: InvitePeople;
-  /** `[ID:]HOST:PORT`, at least one. */
-  readonly seeds: readonly string[];
-  /** The Nostr relays on which a join request can be left; absent unless the group uses the mailbox. */
-  readonly relays?: readonly string[];
 }
 
 /** Creates an invite in the form that is recorded in the log. {@link bearerInviteOf} derives its private key again. */
@@ -239,12 +216,6 @@ function encodeRelay(url: string): string {
   return encodeURIComponent(url.replace(/^wss:\/\//, '')).replaceAll(/%3A(?=\d)/g, ':');
 }
 
-/** Malformed relays are skipped, since the seeds may still work. */
-function relaysIn(texts: readonly string[]): readonly string[] {
-  const urls = texts.map((text) => (text.includes('://') ? text : `wss://${text}`));
-  return urls.filter(isRelayUrl).slice(0, RELAYS_MAX);
-}
-
 function encodeBearerInvite({
   person,
   bearerInvite: { invite, privateKey },
@@ -296,9 +267,7 @@ export function parseDeviceLink(text: string): Result<ParsedInviteLink, string> 
 
 function decodeUsableLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
   const decoded = decodeLink(link);
-  // A link with relays needs no seeds: a group of only browsers has no address to dial, and is reached through its mailbox.
-  const hasNoSeedOrRelay =
-    decoded.ok && decoded.value.seeds.length === 0 && decoded.value.relays === undefined;
+  const hasNoSeedOrRelay = decoded.ok && leadsNowhere(decoded.value);
   return hasNoSeedOrRelay ? err('the invite link names nobody to join through') : decoded;
 }
 
@@ -312,32 +281,6 @@ function decodeLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
   // A device's invite is as long as an approval invite, and must not pass for one.
   if (secret === null || link.asks !== (secret.bearerInvite.invite.approvalBox !== undefined))
     return err('the secret in the invite link is damaged or missing');
-  const seeds = seedsIn(link.seeds);
-  if (!seeds.ok) return seeds;
-  const groupId = bytesOfBase64Url(link.groupId);
-  const { inviterName, groupName, origin, people } = link;
-  const relays = relaysIn(link.relays);
-  const optional = {
-    ...(inviterName !== '' && { inviterName }),
-    ...(origin !== null && { origin: bytesOfBase64Url(origin) }),
-    ...(people && { people }),
-    ...(relays.length > 0 && { relays }),
-  };
-  return ok({ groupId, ...secret, groupName, ...optional, seeds: seeds.value });
-}
-
-function seedsIn(texts: readonly string[]): Result<string[], string> {
-  if (texts.length > INVITE_SEEDS_MAX) return err('the invite link names too many peers');
-  const seeds: string[] = [];
-  for (const text of texts) {
-    const parsed = parseAddress(text);
-    if (!parsed.ok) return err(`the invite link has a bad address: ${parsed.error}`);
-    seeds.push(formatSeed(parsed.value));
-  }
-  return ok(seeds);
-}
-
-/** `[ID:]HOST:PORT`. */
-function formatSeed(seed: SeedAddress): string {
-  return seed.id === null ? formatAddress(seed) : `${seed.id}:${formatAddress(seed)}`;
+  const route = routeOf(link);
+  return route.ok ? ok({ ...route.value, ...secret }) : route;
 }

@@ -11,7 +11,7 @@ import type { ResponseTo, Args, DEVICE_REQUESTS, Handlers } from '../../../share
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
-import { ALL_INTERFACES } from '../../groups/opener/onboarding-defaults.ts';
+import { ALL_INTERFACES } from '../../util/addresses.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';

@@ -15,7 +15,7 @@ import type {
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
-import { FIRST_PROPOSED_PORT, isOwnAddress, parseAddress } from '../../util/addresses.ts';
+import { isOwnAddress, parseAddress } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { ownAddressError } from '../../groups/opener/form-errors.ts';
 import {
@@ -24,19 +24,14 @@ import {
   joinTargetOf,
   leadsToPublicServers,
 } from '../../groups/opener/join-target.ts';
-import {
-  ALL_INTERFACES,
-  type Prefill,
-  proposeProfile,
-} from '../../groups/opener/onboarding-defaults.ts';
+import { type Prefill, proposeProfile } from '../../groups/opener/onboarding-defaults.ts';
 import { joinParams, type OpenParams, foundParams } from '../../groups/opener/open-params.ts';
 import type { GroupManager } from '../../groups/group-manager.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
 import { beginJoin, joinsTo, mailJoinWith, renewMailJoin } from '../../groups/joins.ts';
-import { invitingPersonOf, isLinkByServer } from '../../../shared/mailbox/server-member.ts';
-import { relayName } from '../../../shared/mailbox/relay-text.ts';
+import { emptyStartView, inviteInfoOf } from './start-view.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
@@ -84,14 +79,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.#deps = deps;
     this.#window = window;
     this.#prefill = deps.prefill;
-    const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
-    this.#view = {
-      proposed,
-      inviteLink: '',
-      isFromClipboard: false,
-      error: null,
-      version: deps.version,
-    };
+    this.#view = emptyStartView(deps.version);
   }
 
   get view(): StartView {
@@ -159,24 +147,15 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = hasLink(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { groupId, groupName, people, relays, seeds } = parsed.value;
     const session = this.#groupOf(parsed.value);
     const leadsBack =
       session !== null &&
       !session.hasConnectedPeer &&
-      Object.values(newsIn(relays ?? [], session)).includes(true);
+      Object.values(newsIn(parsed.value.relays ?? [], session)).includes(true);
     return ok({
-      groupId: hexOf(groupId),
-      groupName,
-      inviterName: invitingPersonOf(parsed.value),
-      seeds,
+      ...inviteInfoOf(parsed.value),
       existingGroup: session?.ref ?? null,
       ...(leadsBack && { leadsBack }),
-      ...(people && { people }),
-      ...(relays && { usesMailbox: true }),
-      ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
-      ...(areClubRelays(relays ?? []) && parsed.value.origin && { isMovedClub: true }),
-      ...(isLinkByServer(parsed.value) && !people && { newServer: relayName(relays?.[0] ?? '') }),
     });
   }
 

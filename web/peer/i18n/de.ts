@@ -125,7 +125,7 @@ export const german: typeof english = {
     },
   },
   overdue: {
-    start: 'Lockstep startet nur langsam. Schließe andere Tabs davon.',
+    start: 'Lockstep startet nur langsam. Prüfe die Verbindung, und schließe andere Tabs davon.',
     part: 'Ein Teil von Lockstep wurde nicht geladen. Prüfe die Verbindung.',
   },
   update: { ready: 'Für diese Seite gibt es ein Update.', take: 'Aktualisieren' },

@@ -122,7 +122,7 @@ export const english = {
     },
   },
   overdue: {
-    start: 'Lockstep is slow to start. Close any other tab of it.',
+    start: 'Lockstep is slow to start. Check the connection, and close any other tab of it.',
     part: 'A part of Lockstep didn’t load. Check the connection.',
   },
   update: { ready: 'This page has an update.', take: 'Update' },

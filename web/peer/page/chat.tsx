@@ -18,7 +18,6 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { newerMembersOf } from '../../../shared/protocol-number.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
@@ -30,6 +29,8 @@ import {
   invitationInAddress,
   trackJoinOutcome,
 } from './invitation.ts';
+import type { CachedScreen } from './launch.ts';
+import { type EarlyForm, holdBehindForm } from './newcomer/early-form.ts';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { useOverdue } from './overdue.ts';
@@ -41,7 +42,7 @@ import { PageUpdates } from './updates.ts';
 import { useAppBadge } from './use-app-badge.ts';
 import { useIncomingShare } from './use-incoming-share.ts';
 import { usePersistentStorage } from './use-persistent-storage.ts';
-import { holdUntilOpen, type WorkerClient, type WorkerPort } from './worker-client.ts';
+import { holdUntil, type WorkerClient, type WorkerPort } from './worker-client.ts';
 import './screens.css';
 
 type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
@@ -71,10 +72,14 @@ function hasNewerMember(status: PeerStatus | null): boolean {
 export function openChat(
   worker: WorkerClient,
   notifications: PageNotifications,
-  lastScreen: LastScreen | null,
+  early: CachedScreen | EarlyForm | null,
   onOpen: (opened: Promise<unknown>) => void,
 ): ReactElement {
-  const held = lastScreen && holdUntilOpen(worker, lastScreen.app.selected);
+  const lastScreen = early?.kind === 'cached' ? early : null;
+  const behindForm = early?.kind === 'form' ? holdBehindForm(worker, early) : null;
+  const held = lastScreen
+    ? holdUntil(worker, { kind: 'open', group: lastScreen.app.selected })
+    : behindForm;
   const port = held ?? worker;
   const link = invitationInAddress();
   const updates = new PageUpdates();
@@ -84,14 +89,17 @@ export function openChat(
     await closeWorker(port);
     updates.accept();
   };
-  void updates.watch(link !== null, {
-    onReady: () => usePage.setState({ isUpdateReady: true }),
-    onReplaced: () => void installUpdate(),
-  });
+  // The service worker downloads the worker's files too, so behind a form it waits for the worker.
+  void Promise.resolve(behindForm?.opened).then(() =>
+    updates.watch(link !== null, {
+      onReady: () => usePage.setState({ isUpdateReady: true }),
+      onReplaced: () => void installUpdate(),
+    }),
+  );
   const bridge = createBridge(port, forgetInvitation);
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
-    void bridge.getApp({}).then(({ selected }) => {
+    void (behindForm?.opened ?? bridge.getApp({})).then(({ selected }) => {
       trackJoinOutcome(link, selected !== null);
       if (selected !== null) forgetInvitation();
     });
@@ -139,6 +147,11 @@ function ChatPage(props: {
   const isEmptyHomeScreenApp = useChat(
     ({ app }) => isIphoneHomeScreenApp && app.groups.length === 0 && app.selected === null,
   );
+  const hasScreen = useChat(({ phase }) => phase.kind !== 'loading');
+  // A newcomer's worker loads while they type a name.
+  useEffect(() => {
+    if (hasScreen) props.worker.load();
+  }, [hasScreen, props.worker]);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
     document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;

@@ -3,7 +3,8 @@
  * worker opens the storage while the browser loads the renderer. It must import neither React nor the texts.
  */
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
-import { isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
+import { inviteIn, isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
+import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import { RELOADED_QUERY } from '../forced-reload.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
@@ -18,6 +19,7 @@ import {
   isLinkOfOwnGroup,
 } from './invitation.ts';
 import { CAN_NOTIFY, isSupported } from './is-supported.ts';
+import { retentionOfNewcomer } from './newcomer/detect.ts';
 import { lockTab } from './tab-lock.ts';
 import { hasTaps } from './tap-storage.ts';
 import { stunServersOfPage, WebRtcRunner } from './webrtc-runner.ts';
@@ -44,39 +46,44 @@ export type Launch =
     }
   | {
       readonly kind: 'chat';
-      readonly arrival: LaunchSource;
+      readonly pageInfo: PageInfo;
       readonly worker: WorkerClient;
-      /** The cached screen, or null if none can be shown. Resolves once the tab lock is decided and the worker can be called. */
-      readonly lastScreen: Promise<LastScreen | null>;
+      /** Null if there is none. Resolves once the tab lock is decided and the worker can be called. */
+      readonly headStart: Promise<HeadStart | null>;
     };
 
-function startPeers(client: WorkerClient, arrival: LaunchSource): void {
-  const stunServers = stunServersOfPage();
+/** What the page can show before the worker has started. For a newcomer, the worker is not loaded yet. */
+type HeadStart = CachedScreen | { readonly kind: 'newcomer'; readonly retention: Retention };
+
+export type CachedScreen = LastScreen & { readonly kind: 'cached' };
+
+function pageInfoOf(arrival: LaunchSource): PageInfo {
+  const clubServer = buildSetting('club-server');
+  const site =
+    /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
+  return {
+    ...arrival,
+    build: BUILD,
+    language: navigator.language,
+    canRecord: 'mediaDevices' in navigator && 'MediaRecorder' in window,
+    relays: buildSetting('relays')?.split(',') ?? [],
+    fileServers: buildSetting('file-servers')?.split(',') ?? [],
+    forwarder: buildSetting('forwarder'),
+    canNotify: CAN_NOTIFY,
+    stunServers: stunServersOfPage(),
+    site: clubServer === null ? site : location.origin,
+    clubServer,
+  };
+}
+
+function startPeers(client: WorkerClient, pageInfo: PageInfo): void {
+  const { forwarder, stunServers } = pageInfo;
   const webRtc = new WebRtcRunner(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),
   );
   client.onWebRtc = (command) => webRtc.execute(command);
-  const forwarder = buildSetting('forwarder');
   client.pushTransport = forwarder === null ? null : forwardingTransport(forwarder);
-  const clubServer = buildSetting('club-server');
-  const site =
-    /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
-  client.tell({
-    kind: 'start',
-    pageInfo: {
-      ...arrival,
-      build: BUILD,
-      language: navigator.language,
-      canRecord: 'mediaDevices' in navigator && 'MediaRecorder' in window,
-      relays: buildSetting('relays')?.split(',') ?? [],
-      fileServers: buildSetting('file-servers')?.split(',') ?? [],
-      forwarder,
-      canNotify: CAN_NOTIFY,
-      stunServers,
-      site: clubServer === null ? site : location.origin,
-      clubServer,
-    },
-  });
+  client.tell({ kind: 'start', pageInfo });
   addEventListener('hashchange', () => {
     const link = invitationInAddress();
     if (link !== null) client.tell({ kind: 'invite', link });
@@ -114,6 +121,20 @@ function restoreAddress(): void {
   history.replaceState(null, '', location.pathname + hash);
 }
 
+/** Also loads the worker, except for a newcomer. It need not wait for the tab lock, since it touches no storage before `start`. */
+async function findHeadStart(
+  { acceptedAs: name, inviteLink, parcel, tapped }: PageInfo,
+  worker: WorkerClient,
+): Promise<HeadStart | null> {
+  const needsForm = name === null && inviteIn(inviteLink ?? '') !== null;
+  const retention = needsForm ? await retentionOfNewcomer() : null;
+  if (retention !== null) return { kind: 'newcomer', retention };
+  worker.load();
+  if (inviteLink !== null || parcel !== null || hasTaps()) return null;
+  const screen = await readLastScreen(BUILD, tapped);
+  return screen && { kind: 'cached', ...screen };
+}
+
 function launchPage(): Launch {
   restoreAddress();
   const parcel = parcelInAddress();
@@ -139,29 +160,27 @@ function launchPage(): Launch {
       inviteLink,
     };
   const tapped = tapTargetIn(location.hash)?.group ?? null;
-  const arrival = {
+  const pageInfo = pageInfoOf({
     inviteLink,
     acceptedAs: accepted,
     parcel,
     tapped,
     resumes: decision === 'resumes',
-  };
+  });
   // Also steal the tab lock for an accepted invite or a joined group's link: a messenger opens each in a new tab, where the chat is
   // expected.
   const steals = decision === 'takes-over' || accepted !== null || isJoinedGroupLink;
-  // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const mayUseCache = inviteLink === null && parcel === null && !hasTaps();
-  const cached = mayUseCache ? readLastScreen(BUILD, tapped) : null;
-  const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
-    if (isHeld) startPeers(worker, arrival);
+  const found = findHeadStart(pageInfo, worker);
+  const headStart = lockTab({ steals, onLost }).then((isHeld) => {
+    if (isHeld) startPeers(worker, pageInfo);
     else onLost();
-    return isHeld ? cached : null;
+    return isHeld ? found : null;
   });
   // Terminate the worker on entering the back-forward cache: in WebKit, a frozen worker would lock the next page out of the storage.
   window.addEventListener('pagehide', ({ persisted }) => persisted && worker.terminate());
-  return { kind: 'chat', arrival, worker, lastScreen };
+  return { kind: 'chat', pageInfo, worker, headStart };
 }
 
 // Reload a page that is restored from the back-forward cache, because it has missed the changes that other tabs made.

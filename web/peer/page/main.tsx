@@ -1,6 +1,6 @@
 /**
- * Entry point of the page: renders the outcome of launch.ts. The renderer is mounted at once if there is a cached screen, and
- * otherwise when the worker has started.
+ * Entry point of the page: renders the outcome of launch.ts. The renderer is mounted at once for a cached screen or a newcomer's
+ * form, and otherwise when the worker has started.
  */
 // Imported first, so that the components' own styles come later and override these.
 import '../../../renderer/styles/tokens.css';
@@ -18,6 +18,7 @@ import { askAboutHistory, closeWorker, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
 import { type LaunchDecision, type Launch, launch } from './launch.ts';
+import { earlyFormOf } from './newcomer/early-form.ts';
 import { PageNotifications } from './notifications.ts';
 import { trackPart, useOverdue, watchStart } from './overdue.ts';
 
@@ -51,16 +52,18 @@ function showObstacle(obstacle: TabObstacle): void {
   root.render(<ObstacleScreen obstacle={obstacle} onContinue={proceed} />);
 }
 
-function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat' }>): void {
-  root.render(<Starting name={groupNameIn(arrival.inviteLink)} />);
+function showChat({ headStart, pageInfo, worker }: Extract<Launch, { kind: 'chat' }>): void {
+  root.render(<Starting name={groupNameIn(pageInfo.inviteLink)} />);
   let onOpen!: (opened: Promise<unknown>) => void;
   watchStart(new Promise((resolve) => (onOpen = resolve)));
   const notifications = new PageNotifications(worker);
   let isWaiting = true;
-  void lastScreen.then((screen) => {
-    if (screen === null || !isWaiting) return;
+  void headStart.then((found) => {
+    const early = found?.kind === 'newcomer' ? earlyFormOf(pageInfo, found.retention) : found;
+    if (early === null) return worker.load();
+    if (!isWaiting) return;
     isWaiting = false;
-    root.render(openChat(worker, notifications, screen, onOpen));
+    root.render(openChat(worker, notifications, early, onOpen));
   });
   worker.listen((event) => {
     const wasWaiting = isWaiting;
@@ -72,7 +75,7 @@ function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat
     else if (event.kind === 'retired')
       root.render(<RetiredScreen onResume={() => reloadWith('resumes')} />);
     else if (event.kind === 'started') {
-      if (arrival.parcel !== null) forgetInvitation();
+      if (pageInfo.parcel !== null) forgetInvitation();
       forgetDeviceLink();
       if (wasWaiting) root.render(openChat(worker, notifications, null, onOpen));
     } else notifications.handle(event);

@@ -1,6 +1,6 @@
 /** Starts the worker, and exchanges calls and events with it. */
 import type { WebRtcCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
-import type { GroupRef, RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
@@ -18,7 +18,9 @@ interface PendingCall {
 export class WorkerClient {
   onWebRtc: ((command: WebRtcCommand) => void) | null = null;
   pushTransport: PushTransport | null = null;
-  readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
+  #worker: Worker | null = null;
+  /** Messages told before {@link load} was called. */
+  readonly #unsent: PageMessage[] = [];
   readonly #pendingCalls = new Map<number, PendingCall>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
   /** Messages received before {@link listen} was called. */
@@ -27,7 +29,10 @@ export class WorkerClient {
   #hasEnded = false;
   #lastId = 0;
 
-  constructor() {
+  /** Requests the worker's code, once. */
+  load(): void {
+    if (this.#worker !== null || this.#hasEnded) return;
+    this.#worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => {
       if (data.kind === 'webrtc') this.onWebRtc?.(data.command);
       else if (data.kind === 'push')
@@ -40,6 +45,7 @@ export class WorkerClient {
     this.#worker.addEventListener('error', ({ message = '' }: Partial<ErrorEvent>) =>
       this.stop({ kind: message === '' ? 'not-loaded' : 'crashed', reason: message }),
     );
+    for (const message of this.#unsent.splice(0)) this.tell(message);
   }
 
   /** Delivers the messages so far in order, so a listener that subscribes at `started` misses no event. */
@@ -54,7 +60,8 @@ export class WorkerClient {
   }
 
   tell(message: PageMessage): void {
-    this.#worker.postMessage(message, []);
+    if (this.#worker === null) this.#unsent.push(message);
+    else this.#worker.postMessage(message, []);
   }
 
   ask(call: WorkerCall): Promise<unknown> {
@@ -74,7 +81,7 @@ export class WorkerClient {
 
   /** Ends the worker at once, as a killed browser would. */
   terminate(): void {
-    this.#worker.terminate();
+    this.#worker?.terminate();
   }
 
   /** `stopped` and `retired` terminate the worker; any later message is dropped. */
@@ -102,18 +109,17 @@ export class WorkerClient {
 
 export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
 
+export type HeldPort<Opened = unknown> = WorkerPort & { readonly opened: Promise<Opened> };
+
 /**
- * For the cached screen (last-screen.ts): wraps the worker so that requests wait until `group` is open. Events from before that are
- * dropped: they would blank the screen.
+ * For a screen that is shown before the worker has started: wraps the worker so that requests wait until it has answered `call`.
+ * Events from before that are dropped: they would blank the screen.
  */
-export function holdUntilOpen(
-  worker: WorkerPort,
-  group: GroupRef,
-): WorkerPort & { readonly opened: Promise<unknown> } {
-  const opened = worker.ask({ kind: 'open', group });
+export function holdUntil(worker: WorkerPort, call: WorkerCall): HeldPort {
+  const opened = worker.ask(call);
   return {
     opened,
-    ask: (call) => opened.then(() => worker.ask(call)),
+    ask: (later) => opened.then(() => worker.ask(later)),
     subscribe(listener) {
       const subscribed = opened.then(() => worker.subscribe(listener));
       return () => void subscribed.then((unsubscribe) => unsubscribe());

@@ -22,9 +22,9 @@ import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { LIMITATION } from '../../../shared/features.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
-import { BROWSER_CAPABILITIES, type Capabilities } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
+import { capabilitiesOf, reachableRelaysOf } from '../capabilities.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
@@ -74,11 +74,6 @@ const NO_DISCOVERY = {
   askToJoinNearby: () => null,
   searchNearby: () => null,
 };
-
-function reachableRelaysOf({ clubServer, site }: PageInfo): Capabilities['relays'] {
-  if (clubServer !== null) return 'club';
-  return site === null ? 'none' : 'any';
-}
 
 function featuresOf({ forwarder, site }: PageInfo): number {
   const features = forwarder === null ? 1 << LIMITATION.noPush : 0;
@@ -167,17 +162,7 @@ export class BrowserHost {
       discovery: NO_DISCOVERY,
       region: pageInfo.language,
       prefill: pageInfo.acceptedAs === null ? {} : { name: pageInfo.acceptedAs },
-      capabilities: () => ({
-        ...BROWSER_CAPABILITIES,
-        retention: storage.retention,
-        records: pageInfo.canRecord,
-        // Creating a group needs relays and a persistent log: others reach a browser founder only through the mailbox, and at
-        // first the founder has the only copy of the log.
-        startsGroups: this.#mailbox.hasCandidates && storage.retention === 'everything',
-        notifies: pageInfo.canNotify,
-        relays: reachableRelaysOf(pageInfo),
-        hasFileServers: this.#mailbox.fileServers.candidates.length > 0,
-      }),
+      capabilities: () => capabilitiesOf(pageInfo, storage.retention, this.#mailbox.hasCandidates),
       // The page offers updates itself.
       update: () => null,
       accountName: () => '',
