@@ -65,8 +65,13 @@ function retriedImports(): Plugin {
   };
 }
 
+/** The chunk of each language's texts. */
+const CATALOGUE = /^assets\/(de|en)-/;
+
 /** Other workers, the WebP encoder, the exporters, backups, the font of formulas and the home screen's icon load only on demand. */
 const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups|Temml|256x256/;
+
+const isAlwaysNeeded = (name: string): boolean => !ON_DEMAND.test(name) && !CATALOGUE.test(name);
 
 /** What a start without a network needs: the page's script, first, with its imports and styles, the worker with all its parts, and the pictures. */
 function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[]): string[] {
@@ -76,7 +81,7 @@ function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk
     for (const { dynamicImports, imports } of found) {
       const names = new Set(isLazyToo ? [...imports, ...dynamicImports] : imports);
       for (const chunk of chunks)
-        if (names.has(chunk.fileName) && !ON_DEMAND.test(chunk.fileName)) found.add(chunk);
+        if (names.has(chunk.fileName) && isAlwaysNeeded(chunk.fileName)) found.add(chunk);
     }
     return [...found];
   };
@@ -111,9 +116,17 @@ function progressiveWebApp(): Plugin {
         const html = page?.type === 'asset' ? page.source : '';
         const id = createHash('sha256').update(html).update(names.join()).digest('hex');
         const onDemand = names.filter((name) => !first.includes(name));
+        const catalogues = Object.fromEntries(
+          names.flatMap(
+            (name) =>
+              CATALOGUE.exec(name)
+                ?.slice(1)
+                .map((language) => [language, name]) ?? [],
+          ),
+        );
         const code = await classicScript(`${root}web/peer/service-worker.ts`, BUILD_TARGETS);
         // A classic script, which every browser can register.
-        const source = `const BUILD = ${JSON.stringify({ id, protocol: PROTOCOL, first, onDemand })};\n${code}`;
+        const source = `const BUILD = ${JSON.stringify({ id, protocol: PROTOCOL, first, onDemand, catalogues })};\n${code}`;
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
         // A manifest without `start_url`, for web/peer/page/home-screen.ts.
         const manifest = readFileSync(root + copies['manifest.webmanifest'], 'utf8');
@@ -150,6 +163,18 @@ function withoutEntities(): Plugin {
   };
 }
 
+/** Leaves out the texts of all languages: web/peer/i18n/load-catalogue.ts loads the chosen one. */
+function withoutCatalogues(): Plugin {
+  return {
+    name: 'without-catalogues',
+    enforce: 'pre',
+    load: {
+      filter: { id: /\/i18n\/bundled-catalogues\.ts$/ },
+      handler: () => 'export const BUNDLED_CATALOGUES = {};',
+    },
+  };
+}
+
 /**
  * Runs web/peer/page/launch.ts as a separate script before the page's main script. As a mere import of that script, it would not
  * run until the main script is parsed.
@@ -181,6 +206,7 @@ export const webPeerConfig: InlineConfig = {
     workerAsEntry(),
     noiseAtStart(),
     withoutEntities(),
+    withoutCatalogues(),
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),

@@ -13,8 +13,9 @@ import { must } from '../../shared/util/assert.ts';
 import {
   type LanguageChoice,
   setAppLanguage,
-  enableDeviceWording,
+  addBrowserCatalogue,
 } from '../../shared/i18n/texts.ts';
+import { BUNDLED_CATALOGUES } from '../../shared/i18n/bundled-catalogues.ts';
 import { BROWSER_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
 import { App } from '../app.tsx';
@@ -61,7 +62,8 @@ function show(name: string): void {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   const isBrowser = query.get('host') === 'browser';
-  if (isBrowser) enableDeviceWording();
+  if (isBrowser)
+    for (const each of ['en', 'de'] as const) addBrowserCatalogue(each, BUNDLED_CATALOGUES[each]);
   // Scenes include text that the main process would have localised.
   setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(name);

@@ -43,7 +43,7 @@ export function reworded<Part>(part: Part, rules: readonly Rule[]): Part {
     ) as Part;
   }
   if (typeof part !== 'object' || part === null) return part;
-  // Each entry is reworded on first use: rewording both catalogues up front would delay a phone's first screen.
+  // Each entry is reworded on first use: rewording a whole catalogue up front would delay a phone's first screen.
   const copy = {};
   for (const [key, value] of Object.entries(part))
     Object.defineProperty(copy, key, {

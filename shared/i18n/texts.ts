@@ -2,10 +2,11 @@
  * The process's active message catalogue. Unlike the rest of shared/, this is module state: otherwise every function
  * that produces text would have to pass the language on.
  */
-import { german } from './de.ts';
+import { BUNDLED_CATALOGUES } from './bundled-catalogues.ts';
 import { DEVICE_WORDING, reworded } from './device-wording.ts';
-import { english, type Texts } from './en.ts';
+import type { Texts } from './en.ts';
 import { regionalLocale, setRegion } from './region.ts';
+import { languageOfLocale } from './system-language.ts';
 
 /** What each language calls itself. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch' } as const;
@@ -17,13 +18,10 @@ export type LanguageChoice = Language | 'system';
 
 export const LANGUAGE_CHOICES: readonly LanguageChoice[] = ['system', 'en', 'de'];
 
-const TEXTS: Readonly<Record<Language, Texts>> = { en: english, de: complete(german) };
-
-/** `TEXTS`, or their wording for a browser. */
-let catalogues = TEXTS;
+const catalogues: Partial<Record<Language, Texts>> = { ...BUNDLED_CATALOGUES };
 
 /** The active catalogue: `t.invite.copied`, `t.health.members(6, 2)`. */
-export let t: Texts = english;
+export let t: Texts = BUNDLED_CATALOGUES.en;
 
 /** The language of `t`, also for screen readers. */
 export let language: Language = 'en';
@@ -38,40 +36,20 @@ export function locale(): string {
 
 /**
  * Selects the catalogue. `system` is the locale of the system's language, like `de-AT`, and `region` that of its
- * regional settings.
+ * regional settings. While a browser has not added that catalogue, `t` stays as it is.
  */
 export function setAppLanguage(choice: LanguageChoice, system: string, region = system): void {
-  const [systemLanguage] = system.split('-');
-  language = choice === 'system' ? (systemLanguage === 'de' ? 'de' : 'en') : choice;
-  t = catalogues[language];
+  language = languageOf(choice, system);
+  t = catalogues[language] ?? t;
   setRegion(region);
 }
 
-/** Replaces “this computer” with “this device”. A browser's page and worker call it before they read any text. */
-export function enableDeviceWording(): void {
-  catalogues = {
-    en: reworded(TEXTS.en, DEVICE_WORDING.en),
-    de: reworded(TEXTS.de, DEVICE_WORDING.de),
-  };
-  t = catalogues[language];
+export function languageOf(choice: LanguageChoice, system: string): Language {
+  return choice === 'system' ? languageOfLocale(system) : choice;
 }
 
-/** Requires the same keys and, for functions, the same arity. An unused parameter is a compile error already. */
-type Complete<Given, Wanted> = Wanted extends string
-  ? string
-  : Wanted extends (...args: infer Args) => unknown
-    ? Given extends (...args: infer Taken) => unknown
-      ? Taken['length'] extends Args['length']
-        ? Given
-        : never
-      : never
-    : {
-        readonly [Key in keyof Wanted]: Key extends keyof Given
-          ? Complete<Given[Key], Wanted[Key]>
-          : never;
-      };
-
-/** Accepts a translation only if it lacks no key and no parameter. */
-function complete<Given extends Texts>(texts: Given & Complete<Given, Texts>): Texts {
-  return texts;
+/** Adds a catalogue in a browser's wording, which has “this device” for “this computer”. */
+export function addBrowserCatalogue(added: Language, texts: Texts): void {
+  catalogues[added] = reworded(texts, DEVICE_WORDING[added]);
+  t = catalogues[language] ?? t;
 }

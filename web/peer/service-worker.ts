@@ -4,6 +4,8 @@
  * The service worker changes none of the user's data. It also shows push notifications, counts them on the icon, and receives
  * content shared by other apps.
  */
+import { languageOfLocale } from '../../shared/i18n/system-language.ts';
+import type { Language } from '../../shared/i18n/texts.ts';
 import { incrementBadge } from './app-badge.ts';
 import { forceReload, untilDraftsRest } from './forced-reload.ts';
 import { storeShare } from './share-target.ts';
@@ -15,6 +17,8 @@ declare const BUILD: {
   readonly protocol: number;
   readonly first: readonly [string, ...string[]];
   readonly onDemand: readonly string[];
+  /** Among `onDemand`. The first load has the one of the browser's language. */
+  readonly catalogues: Readonly<Record<Language, string>>;
 };
 
 const { scope } = self.registration;
@@ -37,7 +41,7 @@ async function install(): Promise<void> {
   // A page of another build means that a release is being deployed. Fail the installation; the browser retries at the next start.
   if (!(await page.clone().text()).includes(BUILD.first[0])) throw new Error('Another build');
   const cache = await caches.open(CACHE);
-  await cache.addAll(BUILD.first);
+  await cache.addAll([...BUILD.first, BUILD.catalogues[languageOfLocale(navigator.language)]]);
   await cache.put(scope, page);
   // By the time an update is activated, the server may no longer have its files, so cache them all now. On the first
   // installation the page requests this later.

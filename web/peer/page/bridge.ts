@@ -23,6 +23,7 @@ import {
 import type { PeerError } from '../../../shared/model.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { loadCatalogue } from '../i18n/load-catalogue.ts';
 import type { BackupCall, PageBackup, WantedFile } from '../messages.ts';
 import { invitationInAddress, trackJoinOutcome } from './invitation.ts';
 import type { LaunchDecision } from './launch.ts';
@@ -45,6 +46,11 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     subscribe: (listener) => worker.subscribe(listener),
     tapStorage,
     readAttachment: (address) => read({ address }),
+    async getApp(args) {
+      const app = await inWorker.getApp(args);
+      await loadCatalogue(app.settings.language, navigator.language);
+      return app;
+    },
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
       if (!joined.ok) return joined;

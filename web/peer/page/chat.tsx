@@ -1,6 +1,6 @@
 /** Mounts the renderer on the bridge to the worker, and adds the banners and prompts that only a browser needs. */
 import { type ReactElement, useEffect } from 'react';
-import { create } from 'zustand';
+import { create, useStore } from 'zustand';
 import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { App } from '../../../renderer/app.tsx';
 import { isIphoneHomeScreenApp, isIphoneTab } from '../../../renderer/browser-kind.ts';
@@ -9,7 +9,7 @@ import { HostHint } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/shell/touch-header.tsx';
 import { saveDrafts } from '../../../renderer/store/before-unload.ts';
-import { createChatStore } from '../../../renderer/store/chat-store.ts';
+import { type ChatStore, createChatStore } from '../../../renderer/store/chat-store.ts';
 import { totalUnreadOf } from '../../../renderer/store/role.ts';
 import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
@@ -17,6 +17,7 @@ import { Button } from '../../../renderer/ui/button.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { newerMembersOf } from '../../../shared/protocol-number.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { hasCatalogue, loadCatalogue } from '../i18n/load-catalogue.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
@@ -33,7 +34,7 @@ import type { CachedScreen } from './launch.ts';
 import { type EarlyForm, holdBehindForm } from './newcomer/early-form.ts';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
-import { useOverdue } from './overdue.ts';
+import { overdueStore } from './overdue.ts';
 import { SaveQuestion } from './save-file.tsx';
 import { PageLoading } from './screens.tsx';
 import { StorageHint } from './storage-hint.tsx';
@@ -66,6 +67,18 @@ export function closeWorker(worker: WorkerPort): Promise<void> {
 
 function hasNewerMember(status: PeerStatus | null): boolean {
   return status !== null && newerMembersOf(status).length > 0;
+}
+
+/** Loads the catalogue of a language that the user switches to. */
+function followLanguage({ store }: ChatStore): void {
+  // New settings re-render the whole window.
+  const render = (): void =>
+    store.setState(({ app }) => ({ app: { ...app, settings: { ...app.settings } } }));
+  store.subscribe(({ app: { settings } }, before) => {
+    const { language } = settings;
+    if (language !== before.app.settings.language && !hasCatalogue(language, navigator.language))
+      void loadCatalogue(language, navigator.language).then(render);
+  });
 }
 
 /** Connects the renderer's store to the worker, and returns the page's root element. `onOpen` gets the wait for the first live screen. */
@@ -110,6 +123,7 @@ export function openChat(
   const tapped = tapTargetIn(location.hash);
   if (tapped !== null) void bridge.selectGroup({ group: tapped.group });
   const chat = createChatStore(bridge, lastScreen);
+  followLanguage(chat);
   onNotificationTap(createTapHandler(chat));
   chat.store.subscribe(({ status }, before) => {
     if (hasNewerMember(status) && !hasNewerMember(before.status)) updates.check();
@@ -210,7 +224,7 @@ function ChatPage(props: {
 }
 
 function OverdueNote({ onReload }: { readonly onReload: () => void }) {
-  const { isStartLate, missingParts } = useOverdue();
+  const { isStartLate, missingParts } = useStore(overdueStore);
   if (!isStartLate && missingParts.length === 0) return null;
   const { obstacles, overdue } = pageTexts();
   return (

@@ -1,13 +1,16 @@
 /**
  * Takes the tab lock and starts the worker. build/web-peer.ts makes this module a script of its own that runs first, so the
- * worker opens the storage while the browser loads the renderer. It must import neither React nor the texts.
+ * worker opens the storage while the browser loads the renderer. It also requests the texts. It must not import React.
  */
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import { inviteIn, isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import { RELOADED_QUERY } from '../forced-reload.ts';
+import { loadCatalogue } from '../i18n/load-catalogue.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
+import { createPartLoader } from '../part-loader.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { buildSetting } from './document.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
@@ -20,6 +23,7 @@ import {
 } from './invitation.ts';
 import { CAN_NOTIFY, isSupported } from './is-supported.ts';
 import { retentionOfNewcomer } from './newcomer/detect.ts';
+import { trackPart } from './overdue.ts';
 import { lockTab } from './tab-lock.ts';
 import { hasTaps } from './tap-storage.ts';
 import { stunServersOfPage, WebRtcRunner } from './webrtc-runner.ts';
@@ -132,7 +136,9 @@ async function findHeadStart(
   worker.load();
   if (inviteLink !== null || parcel !== null || hasTaps()) return null;
   const screen = await readLastScreen(BUILD, tapped);
-  return screen && { kind: 'cached', ...screen };
+  if (screen === null) return null;
+  await loadCatalogue(screen.app.settings.language, navigator.language);
+  return { kind: 'cached', ...screen };
 }
 
 function launchPage(): Launch {
@@ -182,6 +188,14 @@ function launchPage(): Launch {
   window.addEventListener('pagehide', ({ persisted }) => persisted && worker.terminate());
   return { kind: 'chat', pageInfo, worker, headStart };
 }
+
+// A component that has failed to load says so itself.
+Object.assign(globalThis, {
+  importPart: createPartLoader((url, state) => trackPart(url, state === 'late')),
+});
+
+setAppLanguage('system', navigator.language);
+export const hasTexts: Promise<boolean> = loadCatalogue('system', navigator.language);
 
 // Reload a page that is restored from the back-forward cache, because it has missed the changes that other tabs made.
 window.addEventListener('pageshow', ({ persisted }) => persisted && location.reload());

@@ -7,25 +7,19 @@ import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
+import { useStore } from 'zustand';
 import { guardAgainstDoubleTaps } from '../../../renderer/double-tap.ts';
 import { stopCaretWhenIdle } from '../../../renderer/idle-caret.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
-import { createPartLoader } from '../part-loader.ts';
 import { StorageAdviceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
 import { askAboutHistory, closeWorker, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
-import { type LaunchDecision, type Launch, launch } from './launch.ts';
+import { type LaunchDecision, type Launch, hasTexts, launch } from './launch.ts';
 import { earlyFormOf } from './newcomer/early-form.ts';
 import { PageNotifications } from './notifications.ts';
-import { trackPart, useOverdue, watchStart } from './overdue.ts';
-
-// A component that has failed to load says so itself.
-Object.assign(globalThis, {
-  importPart: createPartLoader((url, state) => trackPart(url, state === 'late')),
-});
+import { overdueStore, trackPart, watchStart } from './overdue.ts';
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
@@ -36,7 +30,7 @@ function reloadWith(decision: LaunchDecision | null): void {
 
 /** Shown until the worker has started, which may still happen after the notice. */
 function Starting({ name }: { readonly name: string }) {
-  return useOverdue(({ isStartLate }) => isStartLate) ? (
+  return useStore(overdueStore, ({ isStartLate }) => isStartLate) ? (
     <ObstacleScreen obstacle={{ kind: 'late-start' }} onContinue={() => reloadWith(null)} />
   ) : (
     <PageLoading name={name} />
@@ -52,10 +46,22 @@ function showObstacle(obstacle: TabObstacle): void {
   root.render(<ObstacleScreen obstacle={obstacle} onContinue={proceed} />);
 }
 
-function showChat({ headStart, pageInfo, worker }: Extract<Launch, { kind: 'chat' }>): void {
+/** False if the app's texts have failed to load, which it says. The screens of screens.tsx have their own. */
+async function untilTexts(): Promise<boolean> {
+  if (await hasTexts) return true;
+  showObstacle({ kind: 'not-loaded', reason: '' });
+  return false;
+}
+
+async function showChat({
+  headStart,
+  pageInfo,
+  worker,
+}: Extract<Launch, { kind: 'chat' }>): Promise<void> {
   root.render(<Starting name={groupNameIn(pageInfo.inviteLink)} />);
   let onOpen!: (opened: Promise<unknown>) => void;
   watchStart(new Promise((resolve) => (onOpen = resolve)));
+  if (!(await untilTexts())) return worker.terminate();
   const notifications = new PageNotifications(worker);
   let isWaiting = true;
   void headStart.then((found) => {
@@ -86,17 +92,16 @@ function showChat({ headStart, pageInfo, worker }: Extract<Launch, { kind: 'chat
 const isComplete = !('incomplete' in document.documentElement.dataset);
 if (launch.kind !== 'unsupported') {
   watchInstallPrompt();
-  enableDeviceWording();
-  setAppLanguage('system', navigator.language);
   stopCaretWhenIdle(document.documentElement);
   guardAgainstDoubleTaps();
 }
-if (isComplete && launch.kind === 'chat') showChat(launch);
+if (isComplete && launch.kind === 'chat') void showChat(launch);
 if (isComplete && launch.kind === 'storage-advice') {
   const { inviteLink, place } = launch;
   const stay = (): void => reloadWith('stays');
   addEventListener('hashchange', () => reloadWith(null));
-  root.render(
-    <StorageAdviceScreen place={place} groupName={groupNameIn(inviteLink)} onStay={stay} />,
+  const screen = (
+    <StorageAdviceScreen place={place} groupName={groupNameIn(inviteLink)} onStay={stay} />
   );
+  void untilTexts().then((isLoaded) => isLoaded && root.render(screen));
 }

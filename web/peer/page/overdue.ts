@@ -1,10 +1,10 @@
 /** What the page has waited for too long. Each wait goes on, and the page meanwhile says so and offers a reload. */
-import { create } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 
 /** A first load on a slow line takes longer, and then the notice is true too. */
 const START_MS = 10_000;
 
-export const useOverdue = create(() => ({
+export const overdueStore = createStore(() => ({
   isStartLate: false,
   /** The URLs of lazy chunks. */
   missingParts: [] as readonly string[],
@@ -12,17 +12,17 @@ export const useOverdue = create(() => ({
 
 /** A start that is rejected stays overdue. */
 export function watchStart(start: Promise<unknown>): void {
-  const timer = setTimeout(() => useOverdue.setState({ isStartLate: true }), START_MS);
+  const timer = setTimeout(() => overdueStore.setState({ isStartLate: true }), START_MS);
   const end = (): void => {
     clearTimeout(timer);
-    useOverdue.setState({ isStartLate: false });
+    overdueStore.setState({ isStartLate: false });
   };
   start.then(end, () => undefined);
 }
 
 export function trackPart(url: string, isMissing: boolean): void {
-  const { missingParts } = useOverdue.getState();
+  const { missingParts } = overdueStore.getState();
   if (missingParts.includes(url) === isMissing) return;
   const others = missingParts.filter((other) => other !== url);
-  useOverdue.setState({ missingParts: isMissing ? [...others, url] : others });
+  overdueStore.setState({ missingParts: isMissing ? [...others, url] : others });
 }

@@ -4,10 +4,7 @@ import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
 import { joinTargetOf } from '../../../main/groups/opener/join-target.ts';
-import {
-  openSettingsStore,
-  type SettingsStore,
-} from '../../../main/groups/settings/settings-store.ts';
+import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 import { answerRequest, type RequestHandlers } from '../../../main/user/window/request-router.ts';
 import { WindowController } from '../../../main/user/window/window-controller.ts';
@@ -21,10 +18,11 @@ import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { LIMITATION } from '../../../shared/features.ts';
-import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import { capabilitiesOf, reachableRelaysOf } from '../capabilities.ts';
+import { hasCatalogue, loadCatalogue } from '../i18n/load-catalogue.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
@@ -81,6 +79,8 @@ function featuresOf({ forwarder, site }: PageInfo): number {
 }
 
 interface HostStorage extends MountedStorage {
+  /** The catalogue of its language is loaded. */
+  readonly settingsStore: SettingsStore;
   readonly screenFile: CacheFile | null;
   /** This start has completed a restore. */
   readonly isRestored: boolean;
@@ -109,12 +109,11 @@ export class BrowserHost {
 
   constructor(pageInfo: PageInfo, storage: HostStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
-    const settingsStore = openSettingsStore(DATA_ROOT, logger);
+    const { settingsStore } = storage;
     settingsStore.shortenWriteDelay();
     this.#settingsStore = settingsStore;
     watchLateWrites(storage.tree, settingsStore.writer);
     this.#push = new PushSubscriptions(settingsStore, post, pageInfo.forwarder !== null);
-    enableDeviceWording();
     const applyLanguage = (): void =>
       setAppLanguage(settingsStore.settings().language, pageInfo.language);
     applyLanguage();
@@ -177,6 +176,9 @@ export class BrowserHost {
     this.#window = controller;
     const applySettings = (): void => {
       applyLanguage();
+      const { language } = settingsStore.settings();
+      if (!hasCatalogue(language, pageInfo.language))
+        void loadCatalogue(language, pageInfo.language).then(() => manager.applySettings());
       manager.applySettings();
       void quota.evictToLimit();
     };

@@ -1,10 +1,13 @@
 /** Starts the worker, which runs the peers for the page, as Electron's main process does for the app's window. */
 import { committedFolderOf, scratchFolderOf } from '../../../main/backup/backup-folders.ts';
 import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
+import { openSettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';
 import { errorCodeOf } from '../../../main/peer/storage/storage-errors.ts';
 import { ContainedBug } from '../../../main/util/guard.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import { loadCatalogue } from '../i18n/load-catalogue.ts';
 import { LAST_SCREEN_FILE } from '../last-screen.ts';
 import type { PageInfo, PageMessage, TabObstacle, WorkerMessage } from '../messages.ts';
 import { createPartLoader } from '../part-loader.ts';
@@ -73,8 +76,14 @@ function warmUp(): void {
 }
 
 async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
+  setAppLanguage('system', pageInfo.language);
+  const hasTexts = loadCatalogue('system', pageInfo.language);
   try {
     const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }), sqlite);
+    if (!(await hasTexts)) {
+      post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: '' } });
+      return null;
+    }
     const screenFile =
       storage.retention === 'everything' ? await openCacheFile(LAST_SCREEN_FILE) : null;
     areFilesOpen = storage.probe?.isOpen ?? null;
@@ -89,9 +98,12 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
     storage.tree.remove(scratchFolderOf(DATA_ROOT));
     const isRestored = storage.tree.get(committedFolderOf(DATA_ROOT)) !== null;
     if (isRestored) await (await loadBackups()).completePageRestore(DATA_ROOT);
+    const settingsStore = openSettingsStore(DATA_ROOT, consoleLogger);
+    // If it fails, the texts stay in the system's language.
+    await loadCatalogue(settingsStore.settings().language, pageInfo.language);
     const host = new BrowserHost(
       pageInfo,
-      { ...storage, isRestored, screenFile },
+      { ...storage, isRestored, screenFile, settingsStore },
       postWhenSaved(storage),
     );
     post({ kind: 'started' });
