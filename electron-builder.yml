@@ -10,7 +10,7 @@ directories:
 # Everything but the addons is bundled into dist/. Logs are readable without source maps: the main process is not minified.
 files:
   - dist/**
-  - '!dist/**/{.built-from,licences.*,*.map}'
+  - '!dist/**/{.built-from,licences.*,*.map,*.br}'
   - '!dist/{playground,server,site}/**'
   - package.json
   - LICENSE

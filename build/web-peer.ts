@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { PROTOCOL } from '../shared/protocol-number.ts';
+import { writeBrotliCopies } from './brotli-copies.ts';
 import { classicScript } from './classic-script.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
@@ -73,6 +74,10 @@ const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backup
 
 const isAlwaysNeeded = (name: string): boolean => !ON_DEMAND.test(name) && !CATALOGUE.test(name);
 
+function assetsOf(bundle: Rolldown.OutputBundle): (Rolldown.OutputAsset | Rolldown.OutputChunk)[] {
+  return Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
+}
+
 /** What a start without a network needs: the page's script, first, with its imports and styles, the worker with all its parts, and the pictures. */
 function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[]): string[] {
   const chunks = parts.filter((part) => part.type === 'chunk');
@@ -107,9 +112,7 @@ function progressiveWebApp(): Plugin {
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
-        const assets = Object.values(bundle).filter(({ fileName }) =>
-          fileName.startsWith('assets/'),
-        );
+        const assets = assetsOf(bundle);
         const first = firstFiles(assets);
         const names = assets.map(({ fileName }) => fileName).toSorted();
         const page = bundle['index.html'];
@@ -195,6 +198,19 @@ function launchFirst(): Plugin {
   };
 }
 
+function firstLoadInBrotli(): Plugin {
+  return {
+    name: 'first-load-in-brotli',
+    writeBundle({ dir = '' }, bundle) {
+      const assets = assetsOf(bundle);
+      const catalogues = assets
+        .map(({ fileName }) => fileName)
+        .filter((name) => CATALOGUE.test(name));
+      return writeBrotliCopies(dir, [...firstFiles(assets), ...catalogues]);
+    },
+  };
+}
+
 export const webPeerConfig: InlineConfig = {
   root: `${root}web/peer`,
   configFile: false,
@@ -212,6 +228,7 @@ export const webPeerConfig: InlineConfig = {
     oldBrowserNotice(),
     retriedImports(),
     progressiveWebApp(),
+    firstLoadInBrotli(),
   ],
   worker: { format: 'es' },
   build: {

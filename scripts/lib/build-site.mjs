@@ -61,7 +61,11 @@ export async function buildSite(
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));
   const app = join(folder, BROWSER_PEER_PAGE);
-  cpSync(join(root, 'dist', 'web'), app, { recursive: true });
+  // A static host compresses by itself.
+  cpSync(join(root, 'dist', 'web'), app, {
+    recursive: true,
+    filter: (path) => !path.endsWith('.br'),
+  });
   if (site !== null) setAppId(app, site);
   if (stunServers !== null) addSetting(app, 'stun-servers', stunServers.join() || 'none');
   if (relays.length > 0) addSetting(app, 'relays', relays.join());

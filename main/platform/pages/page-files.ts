@@ -24,7 +24,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /** The content encodings, the smaller first. Browsers accept no Brotli on plain http. */
 export const ENCODINGS = ['br', 'gzip'] as const;
 
-/** Higher qualities save little more, and the first visitor waits for them. */
+/** For a file without a copy from build/brotli-copies.ts. The first visitor would wait for a higher quality. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 
 export interface PageFile {
@@ -89,8 +89,9 @@ async function load(
   const stored = await readFile(path);
   const plain = edit === undefined ? stored : Buffer.from(edit(stored.toString()));
   const etag = `W/"${createHash('sha256').update(plain).digest('base64url')}"`;
+  const compress = (): Promise<Uint8Array> => promisify(brotliCompress)(plain, BROTLI);
   const encoded = {
-    br: lazy(() => promisify(brotliCompress)(plain, BROTLI)),
+    br: lazy(() => (edit === undefined ? readFile(`${path}.br`).catch(compress) : compress())),
     gzip: lazy(() => promisify(gzip)(plain)),
   };
   const hashes = path.endsWith('.html') ? stored.toString().match(/sha256-[\w+/]{43}=/g) : null;

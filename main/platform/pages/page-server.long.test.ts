@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { brotliDecompressSync, gunzipSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { ok } from '../../../shared/util/result.ts';
@@ -28,6 +28,9 @@ mkdirSync(join(folder, 'assets'), { recursive: true });
 for (const name of ['index.html', 'assets/a.js', 'assets/a.js.map', '.hidden.js', '../secret.js']) {
   writeFileSync(join(folder, name), name === 'assets/a.js' ? SCRIPT : name);
 }
+const BUILT_COPY = brotliCompressSync('as the build has compressed it');
+writeFileSync(join(folder, 'assets/b.js'), SCRIPT);
+writeFileSync(join(folder, 'assets/b.js.br'), BUILT_COPY);
 afterAll(() => rmSync(root, { recursive: true }));
 
 async function serve(publicOrigin: string | null = null, services?: PageServices) {
@@ -128,6 +131,10 @@ describe('the page server', () => {
     const smaller = await get(port, '/assets/a.js', { headers: { 'accept-encoding': 'gzip, br' } });
     expect(smaller.headers['content-encoding']).toBe('br');
     expect(brotliDecompressSync(smaller.body).toString()).toBe(SCRIPT);
+    const built = await get(port, '/assets/b.js', { headers: { 'accept-encoding': 'br' } });
+    expect(built.body).toEqual(BUILT_COPY);
+    expect(page.headers['cache-control']).toBe('no-cache');
+    expect(script.headers['cache-control']).toBe('max-age=600');
     const headers = { 'if-none-match': script.headers.etag };
     expect((await get(port, '/assets/a.js', { headers })).status).toBe(304);
     for (const path of ['/join/', '/app/'])

@@ -61,6 +61,12 @@ const PROXY_LIMITS = {
 /** Longer than Caddy keeps an idle connection. Otherwise it could send an upload on one that is being closed. */
 const PROXY_IDLE_MS = 130_000;
 
+/**
+ * An asset's name has the hash of its content. In a first load the page, its worker and the service worker request many of the same
+ * files, and each revalidation would cost a round trip.
+ */
+const ASSET_CACHING = 'max-age=600';
+
 /** Pings are not answered: browsers send none, and the answers would queue up outside the flow control. */
 const SOCKET_OPTIONS: ServerOptions & { readonly closeTimeout: number } = {
   noServer: true,
@@ -172,7 +178,7 @@ export class PageServer {
     const { encoded, etag, inlineScripts, plain, type } = await load();
     const common = {
       ...securityHeaders(this.#options.publicOrigin ?? origin, inlineScripts),
-      'cache-control': 'no-cache',
+      'cache-control': path.startsWith('/assets/') ? ASSET_CACHING : 'no-cache',
       vary: 'accept-encoding',
       etag,
     };
