@@ -1,10 +1,10 @@
 /**
  * `npx node bench/browser.ts`: the browser peer in Chromium, with a phone's size, 160 ms round trip and the page's processor
- * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, scrolling
+ * throttled four times. It measures the first load at 1.6 Mbit/s, *Join* and an opening until the newest message is on screen, scrolling
  * beside static copies of the rows, and the storage of a message.
  * Chromium cannot throttle a worker, so the peer runs at full speed.
  *
- * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only join, open or scroll.
+ * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only load, join, open or scroll.
  */
 import './set-up.ts';
 import { existsSync } from 'node:fs';
@@ -25,11 +25,12 @@ import { readBenchOptions } from './options.ts';
 const LOAD_MAX_MS = 600_000;
 /** Pixels per wheel event: a finger that drags. */
 const DRAG_PIXELS = 40;
+const SLOW_LINE_BITS_PER_SECOND = 1_600_000;
 
 const { messages, pairs, selected, ...values } = readBenchOptions({
   counts: { messages: 100_000, pairs: 3 },
   texts: ['with'],
-  parts: ['join', 'open', 'scroll'],
+  parts: ['load', 'join', 'open', 'scroll'],
 });
 if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'index.html'))) {
   console.error('--with takes the folder of another checkout that is built.');
@@ -77,20 +78,53 @@ async function throttled<T>({ app }: Phone, work: () => Promise<T>): Promise<T> 
   return result;
 }
 
+/** Runs in the page: submits a name in the first frame that has the form, and returns the time since the navigation. */
+async function joinAtOnce(): Promise<number> {
+  const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  while (document.querySelector('form .start-go:enabled') === null) await frame();
+  const shownAt = performance.now();
+  document.querySelector('input')?.focus();
+  // oxlint-disable-next-line typescript/no-deprecated -- the only way for a script to type
+  document.execCommand('insertText', false, 'Ben');
+  document.querySelector<HTMLElement>('form .start-go')?.click();
+  return shownAt;
+}
+
+/** Counts every byte on the line, those of the service worker and of the peer's connection too. */
+async function firstLoad(host: DistantHost): Promise<Figures> {
+  const phone = await Phone.open(launcher, 'about:blank');
+  const { page } = phone.app;
+  await page.addInitScript(watchFor, host.newestText);
+  const link = await host.invite();
+  const before = host.downloaded();
+  const kilobytes = (): number => (host.downloaded() - before) / 1_000;
+  host.limitTo(SLOW_LINE_BITS_PER_SECOND);
+  const figures = await throttled(phone, async () => {
+    await page.goto(link, { waitUntil: 'commit', timeout: LOAD_MAX_MS });
+    return {
+      'link → Join can be pressed, ms': await page.evaluate(joinAtOnce),
+      'until Join can be pressed, kB': kilobytes(),
+      'link → first message, ms': await page.evaluate(() => shownAfterMs),
+      'until the first message, kB': kilobytes(),
+    };
+  });
+  await phone.app.kill();
+  host.limitTo(Infinity);
+  return figures;
+}
+
 async function joinAt(host: DistantHost): Promise<{ phone: Phone; figures: Figures }> {
   const phone = await Phone.open(launcher, 'about:blank');
   const { page } = phone.app;
   page.setDefaultTimeout(LOAD_MAX_MS);
   await page.addInitScript(watchFor, host.newestText);
   const link = await host.invite();
-  const before = host.downloaded();
   return throttled(phone, async () => {
     await page.goto(link);
     await page.getByLabel(t.start.name).fill('Ben');
-    const kilobytes = (host.downloaded() - before) / 1_000;
     await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
     const ms = await page.evaluate(() => shownAfterMs);
-    return { phone, figures: { 'first load, kB': kilobytes, 'Join → newest on screen, ms': ms } };
+    return { phone, figures: { 'Join → newest on screen, ms': ms } };
   });
 }
 
@@ -140,20 +174,26 @@ async function reopen(phone: Phone): Promise<Figures> {
   });
 }
 
+function print(figures: Figures): void {
+  for (const [what, value] of Object.entries(figures))
+    console.log(`${what.padEnd(48)} ${value.toFixed(1).padStart(8)}`);
+}
+
 async function measure(host: DistantHost): Promise<void> {
+  if (selected('load')) print(await firstLoad(host));
+  if (!selected('join') && !selected('open') && !selected('scroll')) return;
   const { phone, figures } = await joinAt(host);
-  const all = {
+  print({
     ...figures,
     ...(await loadHistory(phone, host)),
     ...(await reopen(phone)),
     ...(await scroll(phone)),
-  };
-  for (const [what, value] of Object.entries(all))
-    console.log(`${what.padEnd(48)} ${value.toFixed(1).padStart(8)}`);
+  });
 }
 
 async function compare(sides: readonly [DistantHost, DistantHost]): Promise<void> {
   printHeading(pairs);
+  if (selected('load')) await inTurns(sides, pairs, firstLoad);
   if (selected('join')) {
     await inTurns(sides, pairs, async (host) => {
       const { phone, figures } = await joinAt(host);

@@ -1,7 +1,8 @@
-/** A member with a long history who serves a build's page, behind a proxy that adds a phone's round trip. */
+/** A member with a long history who serves a build's page, behind a proxy that adds a phone's round trip and, if asked, its bandwidth. */
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../e2e/free-port.ts';
 import { createLogger } from '../../main/platform/logger.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
@@ -10,6 +11,9 @@ import { payloadOf } from '../../shared/record/payload.ts';
 import { absentVoters, inviteLinkOf, prepareHistory, startPeer } from '../local-peer.ts';
 
 const ROUND_TRIP_MS = 160;
+const PACKET_BYTES = 1_460;
+/** A timer that is this late costs the line no bandwidth. */
+const TIMER_SLACK_MS = 20;
 
 export interface DistantHostOptions {
   /** The checkout whose built page is served. The member's own code is always this checkout's. */
@@ -23,26 +27,50 @@ export interface DistantHost {
   readonly newestText: string;
   /** The bytes that browsers have received so far. */
   readonly downloaded: () => number;
+  /** Limits what all browsers receive together. */
+  readonly limitTo: (bitsPerSecond: number) => void;
   /** The page's URL with a new invite. */
   readonly invite: () => Promise<string>;
   readonly close: () => Promise<void>;
 }
 
-function delay(from: Socket, to: Socket): void {
-  from.on('data', (bytes) => setTimeout(() => to.write(bytes), ROUND_TRIP_MS / 2));
-  from.on('close', () => setTimeout(() => to.destroy(), ROUND_TRIP_MS / 2));
-  from.on('error', () => from.destroy());
+/** One direction of a line, whose connections take turns with a packet each. */
+class Line {
+  bitsPerSecond = Infinity;
+  delivered = 0;
+  #freeAt = 0;
+
+  carry(from: Socket, to: Socket): void {
+    let sent = Promise.resolve();
+    from.on('data', (bytes: Buffer) => (sent = sent.then(() => this.#send(bytes, to))));
+    from.on('close', () => void sent.then(() => setTimeout(() => to.destroy(), ROUND_TRIP_MS / 2)));
+    from.on('error', () => from.destroy());
+  }
+
+  async #send(bytes: Buffer, to: Socket): Promise<void> {
+    const size = this.bitsPerSecond === Infinity ? bytes.length : PACKET_BYTES;
+    for (let at = 0; at < bytes.length && !to.destroyed; at += size) {
+      const packet = bytes.subarray(at, at + size);
+      const now = performance.now();
+      this.#freeAt =
+        Math.max(this.#freeAt, now - TIMER_SLACK_MS) + (packet.length * 8_000) / this.bitsPerSecond;
+      if (this.#freeAt > now) await sleep(this.#freeAt - now);
+      setTimeout(() => {
+        this.delivered += packet.length;
+        to.write(packet);
+      }, ROUND_TRIP_MS / 2);
+    }
+  }
 }
 
 export async function openDistantHost(options: DistantHostOptions): Promise<DistantHost> {
   const { checkout, data, messages, port } = options;
   const logger = createLogger({ level: 'silent' });
-  let downloaded = 0;
+  const [up, down] = [new Line(), new Line()];
   const proxy = createServer((browser) => {
     const server = connect(pagePort, '127.0.0.1');
-    server.on('data', ({ length }) => (downloaded += length));
-    delay(browser, server);
-    delay(server, browser);
+    up.carry(browser, server);
+    down.carry(server, browser);
   });
   await once(proxy.listen(port, '127.0.0.1'), 'listening');
   const origin = `http://localhost:${port}`;
@@ -57,7 +85,8 @@ export async function openDistantHost(options: DistantHostOptions): Promise<Dist
   const ada = await startPeer({ id: 1, data, dial: await absentVoters(), pages: pages.attach });
   return {
     newestText: must(newest?.kind === 'text' ? newest.text : null, 'a text'),
-    downloaded: () => downloaded,
+    downloaded: () => down.delivered,
+    limitTo: (bitsPerSecond) => (down.bitsPerSecond = bitsPerSecond),
     invite: async () => `${origin}/#${await inviteLinkOf(ada, 1)}`,
     async close() {
       await ada.close();
