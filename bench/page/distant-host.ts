@@ -42,7 +42,7 @@ class Line {
 
   carry(from: Socket, to: Socket): void {
     let sent = Promise.resolve();
-    from.on('data', (bytes: Buffer) => (sent = sent.then(() => this.#send(bytes, to))));
+    from.on('data', (bytes: Buffer) => void (sent = sent.then(() => this.#send(bytes, to))));
     from.on('close', () => void sent.then(() => setTimeout(() => to.destroy(), ROUND_TRIP_MS / 2)));
     from.on('error', () => from.destroy());
   }

@@ -18,7 +18,8 @@ import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
 import { lasting, openPhone, openTab } from './phones-per-file.ts';
 
-const FIRST_LOAD_BYTES_MAX = 1_500_000;
+/** With gzip: the site's invitation page, the app and all that the service worker caches at first. */
+const FIRST_LOAD_BYTES_MAX = 1_440_000;
 
 test('a private tab on the site gets the history from the mailbox again after a reload', async () => {
   const { ada, site, url } = await groupOnSite(launcher);

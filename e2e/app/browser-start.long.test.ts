@@ -1,11 +1,15 @@
-/** Every wait of a page's start ends, in the chat or in a sentence with a button. Each test continues from the previous one. */
-import type { Page } from '@playwright/test';
-import { expect, test } from 'vitest';
-import { t } from '../../shared/i18n/texts.ts';
+/**
+ * Every wait of a page's start ends, in the chat or in a sentence with a button. After the newcomer's, each test
+ * continues from the previous one.
+ */
+import type { Page, Request, Route } from '@playwright/test';
+import { expect, onTestFinished, test } from 'vitest';
+import { german } from '../../shared/i18n/de.ts';
+import { LANGUAGES, t } from '../../shared/i18n/texts.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { NOT_LOADED } from '../../web/peer/i18n/not-loaded.ts';
-import { groupAtPageServer } from './browser-peer.ts';
+import { groupAtPageServer, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
 import { lasting, openPhone, openTab } from './phones-per-file.ts';
@@ -14,6 +18,9 @@ import { chromiumTab, sendAndClose } from './send-and-close.ts';
 declare const lockstep: LockstepBridge;
 
 const { obstacles, overdue } = english;
+
+/** With Brotli. */
+const UNTIL_JOIN_BYTES_MAX = 420_000;
 
 let group: Awaited<ReturnType<typeof groupAtPageServer>>;
 let phone: Phone;
@@ -32,6 +39,71 @@ async function holdStorage(hold: () => Promise<unknown>): Promise<Page> {
   return tab;
 }
 
+test('a newcomer can tap Join before the worker has loaded, and the tap outlasts a failed load', async () => {
+  launcher.console.provokes(/ERR_FAILED|ERR_CONNECTION_REFUSED/);
+  let closeServer!: () => Promise<void>;
+  const { ada, url } = await groupAtPageServer('localhost', {}, (end) => {
+    closeServer = end;
+    onTestFinished(end);
+  });
+  await ada.messages.sendText({ text: 'Who brings bread?' });
+  phone = await openPhone('about:blank');
+  ({ page } = phone.app);
+  await page.addInitScript(() => {
+    const construct = (target: typeof Worker, args: unknown[]): object => {
+      Object.assign(window, { hadForm: document.querySelector('form .start-go') !== null });
+      return Reflect.construct(target, args);
+    };
+    window.Worker = new Proxy(Worker, { construct });
+  });
+  const requests: Request[] = [];
+  page.on('request', (request) => requests.push(request));
+  const workerRoute = new Promise<Route>((hold) => void page.route(/\/entry-/, hold, { times: 1 }));
+  await page.goto(url);
+  await page.getByLabel(t.start.name).fill('Ben');
+  const join = page.getByRole('button', { name: t.invitation.join('Lake weekend').join('') });
+  await phone.tap(join);
+  await expect.poll(() => join.isDisabled()).toBe(true);
+
+  const held = await workerRoute;
+  expect(await page.evaluate(() => Reflect.get(window, 'hadForm'))).toBe(true);
+  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+  const sizes = await Promise.all(
+    requests.filter((one) => one !== held.request()).map((one) => one.sizes()),
+  );
+  const bytes = sizes.reduce((sum, one) => sum + one.responseHeadersSize + one.responseBodySize, 0);
+  expect(bytes).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
+
+  await held.abort();
+  await tap(NOT_LOADED.en.action);
+  await expect.poll(() => shownTexts(phone)).toEqual(['Who brings bread?']);
+  expect(ada.status().members.map(({ name }) => name)).toEqual(['Ada', 'Ben']);
+
+  // The other language comes with the lazy parts, and can then be chosen offline.
+  expect(requests.filter((one) => one.url().includes('/de-'))).toEqual([]);
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await phone.hide(false);
+  const isCached = () =>
+    page.evaluate(async () => {
+      const name = (await caches.keys()).find((key) => key.startsWith(location.origin));
+      const cached = await (await caches.open(name ?? '')).keys();
+      return cached.some((one) => one.url.includes('/de-'));
+    });
+  await expect.poll(isCached).toBe(true);
+  await closeServer();
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+  await tap(t.groups.title);
+  await phone.app.openSettings('general');
+  await phone.app.choose(t.settings.language, LANGUAGES.de);
+  await page.getByRole('combobox', { name: german.settings.language }).waitFor();
+  const refusalOfWorker = () => page.evaluate(() => lockstep.readInvite({ link: 'none' }));
+  const inGerman = { error: { message: german.invitation.none } };
+  await expect.poll(refusalOfWorker).toMatchObject(inGerman);
+  await page.reload();
+  await page.getByRole('button', { name: german.common.more, exact: true }).waitFor();
+  expect(await refusalOfWorker()).toMatchObject(inGerman);
+});
+
 test('a first load that loses a file says so, and keeps the invitation', async () => {
   launcher.console.provokes(/ERR_FAILED|Failed to fetch|wasm|Aborted|ArrayBuffer instantiation/);
   const { data, onEnd } = lasting();
@@ -44,7 +116,13 @@ test('a first load that loses a file says so, and keeps the invitation', async (
   await page.route(/\/assets\//, (route) =>
     lost.test(route.request().url()) ? route.abort() : route.continue(),
   );
-  const files = { all: /./, styles: /\.css$/, worker: /\/entry-/, sqlite: /\.wasm$/ };
+  const files = {
+    all: /./,
+    styles: /\.css$/,
+    texts: /\/en-/,
+    worker: /\/entry-/,
+    sqlite: /\.wasm$/,
+  };
   for (const [name, pattern] of Object.entries(files)) {
     lost = pattern;
     const failed = page.waitForEvent('requestfailed');
