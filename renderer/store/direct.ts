@@ -1,16 +1,31 @@
 /** Selectors for the direct chats and chat invitations in `AppView.direct`, which are known apart from any group's log. Pure. */
-import type { AppView, ChatProfile, DirectChatView, GroupRef } from '../../shared/ipc/contract.ts';
+import type {
+  AppView,
+  ChatProfile,
+  DirectChatView,
+  DirectView,
+  GroupRef,
+} from '../../shared/ipc/contract.ts';
+import { lazyFor } from '../../shared/util/lazy.ts';
 import type { ChatState } from './chat-state.ts';
 import { attachmentUrl } from './files/file-url.ts';
 import { selectedGroup } from './selectors.ts';
 
+/** Indexed, because each line of the group list asks at each change of the store. */
+const chatsById = lazyFor(
+  ({ chats, invitations }: DirectView) =>
+    new Map([...chats, ...invitations].map((one) => [one.chat, one])),
+);
+const idsByRef = lazyFor(
+  (groups: AppView['groups']) => new Map(groups.map(({ ref, sharedId }) => [ref, sharedId])),
+);
+
 function chatById({ direct }: AppView, id: string | undefined): DirectChatView | undefined {
-  const hasId = ({ chat }: DirectChatView): boolean => chat === id;
-  return direct?.invitations.find(hasId) ?? direct?.chats.find(hasId);
+  return direct && id !== undefined ? chatsById(direct).get(id) : undefined;
 }
 
 export function directChatOf(app: AppView, ref: GroupRef): DirectChatView | undefined {
-  return chatById(app, app.groups.find((card) => card.ref === ref)?.sharedId);
+  return chatById(app, idsByRef(app.groups).get(ref));
 }
 
 /** The selected chat, or the invitation on screen. */

@@ -271,12 +271,18 @@ function applyReferenced(
  * re-rendering. Unsaved settings are preserved.
  */
 function appAfter({ app: before, unsavedSettingsCount }: ChatState, now: AppView): AppView {
-  const parts = Object.entries(now).map(([key, incoming]) => {
-    const old = before[key as keyof AppView];
-    return [key, JSON.stringify(old) === JSON.stringify(incoming) ? old : incoming];
-  });
+  const cards = new Map(before.groups.map((card) => [card.ref, card]));
+  const groups = now.groups.map((card) => oldIfEqual(cards.get(card.ref), card));
+  const parts = Object.entries({ ...now, groups }).map(([key, incoming]) => [
+    key,
+    oldIfEqual(before[key as keyof AppView], incoming),
+  ]);
   const app = Object.fromEntries(parts) as AppView;
   return unsavedSettingsCount > 0 ? { ...app, settings: before.settings } : app;
+}
+
+function oldIfEqual<Part>(old: Part | undefined, incoming: Part): Part {
+  return old !== undefined && JSON.stringify(old) === JSON.stringify(incoming) ? old : incoming;
 }
 
 /** Reopening a group clears its state; the next snapshot fills it again. */

@@ -26,6 +26,7 @@ import {
   selfMemberOf,
 } from '../../shared/persons.ts';
 import { statusQuorumOf } from '../../shared/quorum-view.ts';
+import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
@@ -425,14 +426,16 @@ export function otherGroups({ app }: ChatState): readonly GroupCard[] {
 }
 
 /** Group colours. All members see the same one, unless it collides with another of their groups. */
-export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef, number> {
-  const idOf = ({ sharedId, ref }: GroupCard): string => (sharedId === '' ? ref : sharedId);
-  const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
-  const colours = coloursOf([...new Set(byAge.map(idOf))]);
-  return new Map(
-    groups.map((card) => [card.ref, card.colours?.partner ?? colours.get(idOf(card)) ?? 0]),
-  );
-}
+export const groupColours = lazyFor(
+  (groups: readonly GroupCard[]): ReadonlyMap<GroupRef, number> => {
+    const idOf = ({ sharedId, ref }: GroupCard): string => (sharedId === '' ? ref : sharedId);
+    const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
+    const colours = coloursOf([...new Set(byAge.map(idOf))]);
+    return new Map(
+      groups.map((card) => [card.ref, card.colours?.partner ?? colours.get(idOf(card)) ?? 0]),
+    );
+  },
+);
 
 /** A group's unread count. The renderer keeps that of the selected group itself. */
 export function unreadIn(

@@ -3,7 +3,7 @@
  * an overlay, one at a time, and closes on Escape, an outside click or loss of focus. In touch mode an overlay is a
  * screen of its own, and the back gesture leads from the details to the conversation, and from there to the groups.
  */
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useListener } from '../hooks/use-listener.ts';
 import { useMediaQuery } from '../hooks/use-media-query.ts';
 import { useSettings } from '../hooks/use-settings.ts';
@@ -41,6 +41,7 @@ export function useSidebars(): Sidebars {
   const isTile = useChat((state) => state.app.isTile === true);
   const detailsFit = isWide || isTile;
   const [overlay, setOverlay] = useState<'groups' | 'details' | null>(null);
+  const closeOverlay = useCallback(() => setOverlay(null), []);
   const isTouch = useIsTouch();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isGroupsOverlayOpen = overlay === 'groups' && !groupsFit && hasGroups;
@@ -80,7 +81,7 @@ export function useSidebars(): Sidebars {
   }
 
   return {
-    closeOverlay: () => setOverlay(null),
+    closeOverlay,
     isCovering: isTouch && (isGroupsOverlayOpen || isDetailsOverlayOpen),
     isStacked: isTile && !isWide,
     groups: {

@@ -42,12 +42,11 @@ export function GroupAvatar({
   readonly size: AvatarSize;
 }) {
   const { name, picture, ref } = group;
-  const groups = useChat(({ app }) => app.groups);
   const partnerPicture = useChat(({ app }) => pictureUrlOf(directChatOf(app, ref)));
   const url = useLoadableUrl(
     picture === undefined ? partnerPicture : attachmentUrl(ref, picture, ['avatar']),
   );
-  const colour = groupColours(groups).get(ref) ?? 0;
+  const colour = useChat(({ app }) => groupColours(app.groups).get(ref) ?? 0);
   return (
     <Avatar
       name={sanitizeLine(name)}

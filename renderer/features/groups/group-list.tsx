@@ -1,7 +1,15 @@
 /** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { Archive, BellOff, ChevronDown, Clock, Pin, Plus, Settings } from 'lucide-react';
-import { type KeyboardEvent, lazy, type ReactNode, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  lazy,
+  memo,
+  type ReactNode,
+  useCallback,
+  useRef,
+  useState,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
@@ -60,10 +68,14 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const addLabel = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(isOverlay);
-  function choose(ref: GroupCard['ref'] | null): void {
-    void selectGroup({ group: ref });
-    sides.closeOverlay();
-  }
+  const { closeOverlay } = sides;
+  const choose = useCallback(
+    (ref: GroupCard['ref'] | null): void => {
+      void selectGroup({ group: ref });
+      closeOverlay();
+    },
+    [closeOverlay, selectGroup],
+  );
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The keys come from its controls.
     <nav
@@ -85,7 +97,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         />
       </header>
       <GroupListSearch />
-      <ListContent onChoose={choose} onLeave={sides.closeOverlay} />
+      <ListContent onChoose={choose} onLeave={closeOverlay} />
       <footer className="groups-foot">
         <IconButton
           Icon={Settings}
@@ -112,7 +124,7 @@ function ListContent(props: {
       key={group.ref}
       group={group}
       isSelected={group.ref === selected}
-      onChoose={() => onChoose(group.ref)}
+      onChoose={onChoose}
     />
   );
   const listed = groups.filter(({ description = '', isArchived, name }) =>
@@ -194,16 +206,18 @@ function ArchivedGroups(props: {
   );
 }
 
-function GroupLine(props: {
+const GroupLine = memo(function GroupLine(props: {
   readonly group: GroupCard;
   readonly isSelected: boolean;
-  readonly onChoose: () => void;
+  readonly onChoose: (group: GroupCard['ref']) => void;
 }) {
   const { group, isSelected } = props;
   const { earlyMessages, newest, problem } = group;
   const writtenAt =
     newest?.writtenAt ?? earlyMessages?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
+  // A change of language must get past `memo`.
+  useChat(({ app }) => app.settings.language);
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ draftAttachments }) =>
@@ -229,7 +243,7 @@ function GroupLine(props: {
             data-ref={group.ref}
             data-muted={muted}
             data-problem={problem !== null}
-            onClick={props.onChoose}
+            onClick={() => props.onChoose(group.ref)}
           >
             <GroupAvatar group={group} size="large" />
             <span className="group-top">
@@ -282,7 +296,7 @@ function GroupLine(props: {
       </ContextMenu.Root>
     </li>
   );
-}
+});
 
 /** The group's error, or else its last message. Text whose writing direction differs from the UI's is truncated at the other side. */
 function GroupPreview({ group }: { readonly group: GroupCard }) {
