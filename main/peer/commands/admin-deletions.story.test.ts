@@ -177,3 +177,31 @@ test('a member’s tombstone of a pending text is not ordered in its place', asy
   await startPeer(1, { data: ben.data });
   await expectErased(peer, [message], false);
 });
+
+test('deleting many messages reads their author’s additions once, and finds later ones', async () => {
+  const { ada, ben } = await club();
+  const edit = async (message: string) => {
+    const id = valueOf(await ben.peer.messages.editMessage({ message, text: 'worse' }));
+    await finalAt(ada.peer, id);
+    return id;
+  };
+  const texts = [];
+  for (let i = 0; i < 10; i++)
+    texts.push(valueOf(await ben.peer.messages.sendText({ text: 'spam' })));
+  const edits = [];
+  for (const message of texts) edits.push(await edit(message));
+  const { all } = ada.peer.history;
+  let read = 0;
+  vi.spyOn(ada.peer.history, 'all').mockImplementation(async function* (only, ...range) {
+    for await (const entries of all.call(ada.peer.history, only, ...range)) {
+      if (only.additionsBy !== undefined) read += entries.length;
+      yield entries;
+    }
+  });
+  for (const message of texts.slice(1)) valueOf(await ada.peer.messages.deleteMessage({ message }));
+  edits.push(await edit(texts[0]));
+  valueOf(await ada.peer.messages.deleteMessage({ message: texts[0] }));
+  await expectErased(ben.peer, [...texts, ...edits]);
+  // One that is not final yet is read again.
+  expect(read).toBeLessThan(2 * edits.length);
+});

@@ -2,7 +2,7 @@
  * Writes and applies `ADMIN_DELETION` records. Nothing is erased until one is final and valid: an admin may have been dismissed without
  * knowing it yet.
  */
-import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
   addedToIn,
@@ -18,9 +18,18 @@ import type { ServiceParts } from '../services/parts.ts';
 /** A start looks for late additions to this many of the messages that this device has deleted last. */
 const RESUMED_MAX = 32;
 
+/** How long a device's additions stay in memory, for an admin who deletes many messages. */
+const INDEX_LIFETIME_MS = 10_000;
+
+/** One device's additions in the log, by their message. It is complete up to `to`, which is final. */
+interface AdditionIndex {
+  readonly byMessage: Map<MessageId | null, Set<MessageId>>;
+  to: Seq;
+}
+
 export type AdminDeletionsDeps = Pick<
   ServiceParts,
-  'erasures' | 'files' | 'group' | 'guard' | 'history' | 'outbox'
+  'erasures' | 'files' | 'group' | 'guard' | 'history' | 'lifecycle' | 'outbox' | 'runner'
 >;
 
 export class AdminDeletions implements MessageListener {
@@ -28,17 +37,21 @@ export class AdminDeletions implements MessageListener {
   readonly #deps: AdminDeletionsDeps;
   /** The additions that this device's deletions name, while those may still be pending. */
   readonly #named = new Set<MessageId>();
+  readonly #indexes = new Map<PeerKey, Promise<AdditionIndex>>();
+  /** The devices whose next read waits for the one before it. */
+  readonly #queued = new Set<PeerKey>();
 
   constructor(deps: AdminDeletionsDeps) {
     this.#deps = deps;
   }
 
   /** Deletes another person's message with its additions. */
-  async delete(message: Message, tap?: TapId): Promise<SendOutcome> {
+  async delete(message: Message, tap?: TapId, onQueued?: () => void): Promise<SendOutcome> {
     const additions = await this.#additionsTo(message);
     const content = this.#encode(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
     const deleted = this.#deps.outbox.send(ADMIN_DELETION, content, tap);
     this.#deleteAdditions(message.id, additions);
+    onQueued?.();
     return deleted;
   }
 
@@ -61,11 +74,35 @@ export class AdminDeletions implements MessageListener {
     // Pending ones first: one that enters the log meanwhile is then found there.
     for (const addition of history.pending((body) => addedToIn(body) === id))
       found.add(addition.id);
-    for (const additionsBy of group.devicesOf(author)) {
-      for await (const entries of history.all({ additionsBy }, Infinity))
-        for (const entry of entries) if (addedToIn(entry.body) === id) found.add(entry.id);
-    }
+    for (const device of group.devicesOf(author))
+      for (const addition of (await this.#indexOf(device)).byMessage.get(id) ?? [])
+        found.add(addition);
     return [...found];
+  }
+
+  /** Reads the device's additions that the index lacks. The calls that come during a read share the next one. */
+  #indexOf(device: PeerKey): Promise<AdditionIndex> {
+    const { history, lifecycle, runner } = this.#deps;
+    const before = this.#indexes.get(device);
+    if (before !== undefined && this.#queued.has(device)) return before;
+    this.#queued.add(device);
+    if (before === undefined)
+      lifecycle.timeouts.after(INDEX_LIFETIME_MS, () => this.#indexes.delete(device));
+    const extend = async (): Promise<AdditionIndex> => {
+      const index = (await before) ?? { byMessage: new Map(), to: 0 };
+      this.#queued.delete(device);
+      const { commitIndex } = runner;
+      for await (const entries of history.all({ additionsBy: device }, Infinity, index.to + 1))
+        for (const { body, id, seq } of entries) {
+          const message = addedToIn(body);
+          index.byMessage.set(message, (index.byMessage.get(message) ?? new Set()).add(id));
+          index.to = Math.min(seq, commitIndex);
+        }
+      return index;
+    };
+    const extended = extend();
+    this.#indexes.set(device, extended);
+    return extended;
   }
 
   apply(message: Message, { isReplay, stage }: MessageArrival): void {

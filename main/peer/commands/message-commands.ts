@@ -293,7 +293,7 @@ export class MessageCommands {
     if (!group.isAdmin) return onlyAdminsCan('delete what somebody else has said');
     if (isControlRecord(message.body) || isAmendment(message.body))
       return badCommand('wrong-kind', 'an admin can delete only a whole message');
-    return adminDeletions.delete(message, tap);
+    return adminDeletions.delete(message, tap, onQueued);
   }
 
   /** Writes the line that the conversation keeps of a call. */
