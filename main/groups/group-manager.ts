@@ -21,8 +21,8 @@ import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 /** Receives the events of all groups. */
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
-  /** A group's phase, status, settings or messages, or the user's state across groups, may have changed. */
-  readonly onStateChanged?: () => void;
+  /** A group's phase, status, settings or messages, or the user's state across groups, may have changed. `only` is given if nothing but that group has. */
+  readonly onStateChanged?: (only?: GroupSession) => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
   /** A new group could not be opened; `session.opener.failure` has the reason. */
@@ -80,9 +80,12 @@ export class GroupManager {
 
   /** The groups in the order of the group list. */
   list(): readonly GroupSession[] {
-    return [...this.#listed.values()].sort((a, b) =>
-      compareInGroupList(a.groupListPosition, b.groupListPosition),
-    );
+    return Array.from(this.#listed.values(), (session) => ({
+      session,
+      at: session.groupListPosition,
+    }))
+      .sort((a, b) => compareInGroupList(a.at, b.at))
+      .map(({ session }) => session);
   }
 
   /** Null if the user is no longer in the group. */
@@ -263,8 +266,8 @@ export class GroupManager {
   }
 
   /** See {@link GroupListener.onStateChanged}. */
-  notifyChanged(): void {
-    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onStateChanged?.();
+  notifyChanged(only?: GroupSession): void {
+    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onStateChanged?.(only);
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
@@ -284,7 +287,7 @@ export class GroupManager {
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
-      onCardChanged: () => this.notifyChanged(),
+      onCardChanged: () => this.notifyChanged(session),
       onOpenFailed: () => {
         this.#deps.settingsStore.forgetJoin(ref);
         for (const listener of this.#listeners) listener.onOpenFailed?.(session);

@@ -39,6 +39,7 @@ export class SessionContext implements OpenerState {
   isLeaving = false;
   readonly #opener: () => OpenerState;
   #lastStatus: PeerStatus | null = null;
+  #currentStatus: PeerStatus | null = null;
   #mayBeBehind = true;
 
   constructor(
@@ -111,13 +112,27 @@ export class SessionContext implements OpenerState {
     return this.#lastStatus;
   }
 
+  /**
+   * The peer's status as of its last event; null without a peer. The user's services look at all groups after each change, and building
+   * a status costs time for each member. It lags in what changes without an event, such as the other peers' commit indexes.
+   */
+  get currentStatus(): PeerStatus | null {
+    if (this.peerHandle?.newestInstance.isStatusDirty === true) this.outdateStatus();
+    return (this.#currentStatus ??= this.peerHandle?.status() ?? null);
+  }
+
+  /** Call at each event of the peer, and when anything else has changed its status. */
+  outdateStatus(): void {
+    this.#currentStatus = null;
+  }
+
   /** Others may have final messages that this peer lacks. */
   get mayBeBehind(): boolean {
     return this.#mayBeBehind;
   }
 
   setStatus(status: PeerStatus): void {
-    this.#lastStatus = status;
+    this.#lastStatus = this.#currentStatus = status;
     this.#mayBeBehind = mayBeBehind(status);
   }
 

@@ -14,10 +14,19 @@ export interface AssembledGroups {
 export function assembleGroups(
   deps: Omit<GroupManagerDeps, 'labels'> & Omit<UserServicesDeps, 'drafts' | 'labels' | 'manager'>,
 ): AssembledGroups {
-  // A merge happens while a status is being built.
-  const onMerged = (): void =>
-    queueMicrotask(() => manager.list().forEach((session) => session.refreshStatus()));
-  const labels = new Labels({ ...deps, onMerged });
+  let isRefreshDue = false;
+  const refresh = (): void => {
+    isRefreshDue = false;
+    for (const session of manager.list()) session.refreshStatus();
+  };
+  // A merge happens while a status is being built, and one status may bring many.
+  const onMerged = (): void => {
+    if (!isRefreshDue) queueMicrotask(refresh);
+    isRefreshDue = true;
+  };
+  const onPartnerKnown = (chat: string): void =>
+    queueMicrotask(() => manager.membershipsIn(chat).forEach((one) => one.refreshStatus()));
+  const labels = new Labels({ ...deps, onMerged, onPartnerKnown });
   const manager = new GroupManager({ ...deps, labels });
   const drafts = new DraftManager({ manager, settingsStore: deps.settingsStore });
   const user = new UserServices({ ...deps, drafts, labels, manager });

@@ -206,9 +206,9 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
-  onStateChanged(): void {
+  onStateChanged(only?: GroupSession): void {
     this.calls.onStateChanged();
-    this.devices.scheduleReconcile();
+    this.devices.scheduleReconcile(only);
     void this.leaving.resume();
     if (this.#services.loaded === null) return;
     const { direct, people, recovery } = this.#services.loaded;

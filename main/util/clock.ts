@@ -27,6 +27,20 @@ export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => runtime.setImmediate(resolve));
 }
 
+/** Well below the 50 ms from which a task is noticed. */
+const TIME_SLICE_MS = 15;
+
+/** Yields to the event loop between two items once the loop over them has run for a time slice. */
+export async function* inTimeSlices<Item>(items: Iterable<Item>): AsyncGenerator<Item> {
+  let begun = monotonicNow();
+  for (const item of items) {
+    yield item;
+    if (monotonicNow() - begun < TIME_SLICE_MS) continue;
+    await yieldToEventLoop();
+    begun = monotonicNow();
+  }
+}
+
 /**
  * A reschedulable timer. A later deadline does not move it: it fires at the earlier one, and its owner then sets it again. That
  * is cheaper than a new timer for every message.

@@ -52,9 +52,11 @@ export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
 /** The aliases in a chat's log, final or pending. Each is self-signed (main/peer/keys/alias.ts), so the record’s author need not be trusted. */
 export class AliasDirectory {
   readonly #byAuthor = new Map<string, Map<string, Uint8Array>>();
+  #all: readonly Uint8Array[] | null = null;
 
+  /** The same array until an alias is added. */
   get all(): readonly Uint8Array[] {
-    return [...this.#byAuthor.values()].flatMap((aliases) => [...aliases.values()]);
+    return (this.#all ??= [...this.#byAuthor.values()].flatMap((aliases) => [...aliases.values()]));
   }
 
   /** Returns whether the message is a new alias. */
@@ -68,6 +70,7 @@ export class AliasDirectory {
     const aliases = this.#byAuthor.get(author) ?? new Map<string, Uint8Array>();
     if (aliases.has(id) || aliases.size >= ALIASES_MAX) return false;
     this.#byAuthor.set(author, aliases.set(id, Uint8Array.from(content)));
+    this.#all = null;
     return true;
   }
 }

@@ -353,6 +353,7 @@ const openPeer = async (options, onEvent) => {
     diagnose: async () => [],
     setTraceListener: () => {},
     debt: null,
+    isStatusDirty: false,
     depart: async () => undefined,
     isAllDelivered: () => true,
     stop: async () => undefined,

@@ -124,6 +124,7 @@ export class DirectChatState {
     const join = settingsStore.join(ref);
     if (join !== null) settingsStore.saveJoin({ ...join, replacement });
     this.#context.updateSettingsNow({ replacement });
+    this.#context.outdateStatus();
     void peerHandle?.whenRunning().then((peer) => peer.becomeReadOnly());
     onCardChanged();
   }

@@ -128,6 +128,10 @@ export class GroupSession {
     return this.#context.lastStatus;
   }
 
+  get currentStatus(): SessionContext['currentStatus'] {
+    return this.#context.currentStatus;
+  }
+
   get peerHandle(): PeerHandle | null {
     return this.#context.peerHandle;
   }

@@ -120,6 +120,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onEvent(event: ContentEvent): void {
+    this.#context.outdateStatus();
     switch (event.kind) {
       case 'status':
         return this.onStatus(event.status);

@@ -8,6 +8,7 @@ import type { DraftTarget, GroupRef, Settings } from '../../../shared/ipc/contra
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
+import { lazyFor } from '../../../shared/util/lazy.ts';
 import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -31,6 +32,10 @@ const WRITE_DELAY_MS = 250;
 /** The write delay for {@link SettingsStore.updateGroupLater}, which may be called with every message. */
 const LAZY_WRITE_DELAY_MS = 10_000;
 
+const groupsByRef = lazyFor(
+  (groups: readonly GroupSettings[]) => new Map(groups.map((group) => [group.ref, group])),
+);
+
 /** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
   /** Warnings about the damaged files in this data root that belong to no group. */
@@ -44,6 +49,8 @@ export class SettingsStore {
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
   #isNew: boolean;
+  /** The groups that {@link inOneWrite} has yet to write; null outside of it. */
+  #batch: Set<GroupRef> | null = null;
   #onAllowed = (): void => {};
 
   constructor(root: string, content: SettingsContent, writer: StateWriter, isNew = false) {
@@ -60,7 +67,7 @@ export class SettingsStore {
   }
 
   group(ref: GroupRef): GroupSettings | null {
-    return this.#content.groups.find((group) => group.ref === ref) ?? null;
+    return groupsByRef(this.#content.groups).get(ref) ?? null;
   }
 
   joins(): readonly StoredJoin[] {
@@ -200,7 +207,23 @@ export class SettingsStore {
   /** Updates a known group. Writes synchronously. */
   updateGroupNow(ref: GroupRef, change: GroupSettingsPatch): void {
     const known = this.group(ref);
-    if (known !== null) this.saveGroup({ ...known, ...change });
+    if (known === null) return;
+    if (this.#batch === null) return this.saveGroup({ ...known, ...change });
+    this.updateGroupLater(ref, change);
+    if (this.group(ref) !== known) this.#batch.add(ref);
+  }
+
+  /** Writes the {@link updateGroupNow} calls of `work` together, before it returns. Each write holds all groups. */
+  inOneWrite(work: () => void): void {
+    const batch = (this.#batch ??= new Set());
+    try {
+      work();
+    } finally {
+      this.#batch = null;
+      if (batch.size > 0) this.#changeWithBackup({});
+      for (const group of this.#content.groups)
+        if (batch.has(group.ref)) saveSpareEntry(this.folderOf(group.ref), group, false);
+    }
   }
 
   /** The saved messages of all groups, in the order of saving. */

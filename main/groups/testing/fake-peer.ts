@@ -121,6 +121,7 @@ export class FakePeer {
       diagnose: () => Promise.resolve([]),
       setTraceListener: () => {},
       debt: null,
+      isStatusDirty: false,
       depart: async () => {},
       isAllDelivered: () => true,
       stop: end,

@@ -33,7 +33,7 @@ export function createGroupFixture(
   readonly controller: WindowController;
 } {
   const logger = createLogger({ level: 'silent' });
-  const labels = new Labels({ logger, settingsStore, onMerged: nothing });
+  const labels = new Labels({ logger, settingsStore, onMerged: nothing, onPartnerKnown: nothing });
   const manager = new GroupManager({
     labels,
     openPeerHandle: new SuspendablePeers(open).openPeerHandle,

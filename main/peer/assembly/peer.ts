@@ -276,6 +276,11 @@ function publicApiOf(parts: AssembledPeer) {
       return parts.status.current();
     },
 
+    /** Whether a `status` event is about to follow. */
+    get isStatusDirty(): boolean {
+      return parts.status.isDirty;
+    },
+
     /**
      * Stops gracefully: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
      * `mode` departs: that also writes a departure record. A sole voter then hands over, and may wait longer for a relay.

@@ -39,10 +39,14 @@ export function openMembershipOf(
   return { session, origin: session.phase.origin, peer: handle.newestInstance, status };
 }
 
+/** With each group's `currentStatus`. */
 export function allActiveMemberships(
   manager: Pick<GroupManager, 'list'>,
 ): readonly ActiveMembership[] {
-  return manager.list().flatMap((session) => activeMembershipOf(session) ?? []);
+  return manager
+    .list()
+    .filter(({ phase }) => phase.kind === 'open')
+    .flatMap((session) => activeMembershipOf(session, session.currentStatus) ?? []);
 }
 
 /** A group that restarts, as for a fork, stays on screen but has no active membership. So a user's request waits for this first. */
@@ -60,9 +64,10 @@ export function rankedForDelivery<Group extends Pick<ActiveMembership, 'status'>
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
-  return groups.toSorted(
-    (a, b) => hasMailbox(b) - hasMailbox(a) || personCountOf(b) - personCountOf(a),
-  );
+  return groups
+    .map((group) => ({ group, size: personCountOf(group) }))
+    .sort((a, b) => hasMailbox(b.group) - hasMailbox(a.group) || b.size - a.size)
+    .map(({ group }) => group);
 }
 
 /** Revokes the user's device invites (links and recovery invites) that match, one after another. */

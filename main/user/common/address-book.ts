@@ -9,6 +9,9 @@ import type { PersonInGroup, PersonView } from '../../../shared/ipc/people.ts';
 import { isFormerMember, type MemberDevice, type PersonKey } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { devicesOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { indexed } from '../../util/indexed.ts';
 import { type ActiveMembership, rankedForDelivery } from './active-membership.ts';
 import { isLostDevice, markOf } from './identity.ts';
 import { lastWriteOf } from './last-writer-wins.ts';
@@ -53,6 +56,17 @@ export class AddressBook {
     );
     this.#lostIds = new Set(
       idsOf(this.groups.flatMap(({ status }) => status.members.filter(isLostDevice))),
+    );
+  }
+
+  /** Whether it is still the book of these groups and blocks. */
+  isOf(groups: readonly ActiveMembership[], blocks: ReadonlyMap<string, BlockChoice>): boolean {
+    const isKnown = ({ peer, status }: ActiveMembership): boolean =>
+      this.groups.some((known) => known.status === status && known.peer === peer);
+    return (
+      groups.length === this.groups.length &&
+      groups.every(isKnown) &&
+      isDeepEqual([...blocks], [...(this.#known.blocks ?? [])])
     );
   }
 
@@ -135,13 +149,25 @@ export class AddressBook {
     return this.blockOf(contact)?.isOn === true;
   }
 
+  /** The members, also former ones, whom the user has ever blocked. */
+  readonly everBlocked = lazy((): readonly Contact[] =>
+    contactsIn(this.groups).filter((contact) => this.blockOf(contact) !== undefined),
+  );
+
   /** The members whom the user has ever blocked, each with the choice that counts now. */
   blockChoices(): readonly (readonly [Contact, BlockChoice])[] {
-    return this.#contacts.flatMap((contact) => {
+    return this.everBlocked().flatMap((contact) => {
       const choice = this.blockOf(contact);
-      return choice === undefined ? [] : [[contact, choice] as const];
+      const isListed = this.#contacts.some((other) => isSameContact(other, contact));
+      return choice === undefined || !isListed ? [] : [[contact, choice] as const];
     });
   }
+}
+
+export function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {
+  return groups.flatMap((carrier) =>
+    personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
+  );
 }
 
 export function isSameContact(a: StoredContact, b: StoredContact): boolean {
@@ -200,13 +226,6 @@ function forebearsOf({ carrier, person }: Contact): readonly Contact[] {
 }
 
 type IdsOf = (contact: Contact) => readonly string[];
-
-function indexed(contacts: readonly Contact[], ids: IdsOf): ReadonlyMap<string, Contact[]> {
-  const byId = new Map<string, Contact[]>();
-  for (const contact of contacts)
-    for (const id of ids(contact)) byId.set(id, [...(byId.get(id) ?? []), contact]);
-  return byId;
-}
 
 /** The other contacts that shared ids lead to, directly or through further ones. */
 function linkedTo(

@@ -1,4 +1,5 @@
 /** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
+import { yieldToEventLoop } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { ServiceDeps } from './lazy-service.ts';
 
@@ -35,6 +36,8 @@ export class Reconciler {
     if (this.#isQueued) return;
     this.#isQueued = true;
     this.#enqueue(async () => {
+      // One reconciliation then serves all changes of this turn of the event loop, in a task of its own.
+      await yieldToEventLoop();
       this.#isQueued = false;
       if (!this.#deps.manager.isShutDown) await this.#deps.reconcile();
     }).catch((error: unknown) =>

@@ -120,9 +120,10 @@ export class LazyDeviceService extends LazyService<DeviceService> {
     if (await this.sendReadMarks()) this.#hiddenNoteSentAt = wallNow();
   }
 
-  scheduleReconcile(): void {
+  /** See `GroupListener.onStateChanged`. */
+  scheduleReconcile(only?: GroupSession): void {
     const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
     if (this.loaded !== null) this.loaded.sync.scheduleReconcile();
-    else if (this.#deps.manager.list().some(hasSibling)) void this.load();
+    else if ((only ? [only] : this.#deps.manager.list()).some(hasSibling)) void this.load();
   }
 }

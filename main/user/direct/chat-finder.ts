@@ -6,10 +6,12 @@ import {
   type PeerKey,
   personKeyFrom,
 } from '../../../shared/model.ts';
-import { devicesOf, personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, personOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
-import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
+import { lazy, lazyFor } from '../../../shared/util/lazy.ts';
+import { AliasIndex, type AliasStatement } from '../../peer/keys/alias.ts';
 import { hexOf } from '../../util/bytes.ts';
+import { indexed } from '../../util/indexed.ts';
 import { joinTargetOf } from '../../groups/opener/join-target.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
@@ -18,10 +20,10 @@ import {
   openMembershipOf,
   type ActiveMembership,
 } from '../common/active-membership.ts';
-import { AddressBook } from '../common/address-book.ts';
+import { AddressBook, contactsIn, isSameContact } from '../common/address-book.ts';
 import { isLostDevice } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
+import { type Contact, deviceKeysOf, recordedNameOf } from '../common/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** An invitation with its sender. */
@@ -58,12 +60,24 @@ export class ChatFinder {
   /** The invitations of people who are still members. */
   readonly received: readonly ReceivedInvitation[];
   readonly #deps: ChatFinderDeps;
+  readonly #everybody = lazy(() => contactsIn(this.groups));
+  readonly #byName = lazy(() => indexed(this.#everybody(), (one) => [recordedNameOf(one) ?? '']));
+  /** The members of the groups in which the user stays out, or did. */
+  readonly #inRefusedGroups = lazy(() =>
+    contactsIn(this.groups.filter(({ session }) => session.settings?.stayedOutAt !== undefined)),
+  );
 
-  constructor(deps: ChatFinderDeps) {
+  /** It takes over the address book of `earlier` if neither the groups nor the blocks have changed. */
+  constructor(deps: ChatFinderDeps, earlier: ChatFinder | null) {
     this.#deps = deps;
     const running = allActiveMemberships(deps.manager);
-    this.book = new AddressBook(running, { blocks: deps.directStore.blocks });
-    this.groups = running.filter(({ status }) => status.direct === undefined);
+    const groups = running.filter(({ status }) => status.direct === undefined);
+    const { blocks } = deps.directStore;
+    const isSame = earlier?.book.isOf(groups, blocks) === true;
+    this.book = isSame ? earlier.book : new AddressBook(groups, { blocks });
+    this.groups = groups.map(
+      (group) => this.book.groups.find(({ session }) => session === group.session) ?? group,
+    );
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
       (deps.directStore.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
@@ -79,7 +93,10 @@ export class ChatFinder {
     const closed = this.#deps.manager
       .list()
       .filter(({ directChat, hasMembershipEnded }) => hasMembershipEnded && directChat.isDirect);
-    return [...this.chats, ...closed.flatMap((session) => openMembershipOf(session) ?? [])];
+    return [
+      ...this.chats,
+      ...closed.flatMap((session) => openMembershipOf(session, session.currentStatus) ?? []),
+    ];
   }
 
   /** The chats with a contact, the best one first: by stage, then the newest. */
@@ -108,7 +125,8 @@ export class ChatFinder {
    * on the founder's own devices, and only if no thief of a device could have written it or used the invite.
    */
   #isWith({ session, origin, peer, status }: ActiveMembership, contact: Contact): boolean {
-    const { aliases, terms } = peer.direct;
+    const { terms } = peer.direct;
+    const aliases = aliasesIn(peer);
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
       return true;
@@ -132,7 +150,7 @@ export class ChatFinder {
       const person = partnerOf(chat.status)?.key;
       return (
         person !== undefined &&
-        provesAlias(chat.peer.direct.aliases, {
+        aliasesIn(chat.peer).proves({
           chat: chat.origin,
           person,
           origin: carrier.origin,
@@ -191,7 +209,7 @@ export class ChatFinder {
   addresseeOf({ peer, status }: ActiveMembership): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== personKeyOf(status)) return null;
-    const carrier = this.groups.find(({ origin }) => origin === hexOf(terms.group));
+    const carrier = this.book.groupWith(hexOf(terms.group));
     return carrier === undefined ? null : { carrier, person: terms.person };
   }
 
@@ -213,8 +231,8 @@ export class ChatFinder {
   }
 
   /** An invitation's sender in each group in which its aliases identify them. */
-  sendersOf(received: ReceivedInvitation): readonly Contact[] {
-    return contactsIn(this.groups).filter((contact) => isFrom(received, contact));
+  sendersOf(received: ReceivedInvitation, among = this.#everybody()): readonly Contact[] {
+    return among.filter((contact) => isFrom(received, contact));
   }
 
   /** The other person of a chat (its invitation's addressee or sender), in the group where the chat began. */
@@ -232,35 +250,67 @@ export class ChatFinder {
    */
   partnersIn(chat: ActiveMembership): readonly Contact[] {
     const initial = this.initialContactOf(chat);
-    const best = contactsIn(this.book.groups).find((contact) => this.#isWith(chat, contact));
+    const best = this.#likelyPartnersIn(chat)[0];
     const partners = initial === null ? [] : [initial];
     return best === undefined || best.carrier === initial?.carrier ? partners : [...partners, best];
   }
 
-  /** Like {@link allPartnersIn}, also in the groups that the partner has left or was removed from. */
-  everPartnersIn(chat: ActiveMembership): readonly Contact[] {
+  /** The chat's partner among these members, also in the groups that the partner has left or was removed from. */
+  everPartnersIn(chat: ActiveMembership, among = this.#everybody()): readonly Contact[] {
     const person = partnerOf(chat.status)?.key;
-    const { aliases } = chat.peer.direct;
+    const aliases = aliasesIn(chat.peer);
     const wasPartner = ({ carrier: { origin, status }, person: member }: Contact): boolean =>
       devicesOf(member, status.members).some(
         (device) =>
           person !== undefined &&
           isFormerMember(device) &&
           !isLostDevice(device) &&
-          provesAlias(aliases, { chat: chat.origin, person, origin, device: device.key }),
+          aliases.proves({ chat: chat.origin, person, origin, device: device.key }),
       );
-    return [...this.allPartnersIn(chat), ...contactsIn(this.groups).filter(wasPartner)];
+    const current = among.filter((contact) => this.#isWith(chat, contact));
+    return [...this.#withInitial(chat, current), ...among.filter(wasPartner)];
   }
 
   /** The chat's partner as a contact in each group that both people are known to share. */
   allPartnersIn(chat: ActiveMembership): readonly Contact[] {
-    const initial = this.initialContactOf(chat);
-    const others = contactsIn(this.groups.filter((carrier) => carrier !== initial?.carrier));
-    return [
-      ...(initial === null ? [] : [initial]),
-      ...others.filter((contact) => this.#isWith(chat, contact)),
-    ];
+    return this.#withInitial(chat, this.#likelyPartnersIn(chat));
   }
+
+  #withInitial(chat: ActiveMembership, partners: readonly Contact[]): readonly Contact[] {
+    const initial = this.initialContactOf(chat);
+    if (initial === null) return partners;
+    return [initial, ...partners.filter(({ carrier }) => carrier !== initial.carrier)];
+  }
+
+  /**
+   * The chat's partner in each group, those first that deliver a note best. An alias can only be tested against a guess, so it is
+   * tested against the members who have the partner's name or one of their devices, and against all others only if none of those fits.
+   * A refusal of public servers must not be missed, so all members of such a group are tested.
+   */
+  #likelyPartnersIn(chat: ActiveMembership): readonly Contact[] {
+    const isPartner = (contact: Contact): boolean => this.#isWith(chat, contact);
+    const initial = this.initialContactOf(chat);
+    const partner = partnerOf(chat.status);
+    const namesakes = (partner && this.#byName().get(partner.name)) ?? [];
+    const known = [...(initial === null ? [] : [initial]), ...namesakes.filter(isPartner)];
+    const linked = known.flatMap((contact) => this.book.everywhere(contact)).filter(isPartner);
+    const others = linked.length > 0 ? this.#inRefusedGroups() : this.#everybody();
+    const rankOf = ({ carrier }: Contact): number => this.book.groups.indexOf(carrier);
+    return [...linked, ...others.filter(isPartner)]
+      .filter((one, at, all) => all.findIndex((other) => isSameContact(one, other)) === at)
+      .sort((a, b) => rankOf(a) - rankOf(b));
+  }
+}
+
+/** Each index lasts as long as its list, which is replaced when an alias is added. */
+const indexOf = lazyFor((aliases: readonly Uint8Array[]) => new AliasIndex(aliases));
+const indexOfEncoded = lazyFor(
+  (aliases: readonly string[]) => new AliasIndex(aliases.map(bytesOfBase64Url)),
+);
+
+/** The aliases of both people in a chat. */
+export function aliasesIn({ direct }: ActiveMembership['peer']): AliasIndex {
+  return indexOf(direct.aliases);
 }
 
 /** A chat's stage; null once the other person has left. */
@@ -284,26 +334,20 @@ export function isOrphan(chat: ActiveMembership): boolean {
   return chatStageOf(chat) === 'inviting' && !hasFounderDevice;
 }
 
-export function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {
-  return groups.flatMap((carrier) =>
-    personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
-  );
-}
-
 function isFrom({ invitation, person, carrier }: ReceivedInvitation, contact: Contact): boolean {
   if (carrier.origin === contact.carrier.origin) return person === contact.person;
   // The aliases name the note's author, so another member cannot pass them off as its own.
   const sender = { chat: invitation.chat, person: invitation.author };
-  return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
+  return isAliasOf(contact, indexOfEncoded(invitation.aliases), sender);
 }
 
 /** Aliases of a retired device are ignored: otherwise the thief of that device could pose as its owner in a chat with the user. */
 function isAliasOf(
   contact: Contact,
-  aliases: readonly Uint8Array[],
+  aliases: AliasIndex,
   inChat: Pick<AliasStatement, 'chat' | 'person'>,
 ): boolean {
   return deviceKeysOf(contact).some((device) =>
-    provesAlias(aliases, { ...inChat, origin: contact.carrier.origin, device }),
+    aliases.proves({ ...inChat, origin: contact.carrier.origin, device }),
   );
 }

@@ -52,7 +52,7 @@ export async function followClub(
   chat: ActiveMembership,
   partners: readonly Contact[],
 ): Promise<void> {
-  const relays = relayUrlsOf(chat.peer.status());
+  const relays = relayUrlsOf(chat.session.currentStatus ?? chat.peer.status());
   const isStillUsed = partners.some(
     ({ carrier }) =>
       relayUrlsOf(carrier.status).join() === relays.join() && !isClubServerLost(carrier.status),

@@ -43,10 +43,10 @@ export async function followReach(
 
 /** A group finds its file servers later than its relays, so the chat may have copied only those. */
 async function followFileServers(
-  { peer }: ActiveMembership,
+  { peer, session }: ActiveMembership,
   anywhere: readonly ActiveMembership[],
 ): Promise<void> {
-  const { mailbox } = peer.status();
+  const { mailbox } = session.currentStatus ?? peer.status();
   const servers = anywhere
     .map(({ status }) => status.mailbox?.fileServers ?? [])
     .find(({ length }) => length > 0);
@@ -81,7 +81,7 @@ async function sendMailKeys(
   { origin, peer, session }: ActiveMembership,
   partners: readonly Contact[],
 ): Promise<void> {
-  const { mailbox, peers } = peer.status();
+  const { mailbox, peers } = session.currentStatus ?? peer.status();
   const via = partners.find(({ carrier }) => usesMailbox(carrier.status));
   if (mailbox?.state !== 'on' || via === undefined) return;
   const isApart = (key: PeerKey): boolean =>

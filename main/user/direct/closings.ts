@@ -7,7 +7,7 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { BlockChoice } from '../common/address-book.ts';
 import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { type ChatFinder, contactsIn } from './chat-finder.ts';
+import type { ChatFinder } from './chat-finder.ts';
 import type { DirectInbox } from './direct-inbox.ts';
 import type { DirectStore } from './direct-store.ts';
 
@@ -23,15 +23,15 @@ export function applyBlocks(finder: ChatFinder, inbox: DirectInbox): void {
   const { book } = finder;
   for (const chat of finder.allChats) {
     const { closing } = chat.session;
-    const partners = finder.everPartnersIn(chat);
-    for (const contact of partners) {
+    for (const contact of finder.everPartnersIn(chat, book.everBlocked())) {
       const choice = book.blockOf(contact);
       if (choice !== undefined) blockChat(chat.session, choice);
     }
     const { choice } = closing;
     if (choice === undefined) continue;
     // The user may have chosen in the chat, or on a device that knows the partner by no other group.
-    for (const contact of partners) inbox.storeBlock(contact, { isOn: choice.isOn, at: choice.at });
+    for (const contact of finder.everPartnersIn(chat))
+      inbox.storeBlock(contact, { isOn: choice.isOn, at: choice.at });
     closing.setBlocked([partnerOf(chat.status)?.key ?? []].flat());
   }
 }
@@ -39,9 +39,14 @@ export function applyBlocks(finder: ChatFinder, inbox: DirectInbox): void {
 /** Former members count too, since their messages stay. */
 export function foldBlocked({ book, groups }: ChatFinder): void {
   for (const group of groups) {
-    const blocked = contactsIn([group]).filter(
-      (contact) => contact.person !== personKeyOf(group.status) && book.isBlocked(contact),
-    );
+    const blocked = book
+      .everBlocked()
+      .filter(
+        (contact) =>
+          contact.carrier === group &&
+          contact.person !== personKeyOf(group.status) &&
+          book.isBlocked(contact),
+      );
     group.session.closing.setBlocked(blocked.map(({ person }) => person));
   }
 }
@@ -70,9 +75,14 @@ export async function close(session: GroupSession, choice: ClosingChoice): Promi
 }
 
 /** Starts the chats that were held back. Call once all blocks are applied. */
-export async function releaseChats({ manager }: ServiceDeps, finder: ChatFinder): Promise<void> {
-  for (const { session } of finder.allChats)
-    if (session.settings?.blocked === undefined) session.closing.setBlocked([]);
+export async function releaseChats(
+  { manager, settingsStore }: ServiceDeps,
+  finder: ChatFinder,
+): Promise<void> {
+  settingsStore.inOneWrite(() => {
+    for (const { session } of finder.allChats)
+      if (session.settings?.blocked === undefined) session.closing.setBlocked([]);
+  });
   for (const { closing, opener } of manager.list()) {
     if (!closing.isHeld) continue;
     closing.isHeld = false;

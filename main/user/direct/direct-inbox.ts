@@ -63,9 +63,10 @@ export class DirectInbox {
     if (this.#directStore.blocks.size === 0) return;
     const finder = this.#finder();
     // A sender may have proved no device id, but the aliases in its invitations say who it is.
-    for (const contacts of finder.received.map((received) => finder.sendersOf(received))) {
-      const choices = contacts.flatMap((contact) => finder.book.blockOf(contact) ?? []);
-      for (const contact of contacts)
+    for (const received of finder.received) {
+      const blocked = finder.sendersOf(received, finder.book.everBlocked());
+      const choices = blocked.flatMap((contact) => finder.book.blockOf(contact) ?? []);
+      for (const contact of choices.length === 0 ? [] : finder.sendersOf(received))
         for (const choice of choices) this.storeBlock(contact, choice);
     }
     for (const [contact, choice] of this.#finder().book.blockChoices())

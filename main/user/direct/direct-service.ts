@@ -11,12 +11,11 @@ import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contr
 import type { Args } from '../../../shared/ipc/requests.ts';
 import type { DeviceOrPersonKey, PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { wallNow } from '../../util/clock.ts';
+import { inTimeSlices, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
 import { notReady } from '../../groups/error-text.ts';
@@ -38,6 +37,7 @@ import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
 import {
+  aliasesIn,
   ChatFinder,
   type ChatFinderDeps,
   isOrphan,
@@ -90,6 +90,7 @@ export class DirectService {
   readonly #pushes = new InvitationThrottle();
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   #isMerging = false;
+  #lastFinder: ChatFinder | null = null;
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
@@ -181,9 +182,11 @@ export class DirectService {
     const isUnused = ({ settings }: GroupSession): boolean =>
       !settings?.closing && !settings?.blocked?.length;
     if (this.#directStore.blocks.size === 0 && this.#deps.manager.list().every(isUnused)) return;
-    applyBlocks(this.#finder(), this.#inbox);
-    this.#inbox.spreadBlocks();
-    foldBlocked(this.#finder());
+    this.#deps.settingsStore.inOneWrite(() => {
+      applyBlocks(this.#finder(), this.#inbox);
+      this.#inbox.spreadBlocks();
+      foldBlocked(this.#finder());
+    });
   }
 
   /** Takes over the blocks during a restore. */
@@ -251,7 +254,8 @@ export class DirectService {
   }
 
   #finder(): ChatFinder {
-    return new ChatFinder({ ...this.#deps, directStore: this.#directStore });
+    const deps = { ...this.#deps, directStore: this.#directStore };
+    return (this.#lastFinder = new ChatFinder(deps, this.#lastFinder));
   }
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
@@ -327,7 +331,7 @@ export class DirectService {
     closeLostChats(this.#finder(), this.#deps.manager.list());
     const finder = this.#finder();
     this.#isMerging = false;
-    for (const chat of finder.chats) {
+    for await (const chat of inTimeSlices(finder.chats)) {
       const stage = chatStageOf(chat);
       if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
       else await this.#forgetSentInvitation(chat.origin, finder);
@@ -401,7 +405,7 @@ export class DirectService {
     if (!finder.groups.some(hasReachChoice)) return;
     // A group that is still opening may be the one that counts.
     if (manager.list().some(({ phase }) => phase.kind === 'opening')) return;
-    for (const chat of finder.chats)
+    for await (const chat of inTimeSlices(finder.chats))
       if (chatStageOf(chat) !== null)
         await followReach(settingsStore, chat, finder.allPartnersIn(chat));
     // The partner's keys wait for this device's own.
@@ -488,14 +492,15 @@ export class DirectService {
 
   /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
   async #addAliases(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
-    const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
-    const storedAliases = direct.aliases;
-    for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
-      if (!storedAliases.some((existing) => bytesEqual(existing, alias)))
-        await direct.addAlias(alias);
-    }
+    const stored = aliasesIn(chat.peer);
+    const subject = { chat: chat.origin, person: personKeyOf(chat.status) };
+    const lacking = finder.groups.filter(
+      ({ origin, status }) => !stored.hasTagOf({ ...subject, origin, device: status.key }),
+    );
+    for (const alias of aliasesFor(chat.origin, subject.person, lacking))
+      await chat.peer.direct.addAlias(alias);
   }
 
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
@@ -581,7 +586,7 @@ export class DirectService {
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
-    this.#labelPartners(finder);
+    this.#deps.settingsStore.inOneWrite(() => this.#labelPartners(finder));
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 

@@ -3,9 +3,9 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf, retirementOf } from '../../../shared/persons.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { openMembershipOf } from '../common/active-membership.ts';
-import { type AddressBook, lockerOf, nameOf } from '../common/address-book.ts';
+import { type AddressBook, contactsIn, lockerOf, nameOf } from '../common/address-book.ts';
 import type { Contact } from '../common/through-carrier.ts';
-import { type ChatFinder, contactsIn } from './chat-finder.ts';
+import type { ChatFinder } from './chat-finder.ts';
 
 type LockedOut = Contact & { readonly locker: PersonKey };
 

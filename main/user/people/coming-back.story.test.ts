@@ -168,8 +168,8 @@ async function lostWithPictureIn(...groups) {
 /** For the earlier person and then the heir, whether the app has their picture's file. Undefined if it shows no picture. */
 function picturesOfBen(app, group) {
   return app
-    .status(group)
-    .members.filter(({ name }) => name === 'Ben')
+    .group(group)
+    .lastStatus.members.filter(({ name }) => name === 'Ben')
     .toSorted((a, b) => a.admissionSeq - b.admissionSeq)
     .map(({ picture }) => picture?.isDownloaded);
 }

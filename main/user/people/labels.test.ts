@@ -15,7 +15,7 @@ function device(): (group: string, ...others: readonly object[]) => readonly str
     const members = [{ key: 'self', name: 'Ada' }, ...others].map((one, i) => {
       return { id: APP_FOUNDER_ID - i, name: 'Tom', nameSeq: i, ...one };
     });
-    const labels = new Labels({ logger, settingsStore, onMerged() {} });
+    const labels = new Labels({ logger, settingsStore, onMerged() {}, onPartnerKnown() {} });
     const status = labels.labelled(group, { key: 'self', groupId: group, members });
     return status.members.slice(1).map(({ label }) => label);
   };

@@ -52,6 +52,8 @@ const SELF_MARK = 'self';
 export interface LabelsDeps extends Pick<ServiceDeps, 'logger' | 'settingsStore'> {
   /** Two members have turned out to be one person, so a status that was labelled earlier may be outdated. */
   readonly onMerged: () => void;
+  /** The partner in the chat with this origin has become known, so its status lacks a label. */
+  readonly onPartnerKnown: (chat: string) => void;
 }
 
 export class Labels {
@@ -108,7 +110,7 @@ export class Labels {
       .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
     const label = this.#labelOf(partner, name);
     this.#save();
-    if (isNew) this.#deps.onMerged();
+    if (isNew) this.#deps.onPartnerKnown(chat);
     return label;
   }
 

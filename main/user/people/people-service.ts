@@ -11,7 +11,6 @@ import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import { notReady } from '../../groups/error-text.ts';
 import {
   type ActiveMembership,
-  activeMembershipOf,
   afterRestarts,
   allActiveMemberships,
 } from '../common/active-membership.ts';
@@ -123,12 +122,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   getContacts({ to }: Args<'getContacts'>): ResponseTo<'getContacts'> {
-    // The persons and names of a reported status are cached. A command checks again with a fresh one.
-    const context = this.#context(
-      this.#deps.manager
-        .list()
-        .flatMap((session) => activeMembershipOf(session, session.lastStatus) ?? []),
-    );
+    const context = this.#context();
     const target = context.book.groups.find(({ session }) => session.ref === to) ?? null;
     return contactViewsOf(context, target);
   }
@@ -235,7 +229,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     }
   }
 
-  #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
+  #context(): PeopleContext {
+    const memberships = allActiveMemberships(this.#deps.manager);
     const known = { blocks: this.#deps.direct.blocks, joined: this.#store.data.joined };
     const book = new AddressBook(memberships, known);
     return { ...this.#deps, store: this.#store, pushes: this.#pushes, book, memberships };

@@ -149,7 +149,8 @@ async function advance(context: PeopleContext, sent: SentInvitation): Promise<bo
   const hasAllAnswers =
     target.status.mailbox?.isFetching !== true &&
     target.status.progress === null &&
-    (sent.earlier === undefined || (target.status.established && target.status.pendingCount === 0));
+    (sent.earlier === undefined ||
+      (target.status.established && target.peer.status().pendingCount === 0));
   const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
   if (!isVoid && !isDone && !isOverdue) {
     await tell(context, sent, { target, addressee, member });

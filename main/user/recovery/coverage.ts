@@ -1,6 +1,7 @@
 /** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
+import { indexed } from '../../util/indexed.ts';
 import { type ActiveMembership, revokeDeviceInvites } from '../common/active-membership.ts';
 import { stayedOutAtOf } from '../common/staying-out.ts';
 import type { HomeServer, KnownRecoveryFile } from './recovery-file-store.ts';
@@ -94,8 +95,7 @@ export function restorableGroups(
   const reached = new Set(
     intact.filter(([, { carriers }]) => carriers.length === 0).map(([id]) => id),
   );
-  for (const carrier of reached) {
-    for (const [id, { carriers }] of intact) if (carriers.includes(carrier)) reached.add(id);
-  }
+  const byCarrier = indexed(intact, ([, { carriers }]) => carriers);
+  for (const carrier of reached) for (const [id] of byCarrier.get(carrier) ?? []) reached.add(id);
   return reached;
 }

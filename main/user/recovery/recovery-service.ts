@@ -11,7 +11,11 @@ import { ok } from '../../../shared/util/result.ts';
 import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { notReady } from '../../groups/error-text.ts';
-import { allActiveMemberships, type ActiveMembership } from '../common/active-membership.ts';
+import {
+  activeMembershipOf,
+  allActiveMemberships,
+  type ActiveMembership,
+} from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import {
   admitsTo,
@@ -222,17 +226,19 @@ export class RecoveryService {
     all: readonly ActiveMembership[],
   ): ReadonlySet<string> {
     if (file === null) return new Set();
-    return restorableGroups(
-      file,
-      (origin) =>
-        this.#deps.manager.membershipsIn(origin).length > 0 &&
-        !all.some((group) => group.origin === origin && !admitsTo(file, group)),
-    );
+    const memberships = this.#deps.manager.list().filter((one) => !one.hasMembershipEnded);
+    const intact = new Set(memberships.map(({ settings }) => settings?.origin));
+    for (const group of all) if (!admitsTo(file, group)) intact.delete(group.origin);
+    return restorableGroups(file, (origin) => intact.has(origin));
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.needsReconcile)
-      await (await import('./restorer.ts')).advanceRestore(this.#deps, this.#joinedGroups());
+    if (this.needsReconcile) {
+      const { advanceRestore } = await import('./restorer.ts');
+      // A restore waits for the other peers' commit indexes, which only a fresh status has.
+      const all = this.#deps.manager.list().flatMap((one) => activeMembershipOf(one) ?? []);
+      await advanceRestore(this.#deps, all);
+    }
     const { data, files } = this.#deps.recoveryStore;
     const { endedFiles = [], passkeyFile } = data;
     for (const file of files)

@@ -305,9 +305,10 @@ export class WindowController
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
-  onStateChanged(): void {
+  onStateChanged(only?: GroupSession): void {
     // The window must know of a debt before the request's answer makes the action look done.
-    if (this.#deps.user.owed !== null && !this.#showsDebt) this.#emitAppView();
+    if (!this.#showsDebt && only?.debt !== null && this.#deps.user.owed !== null)
+      this.#emitAppView();
     this.refreshSoon();
   }
 
