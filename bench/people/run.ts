@@ -1,122 +1,95 @@
 /**
- * `npx node bench/people/run.ts`: an app with 40 groups and 500 people, without its window. Times a change of the profile's name until every
- * group has stored it, and the list of people. Options: --groups N, --people N, --runs N.
+ * `npx node bench/people/run.ts`: what each step costs the main thread of an app with 4 groups, 50 people and 20 chats of two, and of one
+ * with ten times as many. `--scale N` runs one size, N times the first. It needs a build, for the member who joins.
  */
-import { loadavg } from 'node:os';
-import { setImmediate, setTimeout } from 'node:timers/promises';
-import { assembleGroups } from '../../main/user/assemble.ts';
-import { Notifier } from '../../main/groups/notifier.ts';
-import { SuspendablePeers } from '../../main/groups/peer-handle/suspendable-peer.ts';
-import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
-import { localViews } from '../../main/groups/testing/local-views.ts';
-import { allActiveMemberships } from '../../main/user/common/active-membership.ts';
-import { openPeer } from '../../main/peer/assembly/peer.ts';
-import { createLogger } from '../../main/platform/logger.ts';
-import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
-import type { MemberDevice } from '../../shared/model.ts';
-import { selfMemberOf } from '../../shared/persons.ts';
-import { ok } from '../../shared/util/result.ts';
-import { makeManyGroups } from './many-groups.ts';
-import { percentilesOf } from '../measure.ts';
+import { execFileSync } from 'node:child_process';
+import { personKeyOf, selfMemberOf } from '../../shared/persons.ts';
+import { must } from '../../shared/util/assert.ts';
+import { inviteLinkOf } from '../local-peer.ts';
 import { readBenchOptions } from '../options.ts';
 import { scratchFolder } from '../scratch.ts';
+import { createApp, startGuest, until } from './app.ts';
+import { makeManyGroups } from './many-groups.ts';
 
-/** The other members of the first group, and of each further one. */
-const [CLUB_SIZE, GROUP_SIZE] = [149, 30];
-/** Between two runs, so that the app finishes what the last one has left. */
-const PAUSE_MS = 2_000;
+/** The other members of each group but the first, which has three in ten of all people. */
+const GROUP_SIZE = 30;
 
-const { groups, people, runs } = readBenchOptions({ counts: { groups: 40, people: 500, runs: 9 } });
-const sizes = Array.from({ length: groups }, (_, i) =>
-  Math.min(people, i === 0 ? CLUB_SIZE : GROUP_SIZE),
-);
-const memberships = sizes.reduce((sum, size) => sum + size, 0);
-const root = scratchFolder();
-await makeManyGroups(root, people, sizes);
+const { scale } = readBenchOptions({ counts: { scale: 0 } });
+if (scale > 0) await run();
+// A process for each size, so that neither finds the code compiled.
+else
+  for (const size of ['1', '10'])
+    execFileSync(process.execPath, [import.meta.filename, '--scale', size], { stdio: 'inherit' });
 
-const nothing = (): null => null;
-const logger = createLogger({ level: 'silent' });
-const settingsStore = openSettingsStore(root, logger);
-// Keeps a benchmark's invites out of the user's key store.
-const inviteStore = { put: async () => ok(null), newest: async () => [] };
-const { manager, user } = assembleGroups({
-  openPeerHandle: new SuspendablePeers((options, onEvent) =>
-    openPeer({ ...options, inviteStore }, onEvent),
-  ).openPeerHandle,
-  settingsStore,
-  logger,
-  site: nothing,
-  views: localViews,
-  notifier: new Notifier({
-    settings: () => settingsStore.settings(),
-    isFocused: () => true,
-    isSelected: () => false,
-    show: nothing,
-    hide: nothing,
-  }),
-  forgetInvite: () => Promise.resolve(),
-  kind: 'computer',
-  defaultName: 'Ada',
-  host: '127.0.0.1',
-  capabilities: DESKTOP_CAPABILITIES,
-  pages: null,
-});
-const requests = user.people;
-
-/** Waits until the user's own entry is like this in every group, and nothing is pending. */
-async function untilEverywhere(isReady: (self: MemberDevice) => boolean): Promise<void> {
-  const isDone = ({ status }: ReturnType<typeof allActiveMemberships>[number]): boolean => {
-    const self = selfMemberOf(status);
-    return self !== null && isReady(self) && status.pendingCount === 0;
+async function run(): Promise<void> {
+  const [people, chats] = [50 * scale, 20 * scale];
+  const sizes = Array.from({ length: 4 * scale }, (_, i) => (i ? GROUP_SIZE : 15 * scale - 1));
+  const root = scratchFolder();
+  await makeManyGroups(root, { people, sizes, chats });
+  console.log(`\n${sizes.length} groups, ${people} people, ${chats} chats of two`);
+  console.log(`${''.padEnd(24)}  CPU ms  longest  kB to the window`);
+  let app = createApp(root);
+  const step = async (name: string, work: () => unknown): Promise<void> => {
+    const { bytes, cpuMs, longestMs } = await app.costOf(work);
+    const cells = [cpuMs, longestMs, bytes / 1_000].map((n) => n.toFixed(0).padStart(8));
+    console.log(name.padEnd(24) + cells.join(' '));
   };
-  while (allActiveMemberships(manager).filter(isDone).length < groups) await setTimeout(500);
-  await setTimeout(PAUSE_MS);
-}
+  const start = async (): Promise<void> => {
+    await app.manager.openAll();
+    await until(() => app.user.view().recovery !== undefined);
+  };
+  // It builds the views, and meets every person, for all groups at once.
+  await step('first start', start);
+  await app.quit();
+  app = createApp(root);
+  await step('start', start);
+  await step('nothing', () => null);
 
-/** Prints the median and the slowest run. The processor time is that of all threads, and depends less on the machine's load. */
-async function measure(
-  what: string,
-  work: (run: number) => Promise<void>,
-  after: (run: number) => Promise<void>,
-): Promise<void> {
-  const [wall, processor]: [number[], number[]] = [[], []];
-  for (let run = 0; run < runs; run++) {
-    const [begun, used] = [performance.now(), process.cpuUsage()];
-    await work(run);
-    wall.push(performance.now() - begun);
-    const { system, user: own } = process.cpuUsage(used);
-    processor.push((system + own) / 1_000);
-    await after(run);
-  }
-  const [wallText, processorText] = [wall, processor].map(
-    (sample) => `${percentilesOf(sample).p50.toFixed(0)} / ${Math.max(...sample).toFixed(0)} ms`,
+  const { manager, request } = app;
+  const club = must(
+    manager.list().find(({ lastStatus }) => lastStatus?.members.length === 15 * scale),
+    'the first group is open',
   );
-  console.log(`${what.padEnd(16)} ${wallText}, of processor time ${processorText}`);
+  if (manager.list().filter(({ directChat }) => directChat.isDirect).length !== chats)
+    throw new Error('a chat of two is missing');
+  const link = await inviteLinkOf(must(club.peerHandle, 'it is open').newestInstance, 1);
+  const guest = startGuest(link);
+  await step('a member joins', () =>
+    guest.statusWhere('it votes', ({ voters }) => voters.length === 2),
+  );
+  await step('an incoming text', async () => {
+    await guest.say({ cmd: 'send', text: 'Hello' });
+    await until(() => club.card().unread === 1);
+  });
+  await step('a member is renamed', async () => {
+    await guest.say({ cmd: 'name-self', name: 'Zoe' });
+    await until(() => club.lastStatus?.members.some(({ name }) => name === 'Zoe') === true);
+  });
+  await step('the list of people', async () => {
+    const contacts = structuredClone(await request('getContacts', { to: null }));
+    if (contacts.length < people) throw new Error(`${contacts.length} people are listed`);
+  });
+  await step('a block', async () => {
+    const partner = club.lastStatus?.members.find(({ name }) => name === 'Person 1');
+    const who = personKeyOf(must(partner, 'the first person is in the first group'));
+    await request('block', { group: club.ref, who });
+    await until(() => manager.list().some((session) => session.card().closing === 'blocked'));
+  });
+  await step('a recovery file', async () => {
+    await request('makeRecoveryFile', {});
+    await request('finishRecoveryFile', { wasSaved: true });
+  });
+  await step('a rename after both', async () => {
+    await guest.say({ cmd: 'name-self', name: 'Zia' });
+    await until(() => club.lastStatus?.members.some(({ name }) => name === 'Zia') === true);
+  });
+  await step('the user is renamed', async () => {
+    await request('setProfileName', { name: 'Ada L.' });
+    const groups = manager.list().filter(({ hasMembershipEnded }) => !hasMembershipEnded);
+    await until(() =>
+      groups.every(({ lastStatus }) => selfMemberOf(lastStatus)?.name === 'Ada L.'),
+    );
+  });
+  await guest.kill();
+  await app.quit();
 }
-
-await manager.openAll();
-await untilEverywhere(({ deviceId }) => groups === 1 || deviceId !== undefined);
-console.log(
-  `${groups} groups, ${people} people, ${memberships} memberships; median / slowest of ${runs}`,
-);
-await measure(
-  'getContacts',
-  async () => {
-    // The window gets a copy.
-    const contacts = structuredClone(await requests.getContacts({ to: null }));
-    const listed = contacts.flatMap((contact) => contact.memberships).length;
-    if (contacts.length !== Math.min(people, memberships) || listed !== memberships)
-      throw new Error(`${contacts.length} people are listed, with ${listed} memberships`);
-  },
-  () => setImmediate(),
-);
-await measure(
-  'setProfileName',
-  async (run) => {
-    const outcome = await requests.setProfileName({ name: `Ada ${run}` });
-    if (!outcome.ok) throw new Error(outcome.error.message);
-  },
-  (run) => untilEverywhere(({ name }) => name === `Ada ${run}`),
-);
-console.log(`load average ${loadavg()[0]?.toFixed(1)}`);
-await manager.shutDown();

@@ -22,7 +22,7 @@ const ZONES = ['Europe/Berlin', 'America/New_York'] as const;
 
 async function makeClub(fill: FillGroup): Promise<string> {
   const root = join(scratchFolder(), 'app');
-  await makeManyGroups(root, MEMBERS - 1, [MEMBERS - 1], fill);
+  await makeManyGroups(root, { people: MEMBERS - 1, sizes: [MEMBERS - 1], chats: 0, fill });
   return root;
 }
 
