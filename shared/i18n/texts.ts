@@ -23,8 +23,11 @@ const catalogues: Partial<Record<Language, Texts>> = { ...BUNDLED_CATALOGUES };
 /** The active catalogue: `t.invite.copied`, `t.health.members(6, 2)`. */
 export let t: Texts = BUNDLED_CATALOGUES.en;
 
-/** The language of `t`, also for screen readers. */
+/** The chosen language, also for screen readers. */
 export let language: Language = 'en';
+
+/** The language of `t`. It differs from the chosen one only while a browser loads that catalogue. */
+export let catalogueLanguage: Language = 'en';
 
 /** Each language's default locale, used if the system names no region. */
 const DEFAULT_LOCALES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de' };
@@ -40,7 +43,7 @@ export function locale(): string {
  */
 export function setAppLanguage(choice: LanguageChoice, system: string, region = system): void {
   language = languageOf(choice, system);
-  t = catalogues[language] ?? t;
+  activateCatalogue();
   setRegion(region);
 }
 
@@ -51,5 +54,10 @@ export function languageOf(choice: LanguageChoice, system: string): Language {
 /** Adds a catalogue in a browser's wording, which has “this device” for “this computer”. */
 export function addBrowserCatalogue(added: Language, texts: Texts): void {
   catalogues[added] = reworded(texts, DEVICE_WORDING[added]);
-  t = catalogues[language] ?? t;
+  activateCatalogue();
+}
+
+function activateCatalogue(): void {
+  const catalogue = catalogues[language];
+  if (catalogue !== undefined) [t, catalogueLanguage] = [catalogue, language];
 }

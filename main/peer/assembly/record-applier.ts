@@ -4,15 +4,13 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
 import { isExclusion, recordTypeOf } from '../../../shared/record/record.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
-import { monotonicNow, yieldToEventLoop } from '../../util/clock.ts';
+import { inTimeSlices } from '../../util/clock.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import { fatalError } from '../services/refusal-handler.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
-
-const REPLAY_SLICE_MS = 20;
 
 export interface RecordApplierDeps extends TopLayerParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
@@ -157,7 +155,8 @@ export class RecordApplier {
     }
     for (const kind of ['control-records', 'voters'] as const) {
       for await (const entries of history.all(kind, commitIndex)) {
-        await this.#replayFinal(entries);
+        // In slices, since signatures are verified and other groups share the thread.
+        for await (const entry of inTimeSlices(entries)) this.#applyFinal(entry, true);
       }
     }
     const pending = uncommittedOnDisk(durable);
@@ -171,17 +170,6 @@ export class RecordApplier {
     await this.#deps.adminDeletions.repair();
     this.#deps.voidErasures.resume(commitIndex);
     return first;
-  }
-
-  /** Pauses between slices, since signatures are verified and other groups share the thread. */
-  async #replayFinal(entries: readonly Entry[]): Promise<void> {
-    let pauseAt = monotonicNow() + REPLAY_SLICE_MS;
-    for (const entry of entries) {
-      this.#applyFinal(entry, true);
-      if (monotonicNow() < pauseAt) continue;
-      await yieldToEventLoop();
-      pauseAt = monotonicNow() + REPLAY_SLICE_MS;
-    }
   }
 
   /**

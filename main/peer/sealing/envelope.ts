@@ -6,7 +6,6 @@
  *
  * In an old envelope that waits on a relay, a box may use the nonce with its last bit flipped.
  */
-import { runtime } from '#platform/runtime';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -14,6 +13,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
+import { yieldToEventLoop } from '../../util/clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 import type { MailIdentity } from './mail-identity.ts';
@@ -96,7 +96,7 @@ export class Sealer {
   /** Computes the missing shared keys, each in a task of its own: one takes milliseconds, and a group may have 150 devices. */
   async prepare(recipients: readonly string[]): Promise<void> {
     for (const box of recipients.filter((one) => !this.#sharedKeyCache.has(one))) {
-      await new Promise<void>((resolve) => runtime.setImmediate(resolve));
+      await yieldToEventLoop();
       this.#sharedKey(box);
     }
   }

@@ -16,6 +16,7 @@ import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import { directChatOf } from '../../store/direct.ts';
@@ -216,8 +217,7 @@ const GroupLine = memo(function GroupLine(props: {
   const writtenAt =
     newest?.writtenAt ?? earlyMessages?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
-  // A change of language must get past `memo`.
-  useChat(({ app }) => app.settings.language);
+  useLanguage();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ draftAttachments }) =>

@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { List } from '../../../shared/record/list.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import {
   isText,
@@ -77,6 +78,7 @@ const ListLabel = memo(function ListLabel(props: {
   readonly question: string;
   readonly list: List;
 }) {
+  useLanguage();
   return (
     <>
       <PreviewLine className="open-list-question truncate" text={props.question} />{' '}

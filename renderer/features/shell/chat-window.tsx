@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
@@ -62,7 +63,8 @@ export function ChatWindow(props: {
   const status = useChat((state) => state.status);
   const minute = useMinute();
   const isWritable = removerName(status) === null && status?.closed === undefined;
-  const { hidesElections, language, showsProtocol } = useChat((state) => state.app.settings);
+  const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
+  const language = useLanguage();
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostHint = use(HostHint);
   const isOffline = useIsOffline();

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
 import { useToday } from '../../hooks/use-today.ts';
 import { SINGLE_TILE } from '../../store/conversation/albums.ts';
 import { isText, type ShownMessage } from '../../store/conversation/rows.ts';
@@ -42,6 +43,7 @@ export function ThreadPanel(props: {
   const panel = useRef<HTMLElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const followsEnd = useRef(false);
+  const language = useLanguage();
   const messages = message ? [message, ...replies] : replies;
   const { above, below, mounted, onScroll } = useMountedReplies(list, messages);
   useReturnFocus();
@@ -81,7 +83,7 @@ export function ThreadPanel(props: {
           onScroll(scrollTop);
         }}
       >
-        <MessagePopups>
+        <MessagePopups key={language}>
           <div className="thread-spacer" style={{ height: above }} />
           {mounted.map((row, index) => (
             <div

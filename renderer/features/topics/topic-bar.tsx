@@ -9,6 +9,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -115,6 +116,7 @@ const TopicButton = memo(function TopicButton(props: {
   readonly isShown: boolean;
 }) {
   const { isShown, ref, topic } = props;
+  useLanguage();
   const { selectTopic } = useActions();
   const { isForAnnouncements = false } = topic;
   const isMuted = useChat(

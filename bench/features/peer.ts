@@ -1,25 +1,25 @@
 /**
- * `npx node bench/features.ts`: deleting, links that ask, a block and a passkey's file, each small and large, through the app's requests
+ * `npx node bench/features/peer.ts`: deleting, links that ask, a block and a passkey's file, each small and large, through the app's requests
  * and the JSON interface. It needs a build. Options: --only delete|ask|passkey, --messages N (the long history), --groups N.
  */
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startClubServer } from '../e2e/processes/fixtures/club-server.ts';
-import type { PeerProcess } from '../e2e/processes/peer-process.ts';
-import { MailServerProvider } from '../main/groups/mailbox/mail-server-provider.ts';
-import { createLogger } from '../main/platform/logger.ts';
-import { relayUrlOf } from '../shared/mailbox/club-server.ts';
-import { personKeyOf } from '../shared/persons.ts';
-import { encodeEdit } from '../shared/record/contents.ts';
-import { EDIT, TEXT } from '../shared/record/record-types.ts';
-import { must } from '../shared/util/assert.ts';
-import { inviteLinkOf, startPeer } from './local-peer.ts';
-import { textOf } from './measure.ts';
-import { readBenchOptions } from './options.ts';
-import { type BenchApp, createApp, startGuest, until } from './people/app.ts';
-import { type FillGroup, makeManyGroups, type Population } from './people/many-groups.ts';
-import { scratchFolder } from './scratch.ts';
+import { startClubServer } from '../../e2e/processes/fixtures/club-server.ts';
+import type { PeerProcess } from '../../e2e/processes/peer-process.ts';
+import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
+import { createLogger } from '../../main/platform/logger.ts';
+import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
+import { personKeyOf } from '../../shared/persons.ts';
+import { encodeEdit } from '../../shared/record/contents.ts';
+import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { must } from '../../shared/util/assert.ts';
+import { inviteLinkOf, startPeer } from '../local-peer.ts';
+import { textOf } from '../measure.ts';
+import { readBenchOptions } from '../options.ts';
+import { type BenchApp, createApp, startGuest, until } from '../people/app.ts';
+import { type FillGroup, makeManyGroups, type Population } from '../people/many-groups.ts';
+import { scratchFolder } from '../scratch.ts';
 
 /** One link has room for this many waiting requests. */
 const REQUESTS_MAX = 100;
