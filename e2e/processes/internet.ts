@@ -25,7 +25,10 @@ const NODES_PORT = 49_737;
 const AT_HOME = '192.168.1.2';
 const LAB = 201;
 const OPEN_PLACES = 100;
+const ETHERNET_HEADER_BYTES = 14;
 let opened = 0;
+
+export type Destination = 'relays' | 'dht' | 'files';
 
 /** The addresses of the public servers. */
 export interface PublicServers {
@@ -196,6 +199,18 @@ export class SimulatedInternet implements TestNetwork {
     return Number(received) + Number(sent);
   }
 
+  /** Starts to count a peer's packets at home. The result reads the bytes so far, in both directions and with the Ethernet header. */
+  countByDestination(id: number): () => Readonly<Record<Destination, number>> {
+    const nft = ['netns', 'exec', this.#namespaceOf(id), 'nft'];
+    run('ip', [...nft, '-f', '-'], countersOf(this.#servers));
+    const read = (name: Destination): number => {
+      const listed = run('ip', [...nft, 'list', 'counter', 'ip', 'traffic', name]);
+      const [, packets, bytes] = /packets (\d+) bytes (\d+)/.exec(listed) ?? [];
+      return Number(bytes) + Number(packets) * ETHERNET_HEADER_BYTES;
+    };
+    return () => ({ relays: read('relays'), dht: read('dht'), files: read('files') });
+  }
+
   /** Gives the home a new public address, which breaks its open connections. */
   move(id: number): void {
     const router = `${this.#name}r${id}`;
@@ -253,6 +268,24 @@ function rulesOf(home: NatType): string {
       iifname "wan" ct state new drop
       ${noUdp}
     }
+  }
+`;
+}
+
+function countersOf({ fileServers, relays }: PublicServers): string {
+  const portsOf = (urls: readonly string[]): string => urls.map((url) => new URL(url).port).join();
+  const chain = (hook: string, end: 's' | 'd'): string => `chain ${hook} {
+    type filter hook ${hook} priority 0
+    ip ${end}addr ${NODES_HOST} tcp ${end}port { ${portsOf(relays)} } counter name relays
+    ip ${end}addr ${NODES_HOST} tcp ${end}port { ${portsOf(fileServers)} } counter name files
+    ip ${end}addr ${NODES_HOST} meta l4proto udp counter name dht
+  }`;
+  return `table ip traffic {
+    counter relays {}
+    counter dht {}
+    counter files {}
+    ${chain('input', 's')}
+    ${chain('output', 'd')}
   }
 `;
 }

@@ -1,7 +1,7 @@
 /**
  * Measures the traffic of an app at home whose group works from anywhere, while all other members are off: `npx node
  * e2e/processes/trials/home-traffic.ts [--members 3] [--chats 0] [--minutes 5]` (after `npm run build`; needs root, `ip` and `nft`).
- * `--chats` of those members also have a silent chat of two with its user. It counts from a minute after the app's start.
+ * `--chats` of those members also have a silent chat of two with its user. It prints each minute's bytes by destination.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -46,6 +46,8 @@ await inLab(['router', 'router'], async ({ internet, open }) => {
   if (chats > 0) await sleep(SILENT_AFTER_MS);
   internet.carry(ADA, 'home');
   const counts = [internet.bytesAtHome(ADA)];
+  const byDestination = internet.countByDestination(ADA);
+  let before = byDestination();
   const begun = performance.now();
   const ada = await open(ADA);
   await untilStatus('the DHT', [ada], ({ natTraversal }) => natTraversal === 'on');
@@ -54,7 +56,15 @@ await inLab(['router', 'router'], async ({ internet, open }) => {
     counts.push(internet.bytesAtHome(ADA));
     const bytes = (counts[minute] ?? 0) - (counts[minute - 1] ?? 0);
     const { sockets } = udpUsageOf(ada.pid);
-    console.log(`minute ${minute}: ${(bytes / 60).toFixed(0)} B/s, ${sockets} UDP sockets`);
+    const after = byDestination();
+    const [relays, dht, files] = [
+      after.relays - before.relays,
+      after.dht - before.dht,
+      after.files - before.files,
+    ];
+    before = after;
+    const split = `relays ${kB(relays)}, DHT ${kB(dht)}, file server ${kB(files)}, other ${kB(bytes - relays - dht - files)}`;
+    console.log(`minute ${minute}: ${kB(bytes)} (${split}), ${sockets} UDP sockets`);
   }
   const rate = ((counts.at(-1) ?? 0) - (counts[1] ?? 0)) / (minutes * 60);
   console.log(`${members} members, ${chats} chats: ${rate.toFixed(0)} B/s after the first minute`);
@@ -67,6 +77,10 @@ await inLab(['router', 'router'], async ({ internet, open }) => {
     }),
   );
 });
+
+function kB(bytes: number): string {
+  return `${(bytes / 1_000).toFixed(1)} kB`;
+}
 
 /** Ada says yes, and accepts each chat. The fellows quit once she has their mail keys everywhere. */
 async function meetFellows(internet: SimulatedInternet, ada: AppDriver): Promise<void> {
