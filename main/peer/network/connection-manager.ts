@@ -232,7 +232,7 @@ export class ConnectionManager {
     this.#deps.logger.info('found-elsewhere', { isFound, missing });
     if (this.#closing !== null) return;
     // Of two peers that start together, the one that is announced last finds the other.
-    if (isFound) this.#outbound.resetAllBackoffs();
+    if (isFound) this.#outbound.onAnnounced();
     this.#deps.handlers.onDhtReachability(isFound, missing);
   }
 

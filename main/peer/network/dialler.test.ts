@@ -1,7 +1,12 @@
 /** The dialler's backoff, on a fake clock. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
-import { dhtAddress, formatAddress, type SeedAddress } from '../../util/addresses.ts';
+import {
+  dhtAddress,
+  formatAddress,
+  joinAddresses,
+  type SeedAddress,
+} from '../../util/addresses.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import {
   REDIAL_OFFLINE_EACH_MS,
@@ -382,4 +387,58 @@ test('sparing attempts become rare within a minute, also if each is slow to fail
   made.setPeers([member(2)]);
   vi.advanceTimersByTime(10 * 60_000);
   expect(dialled.at(-1).at).toBeLessThan(60_000);
+});
+
+describe('a member that mail reaches, and that is not found at the start', () => {
+  const [LOOKUP_MS, MINUTE_MS] = [700, 60_000];
+
+  function started(keys = 1): Dialler {
+    isSparing = true;
+    const made = dialler(new Map(), {
+      open(target, address) {
+        dialled.push({ target, address, at: Date.now() });
+        setTimeout(() => made.onNotFound(target), LOOKUP_MS);
+      },
+    });
+    const addresses = Array.from({ length: keys }, (_, n) => formatAddress(dhtAddress(keyOf(n))));
+    made.setPeers([
+      member(
+        2,
+        addresses.reduce((a, b) => joinAddresses(a, b)),
+      ),
+    ]);
+    return made;
+  }
+
+  test.each([1, 2])(
+    'is looked up once under each of %i keys, and again after the announcement',
+    (keys) => {
+      const made = started(keys);
+      vi.advanceTimersByTime(MINUTE_MS);
+      expect(dialled).toHaveLength(keys);
+      made.resetAllBackoffs('announced');
+      vi.advanceTimersByTime(MINUTE_MS);
+      expect(dialled).toHaveLength(2 * keys);
+    },
+  );
+
+  test('is looked up again if the announcement comes during a lookup', () => {
+    const made = started();
+    vi.advanceTimersByTime(REDIAL_INDIRECT_FIRST_MS + LOOKUP_MS / 2);
+    made.resetAllBackoffs('announced');
+    vi.advanceTimersByTime(MINUTE_MS);
+    expect(dialled).toHaveLength(2);
+  });
+
+  test.each([
+    ['a fresh letter', (made) => made.resetBackoff([2])],
+    ['a change of network', (made) => made.resetAllBackoffs()],
+    ['a lost connection', (made) => made.onDisconnected(2, { good: true, refused: false })],
+  ])('is looked up repeatedly after %s', (_, happen) => {
+    const made = started();
+    vi.advanceTimersByTime(MINUTE_MS);
+    happen(made);
+    vi.advanceTimersByTime(MINUTE_MS);
+    expect(dialled.length).toBeGreaterThan(5);
+  });
 });

@@ -56,6 +56,11 @@ interface DialState {
   awayMs: number;
   /** When the first of these attempts began; null before it. */
   triedSince: number | null;
+  /**
+   * How many more attempts may find nobody before sparing ones become rare. Of two peers, the one that listens and is announced last finds
+   * the other, so one round after each suffices. Infinity after any sign of the peer, or a change of network.
+   */
+  missesLeft: number;
   /** The current delay is the long backoff for an offline peer. */
   isInLongBackoff: boolean;
   /** See {@link DiallerOwner.isSparing}; as of the last attempt. */
@@ -142,6 +147,7 @@ export class Dialler {
   #setAddresses(state: DialState, addresses: readonly Address[], waitMs?: number): void {
     if (sameAddresses(state.addresses, addresses)) return;
     state.addresses = addresses;
+    allowRound(state);
     this.#restart(state, waitMs);
   }
 
@@ -154,14 +160,18 @@ export class Dialler {
 
   /** Cancels the long backoff of these peers, and resets how long they count as offline. Being needed ends no sparing. */
   resetBackoff(ids: readonly PeerId[], why: 'up' | 'needed' = 'up'): void {
-    for (const state of ids.flatMap((id) => this.#statesOf(id)))
+    for (const state of ids.flatMap((id) => this.#statesOf(id))) {
+      if (why === 'up') state.missesLeft = Infinity;
       if (why === 'up' || !state.isSparing) this.#resetBackoff(state);
+    }
   }
 
-  /** {@link resetBackoff} for all peers and seeds. */
-  resetAllBackoffs(): void {
+  /** {@link resetBackoff} for all peers and seeds: the network has changed, or this peer is announced in the DHT. */
+  resetAllBackoffs(why: 'moved' | 'announced' = 'moved'): void {
     for (const state of this.#states()) {
       state.repeats = 0;
+      if (why === 'moved') state.missesLeft = Infinity;
+      else allowRound(state);
       this.#resetBackoff(state);
     }
   }
@@ -185,6 +195,7 @@ export class Dialler {
       ...newDialState(null),
       addresses,
       seed: true,
+      missesLeft: Infinity,
       maker: isDhtAddress(seed) ? seed.id : null,
     };
     this.#seeds.set(name, state);
@@ -202,6 +213,18 @@ export class Dialler {
   /** An attempt has failed. `refused`: it was refused or reached another peer, so the retry waits longer. */
   onDialFailed(target: DialTarget, refused: boolean): void {
     const state = target as DialState;
+    state.missesLeft = Infinity;
+    this.#retry(state, refused);
+  }
+
+  /** An attempt has found nobody: no peer listens at the address, or answers under the key. */
+  onNotFound(target: DialTarget): void {
+    const state = target as DialState;
+    state.missesLeft--;
+    this.#retry(state, false);
+  }
+
+  #retry(state: DialState, refused: boolean): void {
     state.busy = false;
     state.attempts++;
     this.#endTurn(state);
@@ -224,6 +247,7 @@ export class Dialler {
     if (state.repeats >= REDIALS_WHILE_BUSY) return this.onDialFailed(target, false);
     state.busy = false;
     state.repeats++;
+    state.missesLeft = Infinity;
     markPresent(state);
     this.#endTurn(state);
     this.#schedule(state, RANDOM_PUNCH_MS * (0.5 + this.#owner.random()));
@@ -253,6 +277,7 @@ export class Dialler {
       if (state.id !== id) continue;
       markPresent(state);
       state.repeats = 0;
+      state.missesLeft = Infinity;
       if (state.isInLongBackoff) cancelTimer(state);
       if (state.busy) continue;
       state.attempts = how.good ? 0 : state.attempts + 1;
@@ -402,6 +427,7 @@ function newDialState(id: PeerId | null): DialState {
     repeats: 0,
     awayMs: 0,
     triedSince: null,
+    missesLeft: 0,
     isInLongBackoff: false,
     isSparing: false,
     busy: false,
@@ -414,9 +440,15 @@ function markPresent(state: DialState): void {
   state.triedSince = null;
 }
 
-function isRare({ awayMs, isSparing, triedSince }: DialState): boolean {
+/** An attempt that is under way has begun too early to count. */
+function allowRound(state: DialState): void {
+  state.missesLeft = Math.max(state.missesLeft, state.addresses.length + Number(state.busy));
+}
+
+function isRare({ awayMs, isSparing, missesLeft, triedSince }: DialState): boolean {
   const triedMs = triedSince === null ? 0 : monotonicNow() - triedSince;
-  return isSparing && (awayMs > REDIAL_SPARING_AFTER_MS || triedMs > REDIAL_SPARING_TRIED_MS);
+  const isTried = awayMs > REDIAL_SPARING_AFTER_MS || triedMs > REDIAL_SPARING_TRIED_MS;
+  return isSparing && (missesLeft <= 0 || isTried);
 }
 
 function hasAddresses({ addresses }: DialState): boolean {

@@ -314,7 +314,7 @@ export const REDIAL_INDIRECT_FIRST_MS = 300;
 export const REDIAL_INDIRECT_MAX_MS = 20_000;
 
 /**
- * Where mail reaches an absent peer, costly or hopeless attempts go on for this long after the start, a change of network, a lost
+ * Where mail reaches an absent peer, costly or hopeless attempts go on for this long after a change of network, a lost
  * connection or a fresh letter. A peer that comes online dials the others itself.
  */
 export const REDIAL_SPARING_AFTER_MS = 8_000;

@@ -168,8 +168,8 @@ export class OutboundConnections {
     this.#dialler.resetBackoff(ids, why);
   }
 
-  resetAllBackoffs(): void {
-    this.#dialler.resetAllBackoffs();
+  onAnnounced(): void {
+    this.#dialler.resetAllBackoffs('announced');
   }
 
   /** The network has changed: other peers may be reachable now, and seed addresses may lead to other machines. */
@@ -300,7 +300,8 @@ export class OutboundConnections {
   }
 
   /** The transport could not open a channel. */
-  #onDialFailed({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
+  #onDialFailed({ address, redial, target }: DialAttempt, failure: DialFailure): void {
+    const { kind, mayBeOnline = false, why } = failure;
     this.#owner.deps.logger.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) this.#liveness.redialled(redial, REDIAL_OUTCOMES[kind]);
     if (target === null) return;
@@ -313,6 +314,8 @@ export class OutboundConnections {
     if (id !== null && this.#dialler.isLastAddress(target))
       this.#owner.deps.handlers.onDialFailed(id);
     if (kind === 'busy') this.#dialler.onBusy(target);
+    else if (kind === 'refused' || (kind === 'silent' && !mayBeOnline))
+      this.#dialler.onNotFound(target);
     else this.#dialler.onDialFailed(target, false);
   }
 

@@ -54,6 +54,8 @@ export interface DialFailure {
   readonly kind: 'refused' | 'cut' | 'foreign' | 'silent' | 'kept-away' | 'busy';
   /** The system's error, for logs. */
   readonly why: string;
+  /** A `silent` peer may have answered through the DHT, before the hole punch failed. */
+  readonly mayBeOnline?: boolean;
 }
 
 export const NO_ANSWER: DialFailure = { kind: 'silent', why: 'no answer' };

@@ -37,6 +37,11 @@ interface Node {
 
 /** A node punches through a port-randomising NAT for one stream at a time, and aborts the others with these codes. */
 const ABORTS: ReadonlySet<string | undefined> = new Set(['HOLEPUNCH_ABORTED', 'REMOTE_ABORTED']);
+/** The key is not announced, or nobody answers under its announcement. */
+const MISSES: ReadonlySet<string | undefined> = new Set([
+  'PEER_NOT_FOUND',
+  'PEER_CONNECTION_FAILED',
+]);
 
 const CLOSING: DialFailure = { kind: 'silent', why: 'this peer closes' };
 
@@ -190,7 +195,8 @@ export class DhtTransport implements KeyedTransport {
       stream.once('open', () => settle(ok(this.#channelOf(stream, formatAddress(to)))));
       stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
         const why = code === 'PEER_NOT_FOUND' ? 'not online' : (code ?? message);
-        settle(err({ kind: ABORTS.has(code) ? 'busy' : 'silent', why }));
+        const mayBeOnline = !MISSES.has(code);
+        settle(err({ kind: ABORTS.has(code) ? 'busy' : 'silent', why, mayBeOnline }));
       });
       stream.once('close', () => settle(err({ kind: 'silent', why: 'no answer' })));
     });
