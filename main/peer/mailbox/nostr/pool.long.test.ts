@@ -1,5 +1,6 @@
 /** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { liveListener } from '../signalling/offer-responder.ts';
 import { chooseWorkingServers } from './choose-servers.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
@@ -363,6 +364,55 @@ describe('reading', () => {
     expect(groups.map(({ synced }) => synced)).toEqual(groups.map(() => urls));
     expect(relays[0].counters.connections).toBe(1);
     expect(relays[0].counters.subscriptionsPeak).toBeLessThan(20);
+  });
+
+  test('groups that open one after the other share requests, and send few keys twice', async () => {
+    const { pool, relays, urls } = setUp({});
+    const synced = [];
+    for (let group = 0; group < 20; group++) {
+      const [authors, tags] = [[hexKey(group)], [hexKey(100 + group)]];
+      pool.subscribe(
+        { relays: urls, authors, tags },
+        {
+          ...liveListener(() => {}),
+          tracker: { begin: () => false, read: () => {} },
+          synced: () => synced.push(group),
+        },
+      );
+      await pass(100);
+    }
+    await pass(SECOND / 2);
+    expect(synced).toHaveLength(20);
+    const requests = relays[0].sent.filter(({ message }) => message[0] === 'REQ');
+    const filters = requests.flatMap(({ message }) => message.slice(2));
+    const liveKeys = filters
+      .filter(({ limit }) => limit === 0)
+      .flatMap((filter) => filter.authors ?? filter['#t']);
+    expect(new Set(liveKeys).size).toBe(40);
+    expect(liveKeys.length).toBeLessThan(80);
+    expect(requests.length).toBeLessThanOrEqual(24);
+    expect(relays[0].counters.subscriptionsPeak).toBeLessThanOrEqual(10);
+  });
+
+  test('no key misses an event while subscriptions are merged, and a dropped one is unsubscribed', async () => {
+    const { pool, relays, urls } = setUp({});
+    const heard = listen(pool, { relays: urls, authors: [] });
+    const tags = [];
+    for (let n = 0; n < 12; n++) {
+      heard.subscription.update({ relays: urls, authors: [], tags: tags.concat(hexKey(n)) });
+      tags.push(hexKey(n));
+      await within(10 * SECOND, post(pool, urls, `${n}`, { tag: tags[n >> 1] }));
+    }
+    expect(heard.texts).toHaveLength(12);
+    heard.subscription.update({ relays: urls, authors: [], tags: tags.slice(1) });
+    await pass(SECOND);
+    const open = new Map();
+    for (const [type, id, ...filters] of relays[0].sent.map(({ message }) => message)) {
+      if (type === 'REQ') open.set(id, filters);
+      else open.delete(id);
+    }
+    const subscribed = [...open.values()].flat().flatMap((filter) => filter['#t']);
+    expect(subscribed.toSorted((a, b) => a.localeCompare(b))).toEqual(tags.slice(1));
   });
 
   test('an update fetches the added keys from their own time on', async () => {

@@ -1,15 +1,25 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
-import { wallNow } from '../../../util/clock.ts';
+import { type BucketLimits, TokenBucket } from '../../../../shared/util/token-bucket.ts';
+import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
 import { relayEventOf, type NostrEvent, type NostrFilter, STORED_KIND } from './event.ts';
-import { type BacklogQuery, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
+import {
+  type BacklogQuery,
+  type BacklogFilter,
+  keysOf,
+  type LiveRequest,
+  liveUpdateOf,
+  nextQueryOf,
+} from './filters.ts';
 import { fetchPages, type PageSource } from './pagination.ts';
 import type { ReadTurns } from './read-turns.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import type { RelaySession } from './relay-session.ts';
-import { KEY_FIELDS, type KeyField, type Subscriber } from './subscriber.ts';
+import { KEY_FIELDS, type Subscriber } from './subscriber.ts';
 
 const FETCHES_MAX = 2;
+/** An app opens its groups one after the other. Beyond this rate they begin to read in batches, which share their requests. */
+const STARTS: BucketLimits = { capacity: 3, rate: 2 };
 
 /** A subscriber's progress in one session. */
 interface SubscriberProgress {
@@ -32,7 +42,8 @@ interface SessionState {
   readonly session: RelaySession;
   readonly progressBySubscriber: Map<Subscriber, SubscriberProgress>;
   /** The confirmed live subscriptions. */
-  readonly live: Record<KeyField, { readonly id: string; readonly keys: readonly string[] }[]>;
+  readonly live: Set<LiveRequest & { readonly id: string }>;
+  readonly starts: TokenBucket;
   /** The latest update. The next one waits for it, and then covers all changes since. */
   update: Promise<void>;
   backlogs: DueBacklog[];
@@ -49,6 +60,7 @@ export class RelayReader {
   readonly #turns: ReadTurns;
   /** Maps each subscriber to the function that releases its hold on the connection. */
   readonly #subscribers = new Map<Subscriber, () => void>();
+  readonly #nextBatch = new Alarm(() => this.#refresh());
   #state: SessionState | null = null;
   #lastStatusJson: string;
 
@@ -83,13 +95,15 @@ export class RelayReader {
     const { session } = this.#connection;
     if (session === null) {
       this.#state = null;
+      this.#nextBatch.clear();
       return;
     }
     if (this.#state?.session !== session) {
       this.#state = {
         session,
         progressBySubscriber: new Map(),
-        live: { authors: [], '#t': [] },
+        live: new Set(),
+        starts: new TokenBucket(STARTS, monotonicNow()),
         update: Promise.resolve(),
         backlogs: [],
         fetches: 0,
@@ -100,37 +114,55 @@ export class RelayReader {
   }
 
   async #update(state: SessionState): Promise<void> {
-    const versions = [...this.#subscribers.keys()].map(
-      (subscriber) => [subscriber, subscriber.version] as const,
-    );
     if (state.session.end !== null) return;
+    const readers = this.#readersNow(state);
+    const versions = readers.map((subscriber) => [subscriber, subscriber.version] as const);
     for (const [subscriber] of versions) this.#progressOf(state, subscriber);
     // Open the live subscriptions before fetching the backlogs, so that no event is missed between the two.
-    await Promise.all(KEY_FIELDS.map((field) => this.#subscribeLive(state, field)));
+    await this.#subscribeLive(state, readers);
     if (state.session.end !== null) return;
     for (const [subscriber, version] of versions)
       if (this.#subscribers.has(subscriber)) this.#queueBacklogs(state, subscriber, version);
     this.#fetchBacklogs(state);
   }
 
-  /** No key is ever unsubscribed during the update: new keys go last, so a key only moves to an earlier subscription, replaced first. */
-  async #subscribeLive({ live, session }: SessionState, field: KeyField): Promise<void> {
-    const wanted = new Set(
-      [...this.#subscribers.keys()].flatMap(({ keys }) => [...keys[field].keys()]),
+  /** All subscribers but those that wait for the next batch. One without a tracker awaits a live event, and never waits. */
+  #readersNow({ progressBySubscriber, starts }: SessionState): readonly Subscriber[] {
+    const all = [...this.#subscribers.keys()];
+    const started = all.filter(
+      (subscriber) =>
+        progressBySubscriber.has(subscriber) || subscriber.listener.tracker === undefined,
     );
-    const open = live[field];
-    const keptKeys = open.flatMap(({ keys }) => keys).filter((key) => wanted.has(key));
-    const requests = liveRequestsOf(field, [...new Set([...keptKeys, ...wanted])]);
-    for (const [index, filters] of requests.entries()) {
-      const keys = filters.flatMap((filter) => filter[field] ?? []);
-      const previous = open[index];
-      if (previous?.keys.join() === keys.join()) continue;
-      const id = await session.subscribe(filters, (event) => this.#receive(session, event));
+    if (started.length === all.length || starts.tryTake(1, monotonicNow())) return all;
+    this.#nextBatch.within(Math.ceil(((1 - starts.left(monotonicNow())) / STARTS.rate) * 1_000));
+    return started;
+  }
+
+  /** No key is ever unsubscribed during the update: a subscription is closed once the new ones have all its wanted keys. */
+  async #subscribeLive(
+    { live, session }: SessionState,
+    readers: readonly Subscriber[],
+  ): Promise<void> {
+    const wanted = readers.flatMap(({ keys }) =>
+      KEY_FIELDS.flatMap((field) =>
+        [...keys[field].keys()].map((key) => `${field} ${key}` as const),
+      ),
+    );
+    const { kept, requests } = liveUpdateOf([...live], new Set(wanted));
+    const replaced = [...live].filter((subscription) => !kept.includes(subscription));
+    const closeReplaced = (due: readonly LiveRequest[]): void => {
+      const dueKeys = new Set(keysOf(due));
+      for (const subscription of replaced)
+        if (!subscription.keys.some((key) => dueKeys.has(key)) && live.delete(subscription))
+          session.unsubscribe(subscription.id);
+    };
+    for (const [index, request] of requests.entries()) {
+      closeReplaced(requests.slice(index));
+      const id = await session.subscribe(request.filters, (event) => this.#receive(session, event));
       if (id === null) return;
-      open[index] = { id, keys };
-      if (previous !== undefined) session.unsubscribe(previous.id);
+      live.add({ ...request, id });
     }
-    for (const { id } of open.splice(requests.length)) session.unsubscribe(id);
+    closeReplaced([]);
   }
 
   #progressOf({ progressBySubscriber }: SessionState, subscriber: Subscriber): SubscriberProgress {
