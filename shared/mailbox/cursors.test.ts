@@ -6,11 +6,17 @@ import { expect, test } from 'vitest';
 const [NOW, HOUR] = [1_800_000_000, 3_600];
 
 /** A start of the app at the time `at`. It watches the author `ada` and the tag `invite` at one relay. */
-function start(state = freshState(0), at = NOW) {
+function start(state = freshState(0), at = NOW, targets = {}) {
   const cursors = new Cursors(state);
   const wall = at * 1_000;
-  const keys = { authors: ['ada'], tags: ['invite'], invites: ['invite'], welcome: null };
-  cursors.watch({ relays: ['r'], ...keys });
+  const keys = {
+    authors: ['ada'],
+    tags: ['invite'],
+    invites: ['invite'],
+    endedInvites: [],
+    welcome: null,
+  };
+  cursors.watch({ relays: ['r'], ...keys, ...targets });
   cursors.beginRead('r');
   const unread = {
     ada: cursors.unread('r', 'ada', wall),
@@ -82,4 +88,26 @@ test('after a fork, the mail since its first letter is read again', () => {
   first.sync();
   const { ada } = start(stateAfterFork(first.stored(), 0, (NOW - 10 * HOUR) * 1_000)).unread;
   expect([1, 10, 20].map((hours) => asks(ada, NOW - hours * HOUR))).toEqual([true, true, false]);
+});
+
+test('a known join request is fetched again only while its invite is open', () => {
+  const first = start();
+  first.sync();
+  first.serve(NOW + 5, 'guest', 'invite');
+  const stored = first.stored();
+  expect(asks(start(stored, NOW + 60).unread.tag, NOW + 5)).toBe(true);
+  const ended = start(stored, NOW + 60, { invites: [], endedInvites: ['invite'] });
+  expect(ended.unread.tag).toEqual([
+    [NOW - 2 * HOUR, NOW + 4],
+    [NOW + 6, Infinity],
+  ]);
+});
+
+test('tags that were read within minutes of each other get the same range', () => {
+  const [early, late] = [10, 200].map((seconds) => {
+    const first = start(freshState(0), NOW + seconds);
+    first.sync();
+    return start(first.stored(), NOW + HOUR / 2).unread.tag;
+  });
+  expect(early).toEqual(late);
 });

@@ -18,6 +18,10 @@ import { gapsOf, rangesBefore, secondsOf, type TimeRange, withRange } from '../u
 const RECENT_MAX = 8;
 /** Non-members can post under a tag. Beyond this many ranges, an event that starts another is fetched again if the read is cut. */
 const RANGES_MAX = 256;
+/** The times of so many requests under an invite's tag are remembered. Each costs a filter. */
+const HELD_MAX = 64;
+/** Tags that were read at about the same time get the same range, and so share a filter. */
+const LATE_STEP_MS = 10 * 60_000;
 /** A join request may carry any timestamp, so at this interval all events under the open invites' tags are fetched again. */
 const SWEEP_MS = HOUR_MS;
 /** The times of events are whole seconds. */
@@ -29,8 +33,10 @@ export interface SubscriptionTargets {
   readonly relays: readonly string[];
   readonly authors: readonly string[];
   readonly tags: readonly string[];
-  /** The subset of the tags under which join requests are posted. */
+  /** The subset of the tags under which join requests are posted that may be admitted. */
   readonly invites: readonly string[];
+  /** The subset under which they can only be refused. The host holds the events of both for {@link LATE_MS}. */
+  readonly endedInvites: readonly string[];
   /** The tag under which this device waits for its welcome, whose timestamp may come from any clock. */
   readonly welcome: string | null;
 }
@@ -52,14 +58,32 @@ interface Reading {
   isSynced: boolean;
 }
 
+export const NO_TARGETS: SubscriptionTargets = {
+  relays: [],
+  authors: [],
+  tags: [],
+  invites: [],
+  endedInvites: [],
+  welcome: null,
+};
+
 const UNREAD: KeyCursor = { read: [], recent: [], sweptAt: 0 };
+
+const withSeconds = (
+  ranges: readonly TimeRange[],
+  seconds: readonly number[],
+): readonly TimeRange[] =>
+  seconds.reduce((union, second) => withRange(union, [second, second]), ranges);
+
+/** The first second in which a tag may still get an event after a read at `wall`. */
+const lateSince = (wall: number): number => secondsOf(wall - LATE_MS - (wall % LATE_STEP_MS));
 
 const keyPrefix = (key: string): string => key.slice(0, KEY_DIGITS);
 
 export class Cursors {
   readonly #state: MailState;
   readonly #readings = new Map<string, Reading>();
-  #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch = NO_TARGETS;
 
   constructor(state: MailState) {
     this.#state = state;
@@ -91,14 +115,13 @@ export class Cursors {
     reading.byKey.set(keyPrefix(key), cursor);
     reading.isUnfinished = true;
     reading.isSynced = false;
-    const { read, recent } = cursor;
-    if (!isAuthor) return gapsOf(read);
+    const { held = [], read, recent } = cursor;
+    // Only fetching a known event again would show a later one of the same second. That is worth it for an admission, not for a refusal.
+    if (!isAuthor)
+      return gapsOf(withSeconds(read, this.#watch.endedInvites.includes(key) ? held : []));
     // Look for late events between the recent ones, without requesting those.
     const since = Math.max(secondsOf(Math.min(at, wall) - LATE_MS), recent.at(-RECENT_MAX) ?? 0);
-    const known = recent.reduce(
-      (ranges, second) => withRange(ranges, [second, second]),
-      rangesBefore(read, since),
-    );
+    const known = withSeconds(rangesBefore(read, since), recent);
     // After a long absence, request the newest known event again: if it is still there, the later ones have not expired either.
     const isReturning = !isResumed && wall - at > RETENTION_MS;
     return gapsOf(isReturning ? rangesBefore(known, recent.at(-1) ?? 0) : known);
@@ -107,7 +130,7 @@ export class Cursors {
   #reopenedTag(tag: string, cursor: KeyCursor, wall: number): KeyCursor {
     return this.#watch.invites.includes(tag) && Math.abs(wall - cursor.sweptAt) > SWEEP_MS
       ? { ...UNREAD, sweptAt: wall }
-      : { ...cursor, read: rangesBefore(cursor.read, secondsOf(wall - LATE_MS)) };
+      : { ...cursor, read: rangesBefore(cursor.read, lateSince(wall)) };
   }
 
   /** The event's second counts as read, so a page that is cut is not lost, in whatever order the relay has sent it. */
@@ -117,6 +140,10 @@ export class Cursors {
     if (tag !== null && !isSynced && this.#watch.tags.includes(tag))
       this.#update(relay, tag, ({ read }) => ({
         read: read.length < RANGES_MAX ? withRange(read, [second, second]) : read,
+      }));
+    if (tag !== null && [...this.#watch.invites, ...this.#watch.endedInvites].includes(tag))
+      this.#update(relay, tag, ({ held = [] }) => ({
+        held: [...new Set([...held, second])].slice(-HELD_MAX),
       }));
     // Ignore a far-future timestamp: once the author's clock is corrected, its new events would be skipped.
     if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
@@ -129,9 +156,7 @@ export class Cursors {
   /** The relay has served all events of an author or a tag within this range. */
   trackRead(relay: string, key: string, [since, until]: TimeRange, wall: number): void {
     this.#update(relay, key, ({ read, recent }) => {
-      const last = this.#watch.authors.includes(key)
-        ? (recent.at(-1) ?? -1)
-        : secondsOf(wall - LATE_MS) - 1;
+      const last = this.#watch.authors.includes(key) ? (recent.at(-1) ?? -1) : lateSince(wall) - 1;
       return { read: withRange(read, [since, Math.min(until, last)]) };
     });
   }
@@ -144,7 +169,11 @@ export class Cursors {
     const watched = new Set([...authors, ...tags].map(keyPrefix));
     for (const key of reading.byKey.keys()) if (!watched.has(key)) reading.byKey.delete(key);
     // A tag's events come from many clocks, and several may share a second. So the next read fetches the latest ones again.
-    for (const tag of tags) this.#update(relay, tag, () => ({ read: [] }));
+    for (const tag of tags)
+      this.#update(relay, tag, ({ held }) => ({
+        read: [],
+        held: held?.filter((second) => second >= lateSince(at)),
+      }));
     for (const key of [...authors, ...tags])
       if (key !== welcome) this.trackRead(relay, key, [0, Infinity], at);
   }

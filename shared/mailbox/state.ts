@@ -134,6 +134,8 @@ const KEY_CURSOR = v.object({
   read: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
   /** The times of an author's newest events, oldest first. */
   recent: counts,
+  /** For an invite's tag: the times of the served events that `read` does not cover for good. The host holds those events. */
+  held: v.optional(counts),
   /** When a read of it last began with nothing, on this peer's clock. */
   sweptAt: count,
 });

@@ -1,5 +1,5 @@
 /** One group's subscription at its relays. It keeps the filter current, and tells the state machine what the relays serve. */
-import type { SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
+import { NO_TARGETS, type SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import { isRelayUnavailable, type RelayStatus } from '../../../shared/status/mailbox.ts';
@@ -27,7 +27,7 @@ export class MailFeed {
   readonly #served = new Map<string, Set<string>>();
   /** When one of those last came, or else when the first read was complete; monotonic. */
   #progressAt: number | null = null;
-  #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch = NO_TARGETS;
   #subscription: RelaySubscription | null = null;
 
   constructor(deps: MailFeedDeps) {

@@ -39,7 +39,9 @@ export interface MailInboxDeps extends Pick<
   readonly parsedLink: ParsedInviteLink | null;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
-  /** Handles an event other than a letter, such as a join request or refusal mail. Returns false if it is neither. */
+  /** Handles an event under an invite's tag. Returns false for any other. */
+  readonly receiveRequest: (event: RelayEvent) => boolean;
+  /** Handles an event that is no letter either, such as refusal mail. Returns false for any other. */
   readonly receiveOther: (event: RelayEvent) => boolean;
   /** Whether this peer wrote its letter with this `sentAt` after its last startup. */
   readonly hasWritten: (sentAt: number) => boolean;
@@ -88,7 +90,8 @@ export class MailInbox {
   receive(event: RelayEvent): void {
     this.#hasUnapplied = true;
     this.#held.hold(event);
-    this.#held.update(this.#open(event), event.tag === null ? null : { kind: 'backlog' });
+    if (this.#deps.receiveRequest(event)) this.#held.update([event.id], { kind: 'answer' });
+    else this.#held.update(this.#open(event), event.tag === null ? null : { kind: 'backlog' });
   }
 
   /** Returns the events that wait for no fragment and no batch any longer. */

@@ -177,8 +177,8 @@ export function assembleMail(
   const inbox = new MailInbox({
     ...common,
     applier,
+    receiveRequest: (event) => admission.admitter.receive(event),
     receiveOther: (event) =>
-      admission.admitter.receive(event) ||
       admission.bans.receive(event) ||
       introductions.receive(event) ||
       joiner()?.receive(event) === true,

@@ -45,7 +45,14 @@ test('the file of an older version keeps its choices, and its relays are read an
     deposits: [{ relay: null, ids: [idOf(1)], seqRanges: [[4, 4]] }],
   });
   const { cursors } = store.machine;
-  cursors.watch({ relays: ['relay'], authors: [keyOf(2)], tags: [], invites: [], welcome: null });
+  cursors.watch({
+    relays: ['relay'],
+    authors: [keyOf(2)],
+    tags: [],
+    invites: [],
+    endedInvites: [],
+    welcome: null,
+  });
   expect(cursors.unread('relay', keyOf(2), 9e11)).toEqual([[0, Infinity]]);
   store.scheduleSave();
   await store.save();

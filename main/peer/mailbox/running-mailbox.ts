@@ -209,7 +209,8 @@ export class RunningMailbox {
           (tag) => tag !== null,
         ),
       ],
-      invites: admitter.openTags,
+      invites: admitter.tagsOf('open'),
+      endedInvites: admitter.tagsOf('ended'),
       welcome: welcomeTag,
     });
     signalling?.refresh();

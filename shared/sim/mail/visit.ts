@@ -180,7 +180,7 @@ export class Visit {
     const invites = this.isMember ? [INVITE_TAG] : [];
     const tags = welcome === null ? invites : [welcome];
     const { cursors, relays } = this.machine;
-    cursors.watch({ relays, authors, tags, invites, welcome });
+    cursors.watch({ relays, authors, tags, invites, endedInvites: [], welcome });
     for (const url of this.#subscriptionsByRelay.keys())
       if (!relays.includes(url)) this.#subscriptionsByRelay.delete(url);
     for (const url of relays) {

@@ -146,10 +146,10 @@ export class MailAdmitter {
     return [...this.#rendezvousByTag.keys()];
   }
 
-  /** The watched tags of the invites that are still open. */
-  get openTags(): readonly string[] {
+  /** The watched tags of the invites that are still open, or of the others. */
+  tagsOf(state: 'open' | 'ended'): readonly string[] {
     return [...this.#rendezvousByTag.values()]
-      .filter(({ inviteKey }) => this.#openInvites.has(inviteKey))
+      .filter(({ inviteKey }) => this.#openInvites.has(inviteKey) === (state === 'open'))
       .map(({ tag }) => tag);
   }
 

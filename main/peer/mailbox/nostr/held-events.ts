@@ -24,9 +24,10 @@ const BYTES_MAX = 32 * 1024 * 1024;
  * - `letter`: the other fragments of its letter, or the batch that applies it.
  * - `log`: the log to reach `seq`. Until then its letter's entries are only in memory.
  * - `backlog`: the end of the read. It is about joining, and is answered only then.
+ * - `answer`: two hours. It is a join request, whose answer may wait in memory, and which the cursors may not fetch again.
  */
 export type Awaited =
-  | { readonly kind: 'letter' | 'backlog' }
+  | { readonly kind: 'letter' | 'backlog' | 'answer' }
   | { readonly kind: 'log'; readonly seq: Seq };
 
 export interface HeldEvent {

@@ -6,6 +6,8 @@ import { exportClosedFolder } from '../../../export/closed-folder.ts';
 import { Outbox } from '../../runtime/outbox.ts';
 import { linkOf, LONG_WAIT_MS, until, valueOf } from '../../testing/peers.ts';
 import { signedMailKeys } from '../../sealing/mail-identity.ts';
+import { MailAdmitter } from '../joining/mail-admitter.ts';
+import { Subscriber } from '../nostr/subscriber.ts';
 import {
   DAY_MS,
   finalTexts,
@@ -219,4 +221,31 @@ test('a peer that joined by mail under a voter’s id cannot fork with that id',
   peer = await twin.start({ fork: { kind: 'create' } });
   expect(peer.status().groupId).toBe(groupId);
   expect(JSON.stringify(twin.events)).toContain('the id 2 belongs to another member');
+});
+
+test('a start fetches no known request with an ended invite again, and still answers it', async () => {
+  const world = await World.create();
+  const ada = world.person(9, 'Ada');
+  let peer = await ada.startAndRead();
+  const { link } = valueOf(await peer.membership.makeInvite({ until: 0, uses: 1 }));
+  await quit(peer);
+  const posted = world.watch();
+  for (const guest of [world.person(1, 'First'), world.person(2, 'Second')]) {
+    await requestToJoin(guest, link);
+    letPass(60_000);
+  }
+  const requests = posted().map(({ id }) => id);
+  const turnedAway = () => peer.status().turnedAway?.map(({ name }) => name);
+  peer = await ada.startAndRead();
+  await until(() => expect(turnedAway()).toEqual(['Second']));
+  await quit(peer);
+
+  const deliver = vi.spyOn(Subscriber.prototype, 'deliver');
+  const receive = vi.spyOn(MailAdmitter.prototype, 'receive');
+  onTestFinished(() => void vi.restoreAllMocks());
+  await quit(await ada.startAndRead());
+  expect(deliver.mock.calls.map(([{ id }]) => id).filter((id) => requests.includes(id))).toEqual(
+    [],
+  );
+  expect(receive.mock.results.filter(({ value }) => value)).toHaveLength(2);
 });
