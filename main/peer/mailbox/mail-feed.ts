@@ -1,5 +1,9 @@
 /** One group's subscription at its relays. It keeps the filter current, and tells the state machine what the relays serve. */
-import { NO_TARGETS, type SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
+import {
+  NO_TARGETS,
+  type StoredEvent,
+  type SubscriptionTargets,
+} from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import { isRelayUnavailable, type RelayStatus } from '../../../shared/status/mailbox.ts';
@@ -9,6 +13,8 @@ import { now } from './now.ts';
 
 /** Once one relay is read, the others are awaited until they have brought no further letter for this long. */
 const PROGRESS_MS = 60_000;
+/** Anybody can post under a tag. An event beyond this number is fetched again if its author becomes a member. */
+const BY_STRANGERS_MAX = 1_000;
 
 export interface MailFeedDeps {
   readonly machine: MailMachine;
@@ -27,6 +33,8 @@ export class MailFeed {
   readonly #served = new Map<string, Set<string>>();
   /** When one of those last came, or else when the first read was complete; monotonic. */
   #progressAt: number | null = null;
+  /** The events that were served under a tag, and whose authors are not watched yet: join requests and welcomes. */
+  #byStrangers: (readonly [relay: string, event: StoredEvent])[] = [];
   #watch = NO_TARGETS;
   #subscription: RelaySubscription | null = null;
 
@@ -76,6 +84,7 @@ export class MailFeed {
     const { machine, onChange, onEvent, relays } = this.#deps;
     this.#watch = watch;
     machine.cursors.watch(watch);
+    this.#creditNewAuthors();
     if (this.#subscription !== null) {
       this.#subscription.update(watch);
       return;
@@ -93,6 +102,11 @@ export class MailFeed {
       served: (relay, event) => {
         machine.onServed(relay, event, now());
         if (event.tag === null) this.#trackProgress(relay, event.id);
+        else if (
+          !this.#watch.authors.includes(event.author) &&
+          this.#byStrangers.length < BY_STRANGERS_MAX
+        )
+          this.#byStrangers.push([relay, event]);
         onChange();
       },
       synced: (relay, at) => {
@@ -107,6 +121,14 @@ export class MailFeed {
         onChange();
       },
     });
+  }
+
+  /** Reports again what a new author has posted under a tag, so that the read of that author skips it. */
+  #creditNewAuthors(): void {
+    const authors = new Set(this.#watch.authors);
+    for (const [relay, event] of this.#byStrangers)
+      if (authors.has(event.author)) this.#deps.machine.onServed(relay, event, now());
+    this.#byStrangers = this.#byStrangers.filter(([, { author }]) => !authors.has(author));
   }
 
   #trackProgress(relay: string, event: string): void {

@@ -223,7 +223,7 @@ test('a peer that joined by mail under a voter’s id cannot fork with that id',
   expect(JSON.stringify(twin.events)).toContain('the id 2 belongs to another member');
 });
 
-test('a start fetches no known request with an ended invite again, and still answers it', async () => {
+test('requests with an invite that has ended are downloaded once, and handled again at a start', async () => {
   const world = await World.create();
   const ada = world.person(9, 'Ada');
   let peer = await ada.startAndRead();
@@ -236,16 +236,17 @@ test('a start fetches no known request with an ended invite again, and still ans
   }
   const requests = posted().map(({ id }) => id);
   const turnedAway = () => peer.status().turnedAway?.map(({ name }) => name);
+  const served = vi.spyOn(Subscriber.prototype, 'trackServed');
+  onTestFinished(() => void vi.restoreAllMocks());
+  const downloads = () => served.mock.calls.filter(([, id]) => requests.includes(id)).length;
   peer = await ada.startAndRead();
   await until(() => expect(turnedAway()).toEqual(['Second']));
   await quit(peer);
+  // Once from each relay, although one of the authors has become a member.
+  expect(downloads()).toBe(4);
 
-  const deliver = vi.spyOn(Subscriber.prototype, 'deliver');
   const receive = vi.spyOn(MailAdmitter.prototype, 'receive');
-  onTestFinished(() => void vi.restoreAllMocks());
   await quit(await ada.startAndRead());
-  expect(deliver.mock.calls.map(([{ id }]) => id).filter((id) => requests.includes(id))).toEqual(
-    [],
-  );
+  expect(downloads()).toBe(4);
   expect(receive.mock.results.filter(({ value }) => value)).toHaveLength(2);
 });
