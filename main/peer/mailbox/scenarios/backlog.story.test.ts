@@ -252,6 +252,7 @@ test('no progress is stored while the letters that wait for older ones can’t b
   const { texts } = await writeBacklog(world, ada, 24);
   slowLine();
   const obstacle = join(ben.data, HELD_EVENTS_FILE);
+  rmSync(obstacle, { force: true });
   mkdirSync(join(obstacle, 'folder'), { recursive: true });
   const peer = await ben.start();
   await sleep(VISIT_MS);
