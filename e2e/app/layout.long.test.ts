@@ -148,6 +148,17 @@ test.each([0, 300])('a banner moves no row, %i px above the end', async (distanc
   expect(await top()).toBe(before);
 });
 
+test('a list that a resize brings near its end shows all of it', async () => {
+  await showAt('calm', { width: 1280, height: 600 });
+  const list = page.locator('.list[data-still=true]');
+  await list.evaluate((it) => (it.scrollTop -= 100));
+  await page.locator('.list-jump').waitFor();
+  await resize(page, { width: 1280, height: 670 });
+  await page.locator('.list-jump').waitFor({ state: 'detached' });
+  const below = await list.evaluate((it) => it.scrollHeight - it.clientHeight - it.scrollTop);
+  expect(below).toBeLessThan(1);
+});
+
 test('a conversation stays whole while messages are sent and read', async () => {
   await show('short');
   await page.getByRole('article').first().waitFor();

@@ -133,7 +133,9 @@ export class ListController {
       (content.missed !== missed && content.missed !== null) ||
       layout.distanceToEnd - distanceToEnd >= 1;
     if (this.#target?.kind === 'missed' && content.missed === null) this.#target = null;
-    if (this.#atEnd && hasEndChanged) this.#target ??= this.#targetAtEnd();
+    // It would otherwise count as being at its end with the last line cut.
+    const hasEndComeNear = distanceToEnd > END_THRESHOLD && this.showsEnd();
+    if ((this.#atEnd && hasEndChanged) || hasEndComeNear) this.#target ??= this.#targetAtEnd();
     const range = this.#scrollToTarget() ?? this.#windowFor(MARGINS.none);
     if (range === content.range) this.#land();
     else if (this.#passes++ < PASSES_MAX) this.#owner.setRange(range);
