@@ -54,7 +54,7 @@ export interface DialFailure {
   readonly kind: 'refused' | 'cut' | 'foreign' | 'silent' | 'kept-away' | 'busy';
   /** The system's error, for logs. */
   readonly why: string;
-  /** A `silent` peer may have answered through the DHT, before the hole punch failed. */
+  /** A `silent` peer may be announced in the DHT: its answer may be lost, or the hole punch has failed. */
   readonly mayBeOnline?: boolean;
 }
 

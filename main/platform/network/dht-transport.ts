@@ -37,11 +37,6 @@ interface Node {
 
 /** A node punches through a port-randomising NAT for one stream at a time, and aborts the others with these codes. */
 const ABORTS: ReadonlySet<string | undefined> = new Set(['HOLEPUNCH_ABORTED', 'REMOTE_ABORTED']);
-/** The key is not announced, or nobody answers under its announcement. */
-const MISSES: ReadonlySet<string | undefined> = new Set([
-  'PEER_NOT_FOUND',
-  'PEER_CONNECTION_FAILED',
-]);
 
 const CLOSING: DialFailure = { kind: 'silent', why: 'this peer closes' };
 
@@ -194,11 +189,13 @@ export class DhtTransport implements KeyedTransport {
       };
       stream.once('open', () => settle(ok(this.#channelOf(stream, formatAddress(to)))));
       stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-        const why = code === 'PEER_NOT_FOUND' ? 'not online' : (code ?? message);
-        const mayBeOnline = !MISSES.has(code);
+        const mayBeOnline = code !== 'PEER_NOT_FOUND';
+        const why = mayBeOnline ? (code ?? message) : 'not online';
         settle(err({ kind: ABORTS.has(code) ? 'busy' : 'silent', why, mayBeOnline }));
       });
-      stream.once('close', () => settle(err({ kind: 'silent', why: 'no answer' })));
+      stream.once('close', () =>
+        settle(err({ kind: 'silent', why: 'no answer', mayBeOnline: true })),
+      );
     });
   }
 
