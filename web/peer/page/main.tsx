@@ -19,7 +19,7 @@ import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts
 import { type LaunchDecision, type Launch, hasTexts, launch } from './launch.ts';
 import { earlyFormOf } from './newcomer/early-form.ts';
 import { PageNotifications } from './notifications.ts';
-import { overdueStore, trackPart, watchStart } from './overdue.ts';
+import { BEHIND_FORM_MS, overdueStore, trackPart, watchStart } from './overdue.ts';
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
@@ -60,7 +60,7 @@ async function showChat({
 }: Extract<Launch, { kind: 'chat' }>): Promise<void> {
   root.render(<Starting name={groupNameIn(pageInfo.inviteLink)} />);
   let onOpen!: (opened: Promise<unknown>) => void;
-  watchStart(new Promise((resolve) => (onOpen = resolve)));
+  const waitFor = watchStart(new Promise((resolve) => (onOpen = resolve)));
   if (!(await untilTexts())) return worker.terminate();
   const notifications = new PageNotifications(worker);
   let isWaiting = true;
@@ -69,6 +69,7 @@ async function showChat({
     if (early === null) return worker.load();
     if (!isWaiting) return;
     isWaiting = false;
+    if (early.kind === 'form') waitFor(BEHIND_FORM_MS);
     root.render(openChat(worker, notifications, early, onOpen));
   });
   worker.listen((event) => {
