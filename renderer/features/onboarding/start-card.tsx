@@ -64,7 +64,7 @@ const START_MODES: readonly StartMode[] = ['invite', 'address', 'start'];
 /** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
-  const { discovers, listens } = useCapabilities();
+  const { discovers, listens, relays } = useCapabilities();
   const form = useForm(start, typed);
   const { mode } = form;
   const attempt = useAttempt(start.error);
@@ -130,6 +130,10 @@ export function StartCard(props: StartCardProps) {
             />
             {offersRestore(error) && <RestoreOffer />}
             {listens && invite && <ReachHint invite={invite} />}
+            {!listens && relays === 'any' && invite?.usesMailbox === true && (
+              // A page uses no DHT.
+              <ReachHint invite={{ ...invite, seeds: [] }} />
+            )}
             {mode === 'address' && <PrivacyHint words={t.nearby.elsewhere} />}
             <SubmitButton
               busy={attempt.busy}

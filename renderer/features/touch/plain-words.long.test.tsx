@@ -145,6 +145,18 @@ test.each([
   expect(buttons.map((one) => one.getAttribute('href'))).toEqual(Array(count).fill(link));
 });
 
+test('the form on the site says what public relays see, since Join is the yes to them', async () => {
+  const start = startView({ inviteLink: 'lockstep://join' });
+  const invite = { groupId: 'ab', groupName: 'Lake', inviterName: 'Ada', existingGroup: null };
+  renderApp(
+    createFakeBridge({
+      app: appView({ capabilities, groups: [], selected: null, start }),
+      invite: ok({ ...invite, seeds: [], usesMailbox: true }),
+    }),
+  );
+  expect(await screen.findByText(t.mailbox.serversSee, { exact: false })).toBeDefined();
+});
+
 test('the form says who is in the group', async () => {
   const people = { count: 12, names: ['Ada', '<b>Ben', 'Cle\u202eo'] };
   const start = startView({ inviteLink: 'lockstep://join' });
