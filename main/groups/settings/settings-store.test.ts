@@ -302,6 +302,12 @@ test('reads early messages that were stored as plain texts', () => {
   ]);
 });
 
+test('a chosen setting is on disk at once', () => {
+  const store = openSettingsStore(root, logger);
+  store.saveSettings({ ...store.settings(), language: 'de' });
+  expect(openSettingsStore(root, logger).settings().language).toBe('de');
+});
+
 test('accepts settings of the first release, with defaults for later ones', () => {
   const groups = openSettingsStore(root, logger);
   const chosen = { ...groups.settings(), theme: 'dark', nearby: false } as const;

@@ -241,8 +241,10 @@ export class SettingsStore {
     this.updateGroupNow(ref, { muted: isMuted ? [...others, topic] : others });
   }
 
+  /** Writes synchronously: a page closes without a last write. */
   saveSettings(settings: Settings): void {
     this.#change({ settings });
+    this.flush();
   }
 
   saveWindowBounds(windowBounds: WindowBounds): void {
