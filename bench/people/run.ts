@@ -14,8 +14,8 @@ import { makeManyGroups } from './many-groups.ts';
 /** The other members of each group but the first, which has three in ten of all people. */
 const GROUP_SIZE = 30;
 
-const { scale } = readBenchOptions({ counts: { scale: 0 } });
-if (scale > 0) await run();
+const { scale } = readBenchOptions({ counts: { scale: 1 } });
+if (process.argv.length > 2) await run();
 // A process for each size, so that neither finds the code compiled.
 else
   for (const size of ['1', '10'])
