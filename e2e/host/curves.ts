@@ -1,17 +1,8 @@
 /** Stands in for noble's curves, which would take most of the time. Records keep their real signatures, and letters their encryption. */
 import { createECDH, type ECDH, hash, randomBytes } from 'node:crypto';
-import { x25519 as realX25519 } from '@noble/curves/ed25519.js';
 import { p256 as realP256 } from '@noble/curves/nist.js';
 import { schnorr as realSchnorr } from '@noble/curves/secp256k1.js';
 import { memoised } from './memoised.ts';
-
-export { ed25519 } from '@noble/curves/ed25519.js';
-
-export const x25519: object = {
-  ...realX25519,
-  getPublicKey: memoised(realX25519.getPublicKey),
-  getSharedSecret: memoised(realX25519.getSharedSecret),
-};
 
 const getPublicKey = memoised(realSchnorr.getPublicKey);
 

@@ -12,7 +12,6 @@ const here = (path: string): string => new URL(path, import.meta.url).href;
 const STAND_INS: Readonly<Record<string, string>> = {
   [here('../../main/platform/route.ts')]: here('http.ts'),
   [here('../../main/server/testing/test-relay.ts')]: here('relays.ts'),
-  '@noble/curves/ed25519.js': here('curves.ts'),
   '@noble/curves/nist.js': here('curves.ts'),
   '@noble/curves/secp256k1.js': here('curves.ts'),
 };

@@ -5,8 +5,10 @@ import {
   createHmac,
   createPrivateKey,
   createPublicKey,
+  diffieHellman,
   getCipherInfo,
   hash,
+  type KeyObject,
   randomFillSync,
   randomInt,
   randomUUID,
@@ -16,25 +18,62 @@ import {
   timingSafeEqual,
   verify,
 } from 'node:crypto';
+import { KEY_BYTES } from '../../shared/protocol/wire/key.ts';
 import type { Aead, Crypto, SigningKey } from '../peer/platform/crypto.ts';
 import { hasSmallOrder } from '../util/small-order.ts';
 
 const DIGEST_BYTES = 32;
 const CHACHA = 'chacha20-poly1305';
 const TAG_BYTES = 16;
-/** DER around a raw Ed25519 private key (RFC 8410). */
-const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
-/** DER around a raw Ed25519 public key (RFC 8410). */
-const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
+/** The DER before a raw private key and before a raw public key (RFC 8410). */
+const ED25519 = derPrefixes('2b6570');
+const X25519 = derPrefixes('2b656e');
+
+interface DerPrefixes {
+  readonly pkcs8: Buffer;
+  readonly spki: Buffer;
+}
+
+function derPrefixes(algorithmId: string): DerPrefixes {
+  return {
+    pkcs8: Buffer.from(`302e02010030050603${algorithmId}04220420`, 'hex'),
+    spki: Buffer.from(`302a30050603${algorithmId}032100`, 'hex'),
+  };
+}
+
+function privateKeyOf({ pkcs8 }: DerPrefixes, raw: Uint8Array): KeyObject {
+  return createPrivateKey({ key: Buffer.concat([pkcs8, raw]), format: 'der', type: 'pkcs8' });
+}
+
+function publicKeyOf({ spki }: DerPrefixes, raw: Uint8Array): KeyObject {
+  return createPublicKey({ key: Buffer.concat([spki, raw]), format: 'der', type: 'spki' });
+}
+
+function rawPublicKeyOf(privateKey: KeyObject): Uint8Array {
+  const spki = createPublicKey(privateKey).export({ type: 'spki', format: 'der' });
+  return new Uint8Array(spki.subarray(-KEY_BYTES));
+}
 
 function signingKey(seed: Uint8Array): SigningKey {
-  const der = Buffer.concat([PKCS8_PREFIX, seed]);
-  const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
-  const spki = createPublicKey(key).export({ type: 'spki', format: 'der' });
+  const key = privateKeyOf(ED25519, seed);
   return {
-    publicKey: new Uint8Array(spki.subarray(SPKI_PREFIX.length)),
+    publicKey: rawPublicKeyOf(key),
     sign: (message) => new Uint8Array(sign(null, message, key)),
   };
+}
+
+function x25519SharedSecret(secret: Uint8Array, otherKey: Uint8Array): Uint8Array | null {
+  if (otherKey.length !== KEY_BYTES) return null;
+  const keys = {
+    privateKey: privateKeyOf(X25519, secret),
+    publicKey: publicKeyOf(X25519, otherKey),
+  };
+  try {
+    return new Uint8Array(diffieHellman(keys));
+  } catch {
+    // OpenSSL and BoringSSL refuse an all-zero shared secret.
+    return null;
+  }
 }
 
 function chacha20poly1305(key: Uint8Array, nonce: Uint8Array): Aead {
@@ -71,14 +110,14 @@ export const crypto: Crypto = {
   verify(publicKey, message, signature) {
     if (hasSmallOrder(publicKey) || hasSmallOrder(signature)) return false;
     try {
-      const der = Buffer.concat([SPKI_PREFIX, publicKey]);
-      const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
-      return verify(null, message, key, signature);
+      return verify(null, message, publicKeyOf(ED25519, publicKey), signature);
     } catch {
       // Some 32-byte values are not points on the curve; no signature is valid for such a key.
       return false;
     }
   },
+  x25519PublicKey: (secret) => rawPublicKeyOf(privateKeyOf(X25519, secret)),
+  x25519SharedSecret,
   timingSafeEqual: (a, b) => a.length === b.length && timingSafeEqual(a, b),
   randomFill: (bytes) => randomFillSync(bytes),
   randomInt: (min, max) => randomInt(min, max),

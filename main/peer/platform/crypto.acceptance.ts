@@ -16,9 +16,18 @@ const ED25519 = {
     '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00',
 };
 
+/** RFC 7748, section 6.1: Alice's keys, and Bob's public one. */
+const X25519 = {
+  secret: '77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a',
+  publicKey: '8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a',
+  otherKey: 'de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f',
+  shared: '4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742',
+};
+
 export function describeCryptoContract(crypto: Crypto): void {
   describe('hashes', () => hashes(crypto));
   describe('Ed25519', () => signatures(crypto));
+  describe('X25519', () => keyAgreement(crypto));
   describe('random values', () => randomValues(crypto));
 
   test('timingSafeEqual compares contents and lengths', () => {
@@ -96,6 +105,29 @@ function signatures(crypto: Crypto): void {
 
   test.each(ED25519_EDGE_CASES)('agrees with the other peers on $name', (edgeCase) => {
     expect(verify(edgeCase)).toBe(edgeCase.isValid);
+  });
+}
+
+function keyAgreement(crypto: Crypto): void {
+  const secret = bytesOfHex(X25519.secret);
+
+  test('it has the keys of RFC 7748, and ignores the top bit of a public key', () => {
+    expect(hexOf(crypto.x25519PublicKey(secret))).toBe(X25519.publicKey);
+    for (const otherKey of [X25519.otherKey, X25519.otherKey.replace(/4f$/, 'cf')])
+      expect(crypto.x25519SharedSecret(secret, bytesOfHex(otherKey))).toEqual(
+        bytesOfHex(X25519.shared),
+      );
+  });
+
+  test.each([
+    ['of order 2', '00'.repeat(32)],
+    ['of order 4', `01${'00'.repeat(31)}`],
+    ['of order 8', 'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800'],
+    ['of low order, not reduced', `ed${'ff'.repeat(30)}7f`],
+    ['that is too short', X25519.otherKey.slice(2)],
+    ['that is too long', `${X25519.otherKey}00`],
+  ])('a key %s gives no secret', (_, otherKey) => {
+    expect(crypto.x25519SharedSecret(secret, bytesOfHex(otherKey))).toBeNull();
   });
 }
 

@@ -35,6 +35,10 @@ export interface Crypto {
   readonly signingKey: (seed: Uint8Array) => SigningKey;
   /** Ed25519 by OpenSSL's rule (cofactorless). False for a malformed key or signature, and for a key or R of small order; never throws. */
   readonly verify: (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean;
+  /** The X25519 public key of a raw 32-byte private key. */
+  readonly x25519PublicKey: (secret: Uint8Array) => Uint8Array;
+  /** RFC 7748. Null for a malformed public key, and for one of low order, whose shared secret any eavesdropper knows. */
+  readonly x25519SharedSecret: (secret: Uint8Array, publicKey: Uint8Array) => Uint8Array | null;
   /** Constant-time comparison. The lengths may differ, and are not kept secret. */
   readonly timingSafeEqual: (a: Uint8Array, b: Uint8Array) => boolean;
   /** Fills `bytes` from the system's CSPRNG, and returns it. */

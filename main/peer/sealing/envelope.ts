@@ -6,6 +6,7 @@
  *
  * In an old envelope that waits on a relay, a box may use the nonce with its last bit flipped.
  */
+import { crypto } from '#platform/crypto';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -18,7 +19,6 @@ import { secureRandomBytes } from '../keys/identity.ts';
 import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
-import { x25519 } from '@noble/curves/ed25519.js';
 
 const VERSION = 1;
 const NONCE_BYTES = 24;
@@ -51,6 +51,12 @@ function uint32sOf(bytes: Uint8Array): Uint32Array {
   return new Uint32Array(Uint8Array.from(bytes).buffer);
 }
 
+function boxKeyOf(sharedSecret: Uint8Array): Uint8Array {
+  const words = new Uint32Array(KEY_BYTES / 4);
+  hsalsa(SIGMA, uint32sOf(sharedSecret), new Uint32Array(4), words);
+  return new Uint8Array(words.buffer);
+}
+
 function flippedNonce(nonce: Uint8Array): Uint8Array {
   return nonce.map((byte, index) => (index === NONCE_BYTES - 1 ? byte ^ 1 : byte));
 }
@@ -75,25 +81,18 @@ export class Sealer {
     this.#ownKeys = own;
   }
 
-  /** `crypto_box_beforenm`. Null for a key of low order, whose shared secret any eavesdropper knows. */
+  /** `crypto_box_beforenm`. Null for a key of low order. */
   #sharedKey(box: string): Uint8Array | null {
     const cached = this.#sharedKeyCache.get(box);
     if (cached !== undefined) return cached;
-    let key: Uint8Array | null = null;
-    try {
-      const secret = x25519.getSharedSecret(this.#ownKeys.boxSecret, bytesOfHex(box));
-      const words = new Uint32Array(KEY_BYTES / 4);
-      hsalsa(SIGMA, uint32sOf(secret), new Uint32Array(4), words);
-      key = new Uint8Array(words.buffer);
-    } catch {
-      // The library refuses an all-zero shared secret.
-    }
+    const secret = crypto.x25519SharedSecret(this.#ownKeys.boxSecret, bytesOfHex(box));
+    const key = secret && boxKeyOf(secret);
     if (this.#sharedKeyCache.size >= SHARED_KEYS_MAX) this.#sharedKeyCache.clear();
     this.#sharedKeyCache.set(box, key);
     return key;
   }
 
-  /** Computes the missing shared keys, each in a task of its own: one takes milliseconds, and a group may have 150 devices. */
+  /** Computes the missing shared keys, each in a task of its own: in a browser one takes milliseconds, and a group may have 150 devices. */
   async prepare(recipients: readonly string[]): Promise<void> {
     for (const box of recipients.filter((one) => !this.#sharedKeyCache.has(one))) {
       await yieldToEventLoop();

@@ -1,9 +1,9 @@
 /** A device's mail keys. They are derived from its identity, which is made for one group, so nothing more is stored. */
+import { crypto } from '#platform/crypto';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type MailKeys, mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
-import { x25519 } from '@noble/curves/ed25519.js';
 import { schnorr } from '@noble/curves/secp256k1.js';
 import type { PeerInfo } from '../../../shared/model.ts';
 
@@ -22,7 +22,7 @@ export function mailIdentityOf(identity: Identity): MailIdentity {
   const signer = derive('lockstep nostr key\0');
   const boxSecret = derive('lockstep box key\0');
   const nostr = schnorr.getPublicKey(signer);
-  const box = x25519.getPublicKey(boxSecret);
+  const box = crypto.x25519PublicKey(boxSecret);
   return { identity, signer, nostr: hexOf(nostr), boxSecret, box: hexOf(box) };
 }
 

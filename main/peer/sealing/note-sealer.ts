@@ -4,11 +4,12 @@
  * `crypto_sign_ed25519_pk_to_curve25519`. So a recipient need not publish an encryption key, and the record does not name its
  * recipients.
  */
+import { crypto } from '#platform/crypto';
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from './envelope.ts';
-import { ed25519, x25519 } from '@noble/curves/ed25519.js';
+import { ed25519 } from '@noble/curves/ed25519.js';
 
 /** Every member stores a note permanently, so it gets less padding than mail. */
 const SMALLEST_BYTES = 256;
@@ -20,7 +21,7 @@ export interface OpenedNote {
 
 /** The X25519 public key of a private one, hex. */
 export function x25519PublicKeyOf(secret: Uint8Array): string {
-  return hexOf(x25519.getPublicKey(secret));
+  return hexOf(crypto.x25519PublicKey(secret));
 }
 
 export class NoteSealer {

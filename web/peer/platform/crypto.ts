@@ -1,5 +1,5 @@
 /** `Crypto` on the noble libraries, because a page on plain http lacks `crypto.subtle`. */
-import { ed25519 } from '@noble/curves/ed25519.js';
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { equalBytes } from '@noble/curves/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
@@ -62,6 +62,15 @@ export const crypto: Crypto = {
     };
   },
   verify,
+  x25519PublicKey: (secret) => x25519.getPublicKey(secret),
+  x25519SharedSecret(secret, publicKey) {
+    try {
+      return x25519.getSharedSecret(secret, publicKey);
+    } catch {
+      // The library refuses a key of another length, and an all-zero shared secret.
+      return null;
+    }
+  },
   timingSafeEqual: equalBytes,
   randomFill,
   randomInt,

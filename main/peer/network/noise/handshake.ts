@@ -9,7 +9,6 @@ import { crypto } from '#platform/crypto';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes } from '../../../util/bytes.ts';
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { x25519 } from '@noble/curves/ed25519.js';
 
 /** Exactly 32 bytes long, so Noise uses it unhashed as the initial `h`. */
 const PROTOCOL_NAME = encodeUtf8('Noise_NN_25519_ChaChaPoly_SHA256');
@@ -74,7 +73,7 @@ export class HandshakeState {
   }
 
   writeMessage(payload: Uint8Array = EMPTY): Uint8Array {
-    const publicKey = x25519.getPublicKey(this.#ephemeral);
+    const publicKey = crypto.x25519PublicKey(this.#ephemeral);
     this.#mixHash(publicKey);
     if (this.#role === 'responder') this.#mixKey(this.#sharedSecret);
     const ciphertext = this.#cipher?.encrypt(payload, this.#hash) ?? payload;
@@ -86,12 +85,9 @@ export class HandshakeState {
   readMessage(message: Uint8Array): Uint8Array | null {
     const publicKey = message.subarray(0, KEY_BYTES);
     const ciphertext = message.subarray(KEY_BYTES);
-    try {
-      this.#sharedSecret = x25519.getSharedSecret(this.#ephemeral, publicKey);
-    } catch {
-      // The key is too short, or a point of low order.
-      return null;
-    }
+    const sharedSecret = crypto.x25519SharedSecret(this.#ephemeral, publicKey);
+    if (sharedSecret === null) return null;
+    this.#sharedSecret = sharedSecret;
     this.#mixHash(publicKey);
     if (this.#role === 'initiator') this.#mixKey(this.#sharedSecret);
     const payload =
