@@ -3,6 +3,7 @@
  * receives both times as inputs, and reads no clock itself.
  */
 import { runtime, type Timer } from '#platform/runtime';
+import { TIME_SLICE_MS } from '../../shared/util/durations.ts';
 import type { Guard } from './guard.ts';
 
 /**
@@ -27,9 +28,6 @@ export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => runtime.setImmediate(resolve));
 }
 
-/** Well below the 50 ms from which a task is noticed. */
-const TIME_SLICE_MS = 15;
-
 /** Yields to the event loop between two items once the loop over them has run for a time slice. */
 export async function* inTimeSlices<Item>(items: Iterable<Item>): AsyncGenerator<Item> {
   let begun = monotonicNow();
@@ -39,6 +37,21 @@ export async function* inTimeSlices<Item>(items: Iterable<Item>): AsyncGenerator
     await yieldToEventLoop();
     begun = monotonicNow();
   }
+}
+
+/** `Promise.all` over `start` of each item. The starts are spread over time slices, and none waits for an earlier item's end. */
+export async function allInTimeSlices<Item, Value>(
+  items: Iterable<Item>,
+  start: (item: Item) => Promise<Value>,
+): Promise<Value[]> {
+  const started: Promise<Value>[] = [];
+  for await (const item of inTimeSlices(items)) {
+    const running = start(item);
+    // Its rejection is handled only after the loop.
+    running.catch(() => null);
+    started.push(running);
+  }
+  return Promise.all(started);
 }
 
 /**

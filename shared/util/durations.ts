@@ -9,3 +9,6 @@ export interface Now {
   readonly wall: number;
   readonly monotonic: number;
 }
+
+/** How long work may hold a thread before it yields: well below the 50 ms from which a task is noticed. */
+export const TIME_SLICE_MS = 15;

@@ -3,7 +3,7 @@
 export type Timer = ReturnType<typeof setTimeout>;
 
 export interface Runtime {
-  /** Runs `task` after the I/O of this turn of the event loop, as Node's `setImmediate` does. */
+  /** Runs `task` after the I/O of this turn of the event loop, as Node's `setImmediate` does. Many tasks keep their order, and don't hold up timers or I/O. */
   readonly setImmediate: (task: () => void) => void;
   /** Runs `task` when the current callback has returned, before any I/O. */
   readonly nextTick: (task: () => void) => void;
