@@ -90,7 +90,7 @@ export class DeviceRetirer {
       const { commit, peers } = status;
       if (!this.#handOverTargets.has(ref)) {
         this.#handOverTargets.set(ref, commit);
-        await sendStateIfDue(this.#deps, membership, true);
+        if (await sendStateIfDue(this.#deps, membership, true)) this.#deps.deviceStore.save();
       }
       const storedTo = (key: string): Seq =>
         peers.find((remote) => remote.key === key && remote.connected)?.commit ??

@@ -1,7 +1,7 @@
 /** Multi-device sync: handles the other devices' notes in every shared group, and reconciles after each change. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { canPostMail } from '../../../shared/mailbox/availability.ts';
-import { Alarm } from '../../util/clock.ts';
+import { Alarm, allInTimeSlices } from '../../util/clock.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
@@ -68,12 +68,16 @@ export class DeviceSync {
 
   /** Sends the read marks and mutes that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
-    const { deviceStore, syncedGroups } = this.#deps;
     this.#readMarksDue.clear();
-    const sent = await Promise.all(
-      syncedGroups.all().map((membership) => sendStateIfDue(this.#deps, membership, true)),
+    const isSent = await this.#sendStates(true);
+    this.#deps.deviceStore.save();
+    return isSent;
+  }
+
+  async #sendStates(includesReadMarks: boolean): Promise<boolean> {
+    const sent = await allInTimeSlices(this.#deps.syncedGroups.all(), (membership) =>
+      sendStateIfDue(this.#deps, membership, includesReadMarks),
     );
-    deviceStore.save();
     return sent.includes(true);
   }
 
@@ -94,9 +98,7 @@ export class DeviceSync {
     await this.#servePhones();
     await revokeUnneededInvites(deps, syncedGroups.all());
     await inviteMissingDevices(deps, syncedGroups.all());
-    await Promise.all(
-      syncedGroups.all().map((membership) => sendStateIfDue(deps, membership, false)),
-    );
+    if (await this.#sendStates(false)) deviceStore.save();
     const unsent = syncedGroups.all().filter(hasUnsentReadMarks);
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.data.isMoving) return;

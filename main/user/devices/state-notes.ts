@@ -101,6 +101,7 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
 /**
  * Writes a state note if there is a new device, or the mutes, the privacy settings or this device's name have changed. With `includesReadMarks`, unsent read
  * marks also trigger a note. Recovery files get one only for the mutes, the privacy settings and the answers about servers. Resolves with whether a note was written.
+ * The caller saves the store, once for all groups.
  */
 export async function sendStateIfDue(
   deps: DeviceContext,
@@ -131,7 +132,6 @@ export async function sendStateIfDue(
   if ((await writeNoteFor(peer, 'devices', note, { devices: keys, boxes })) === null) return false;
   if (keys.length > 0) syncState.told = { keys, version, choices, marks, activeAt };
   if (boxes.length > 0) syncState.toldFiles = { boxes: [...files], choices };
-  deps.deviceStore.save();
   return true;
 }
 

@@ -70,7 +70,9 @@ export interface DirectServiceDeps
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly labels: {
-    readonly partnerLabel: (chat: string, name: string, contacts: readonly Contact[]) => string;
+    readonly partnerLabels: (
+      partners: readonly { origin: string; name: string; contacts: readonly Contact[] }[],
+    ) => readonly string[];
   };
   readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
@@ -594,15 +596,16 @@ export class DirectService {
   #labelPartners(finder: ChatFinder): void {
     const { labels, manager } = this.#deps;
     const isOpening = manager.list().some(({ phase }) => phase.kind === 'opening');
-    for (const chat of finder.chats) {
+    const partners = finder.chats.flatMap((chat) => {
       const initial = finder.initialContactOf(chat);
       const contacts = initial === null ? finder.allPartnersIn(chat) : [initial];
       // The group that tells who the partner is may open yet.
-      if (contacts.length === 0 && isOpening) continue;
-      const name = sanitizeLine(groupTitleOf(chat.status) ?? '');
-      const label = labels.partnerLabel(chat.origin, name, contacts);
-      chat.session.directChat.setTitleSuffix(label.slice(name.length));
-    }
+      if (contacts.length === 0 && isOpening) return [];
+      return { ...chat, contacts, name: sanitizeLine(groupTitleOf(chat.status) ?? '') };
+    });
+    const given = labels.partnerLabels(partners);
+    for (const [at, { name, session }] of partners.entries())
+      session.directChat.setTitleSuffix(must(given[at], 'each has a label').slice(name.length));
   }
 }
 

@@ -56,6 +56,13 @@ export interface LabelsDeps extends Pick<ServiceDeps, 'logger' | 'settingsStore'
   readonly onPartnerKnown: (chat: string) => void;
 }
 
+/** The other person in the chat `origin`, who is called `name` there and is each of `contacts`. Their devices prove no id in a chat. */
+interface ChatPartner {
+  readonly origin: string;
+  readonly name: string;
+  readonly contacts: readonly StoredContact[];
+}
+
 export class Labels {
   readonly #deps: LabelsDeps;
   readonly #document: JsonDocument<LabelsState>;
@@ -101,17 +108,18 @@ export class Labels {
     this.#save();
   }
 
-  /** The label of the other person in a chat of two, who is called `name` there and is each of `contacts`. Their devices prove no id in a chat. */
-  partnerLabel(chat: string, name: string, contacts: readonly StoredContact[]): string {
-    const mark = `chat ${chat}`;
-    const isNew = !this.#byMark.has(mark);
-    const partner = contacts
-      .map(markOf)
-      .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
-    const label = this.#labelOf(partner, name);
+  /** The labels of the other persons in these chats of two, saved in one write. */
+  partnerLabels(partners: readonly ChatPartner[]): readonly string[] {
+    const labels = partners.map(({ contacts, name, origin }) => {
+      const mark = `chat ${origin}`;
+      if (!this.#byMark.has(mark)) this.#deps.onPartnerKnown(origin);
+      const partner = contacts
+        .map(markOf)
+        .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
+      return this.#labelOf(partner, name);
+    });
     this.#save();
-    if (isNew) this.#deps.onPartnerKnown(chat);
-    return label;
+    return labels;
   }
 
   /** For an app without groups, which may pass to somebody else. */

@@ -16,7 +16,7 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { memberNameError } from '../../peer/peer-options.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
+import { allInTimeSlices, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import { localised, notReady, reasonText } from '../../groups/error-text.ts';
@@ -284,7 +284,7 @@ export class ProfileKeeper {
   async #copyToGroups({ memberships, settingsStore }: PeopleContext): Promise<void> {
     const { copied } = this.#document.data;
     const before = JSON.stringify(copied);
-    await Promise.all(memberships.map((group) => this.#copyTo(group)));
+    await allInTimeSlices(memberships, (group) => this.#copyTo(group));
     const refs = new Set(settingsStore.refs());
     for (const ref of Object.keys(copied)) if (!refs.has(ref)) delete copied[ref];
     if (JSON.stringify(copied) !== before) this.#document.save();
