@@ -15,6 +15,9 @@ import { letIn } from './window-steps.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
 
+/** Waits until a target can be tapped. A trial with the left button would reach the guard against double taps, as a first tap. */
+const TRIAL = { trial: true, button: 'middle' } as const;
+
 const USER_AGENT =
   'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -94,7 +97,7 @@ export class Phone {
   }
 
   async tap(target: Locator): Promise<void> {
-    await target.click({ trial: true });
+    await target.click(TRIAL);
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
     const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
     // Sent together: on a busy machine a pause between them would be a long press.
@@ -106,7 +109,7 @@ export class Phone {
 
   /** Spreads two fingers on the target, and then drags with both to the left. */
   async spread(target: Locator): Promise<void> {
-    await target.click({ trial: true });
+    await target.click(TRIAL);
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
     const at = (...shares: number[]) =>
       shares.map((share, id) => ({ id, x: x + share * width, y: y + height / 2 }));
