@@ -102,6 +102,22 @@ test('of 500 people few are rendered, and the filter finds the others', async ()
   expect(list.querySelectorAll('li')).toHaveLength(1);
 });
 
+test('in Invite nothing arrives above the link, which would move it from under a finger', async () => {
+  const sent = [{ id: 's1', group: 'here', to: contact(9, { name: 'Ida' }), inviteKey: keyOf(77) }];
+  open({ app: appWithPeople({ sent }) });
+  const above = [];
+  const observer = new MutationObserver(() => {
+    if (screen.queryByLabelText(t.invite.link, { exact: true }) === null) return;
+    const titles = [t.contacts.title, t.contacts.sent.title];
+    above.push(...titles.filter((title) => screen.queryAllByText(title).length > 0));
+    observer.disconnect();
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+  await press(t.header.invite);
+  await screen.findByLabelText(t.invite.link, { exact: true });
+  expect(above).toEqual([t.contacts.title, t.contacts.sent.title]);
+});
+
 test('Invite adds people, takes an invitation back, and never offers its link', async () => {
   const personal = inviteView({ key: keyOf(77), link: 'lockstep:personal' });
   const sent = [

@@ -1,16 +1,17 @@
-/** The places in which invitations to groups appear. Each loads its content only once there is something to show. */
+/**
+ * The places in which invitations to groups appear. Those in the invite dialog are not loaded on demand: they lie above the link, and
+ * would move it from under a finger.
+ */
 import { lazy } from 'react';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
+import { AddPeople } from './add-people.tsx';
+import { SentInvitations } from './sent-invitations.tsx';
 
-const AddPeople = lazy(async () => ({ default: (await import('./add-people.tsx')).AddPeople }));
 const ReceivedInvitation = lazy(async () => ({
   default: (await import('./received-invitation.tsx')).ReceivedInvitation,
-}));
-const SentInvitations = lazy(async () => ({
-  default: (await import('./sent-invitations.tsx')).SentInvitations,
 }));
 
 export function ReceivedInvitationsSlot() {
@@ -44,12 +45,7 @@ export function useInvitationsToSelectedGroup(): readonly SentInvitationView[] {
 export function SentInvitationsSlot(props: { readonly only?: readonly SentInvitationView[] }) {
   const all = useInvitationsToSelectedGroup();
   const invitations = props.only ?? all;
-  if (invitations.length === 0) return null;
-  return (
-    <OnDemand>
-      <SentInvitations invitations={invitations} />
-    </OnDemand>
-  );
+  return invitations.length === 0 ? null : <SentInvitations invitations={invitations} />;
 }
 
 /** Only another group can have people who are not in this one. */
@@ -57,10 +53,5 @@ export function AddPeopleSlot() {
   const hasOtherGroups = useChat(({ app }) =>
     app.groups.some(({ isDirect, ref }) => isDirect !== true && ref !== app.selected),
   );
-  if (!hasOtherGroups) return null;
-  return (
-    <OnDemand>
-      <AddPeople />
-    </OnDemand>
-  );
+  return hasOtherGroups ? <AddPeople /> : null;
 }
