@@ -49,16 +49,17 @@ export function attentionAt(
 
 /**
  * The read state that is kept when the same group's snapshot is loaded again. The unread divider is kept if the snapshot has nothing
- * unread, since the rows below the divider may have been marked as read meanwhile.
+ * unread, since the rows below the divider may have been marked as read meanwhile. A cached screen marks nothing, so its
+ * divider is then outdated.
  */
 export function keptAttention(
-  { attention, conversation }: ChatState,
+  { attention, conversation, isCached }: ChatState,
   snapshot: GroupSnapshot,
 ): Partial<AttentionState> {
   const { cameAt, dividerIndex, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
   const keepsDivider =
-    isAllRead && snapshot.conversation.rowGeneration === conversation.rowGeneration;
+    isAllRead && !isCached && snapshot.conversation.rowGeneration === conversation.rowGeneration;
   return {
     cameAt,
     leftAt,

@@ -428,6 +428,18 @@ test('a cached screen shows at once, and is reported as read only with the first
   chat.close();
 });
 
+test('the unread divider of a cached screen goes if its messages have been read since', async () => {
+  const fake = createFakeBridge({
+    snapshot: { ...endingWith(2), unread: { count: 0, first: null } },
+  });
+  const cached = { ...endingWith(2), unread: { count: 1, first: 2 } };
+  const { close, store } = createChatStore(fake.bridge, { app: appView(), snapshot: cached });
+  expect(store.getState().attention.dividerIndex).toBe(2);
+  await settle();
+  expect(store.getState()).toMatchObject({ isCached: false, attention: { dividerIndex: null } });
+  close();
+});
+
 test('a dialog can close itself after the same command has come again', () => {
   const { actions, close, store } = createChatStore(openFake(1).bridge);
   const dialog = { kind: 'poll' };
