@@ -91,11 +91,13 @@ async function joinUntilCard(phone: VisitingPhone, url: string, name: string) {
   await phone.visit(url);
   await phone.join(name);
   const hint = phone.page.locator('.composer-hint');
-  for (let text; !(text = await hint.innerText()).includes(texts.offer);) {
-    const earlier = hint.filter({ hasText: text.slice(0, 20) });
-    await earlier.getByRole('button').last().click();
-    await earlier.waitFor({ state: 'detached' });
-  }
+  // In one step, because a more urgent offer may replace the one that was read.
+  const isCard = (shown, offer) => {
+    if (shown.textContent.includes(offer)) return true;
+    [...shown.querySelectorAll('button')].at(-1).click();
+    return false;
+  };
+  await expect.poll(() => hint.evaluate(isCard, texts.offer)).toBe(true);
 }
 
 async function joinWithPasskey(club, name: string, url?: string) {
