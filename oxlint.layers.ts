@@ -24,6 +24,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['files/', 'fork-policy.ts', 'names.ts', 'succession.ts'],
     ['announcements.ts', 'calls/', 'mentions.ts', 'recovery/', 'topic-rights.ts'],
     ['record/'],
+    ['holes/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],
     ['notifications.ts', 'reminders.ts'],

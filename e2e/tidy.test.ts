@@ -32,6 +32,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0012-whole-names.ts': '5be3af87ce32eff4f8e957773b8427235bcf433ff0e52e60dd6a2ab87de429f0',
   '0013-taps.ts': '2c1eb6338e7feb0480aa4648233350f509e5719b5d870391ea37d7a3bf558464',
   '0014-tombstones.ts': '73c81a9a2da6f90831b821b889821accba95f8001c070b791b18d396d7971cfd',
+  '0015-spare-state.ts': 'cb739b4102d3cc215ebfe2504a613f9cfb5479478fd5f6d7944591a103a4a57f',
 };
 
 const files = repositoryFiles();

@@ -466,8 +466,6 @@ export interface PeerError {
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
   readonly isGone?: true;
-  /** The data are damaged, and show no other member that could give them back. */
-  readonly isOnlyCopy?: true;
   /** The data are of a member that has left the group. */
   readonly hasLeft?: true;
   /** A machine-readable cause of a rejected command or option. Every `BAD_COMMAND` has one. */

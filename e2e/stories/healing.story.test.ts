@@ -1,6 +1,6 @@
 /** A damaged database heals from the members. */
 import { randomBytes, randomInt } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { markAsBackup } from '../../main/backup/mark-as-backup.ts';
@@ -24,8 +24,6 @@ import {
 } from '../../main/peer/testing/peers.ts';
 import { files } from '../../main/platform/files.ts';
 import { sleep } from '../../main/util/clock.ts';
-import { fatalErrorTextOf } from '../../shared/i18n/fatal-error-text.ts';
-import { t } from '../../shared/i18n/texts.ts';
 import { APP_FOUNDER_ID, type PeerError } from '../../shared/model.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { DAMAGE, damageWal } from '../damaged-log.ts';
@@ -112,6 +110,115 @@ describe('over connections', () => {
     await expectHealed(group, CLEO, [...HISTORY, 'unsent 1', 'unsent 3', 'unsent 4']);
   });
 
+  test('the records after a lost unsent one keep their edits and their times', async () => {
+    const group = await talkingGroup();
+    await group.kill();
+    const alone = await group.start(CLEO);
+    await alone.say('Good morning');
+    const code = await alone.say('The code is 4711');
+    await alone.say({ cmd: 'edit', message: code, text: 'Ask me for the code' });
+    await alone.say({ cmd: 'list', text: 'Regatta', start: '2030-06-01T18:00Z' });
+    const late = await alone.say('The PIN is 1234');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(CLEO), 'Good morning');
+    await (await group.start(CLEO)).say({ cmd: 'edit', message: late, text: 'No PIN here' });
+    const [ada] = await group.restart(ADA, BEN);
+    await group.peer(CLEO).reaches({ healing: 'done' });
+    await group.settled();
+    const finalWith = (text) =>
+      ada.all('final').find((entry) => entry.text?.startsWith(text)).message;
+    const editOf = (text) =>
+      ada.all('final').find(({ edits }) => edits?.message === finalWith(text))?.edits.text;
+    expect(['The code is 4711', 'The PIN is 1234'].map(editOf)).toEqual([
+      'Ask me for the code',
+      'No PIN here',
+    ]);
+    expect(await ada.ask({ cmd: 'result', message: finalWith('Regatta') })).toHaveProperty('start');
+    expect(group.peer(CLEO).peer.status().hasLostMessages).toBe(true);
+  });
+
+  test('a member that was away fills the hole, and gets what only the damaged disk has', async () => {
+    const group = await talkingGroup();
+    await group.kill(BEN);
+    await group.commit(CLEO, 'only on two disks');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(ADA), 'old 20.');
+    const ada = await group.start(ADA);
+    const { entries } = await ada.ask({ cmd: 'history' });
+    expect(entries.flatMap(({ hole, text }) => (hole ? 'hole' : (text ?? [])))).toEqual([
+      ...HISTORY.with(20, 'hole'),
+      'only on two disks',
+    ]);
+    const ben = await group.start(BEN);
+    await ben.reads('only on two disks');
+    await group.start(CLEO);
+    await expectHealed(group, ADA, [...HISTORY, 'only on two disks']);
+  });
+
+  test('an entry that no member has stays a hole, also for a newcomer, until its holder is back', async () => {
+    const group = await talkingGroup();
+    await group.kill();
+    for (const id of [ADA, BEN]) DAMAGE.bytes(group.dataOf(id), 'old 20.');
+    const [ada] = await group.restart(ADA, BEN);
+    await sleep(30_000);
+    letPass(DAY_MS);
+    await ada.reaches({ healing: 'done' });
+    await group.commit(ADA, 'meanwhile');
+    const newcomer = await group.join(4, ADA);
+    await newcomer.reads('meanwhile');
+    expect(newcomer.texts).toEqual([...HISTORY.toSpliced(20, 1), 'meanwhile']);
+    expect(newcomer.all('final').filter(({ hole }) => hole)).toHaveLength(1);
+    await group.start(CLEO);
+    await until(() => {
+      for (const { status } of group.running) expect(status.holes).toBeUndefined();
+    });
+    expect(await group.agreedTexts()).toEqual([...HISTORY, 'meanwhile']);
+  });
+
+  test('a filled entry obeys a later deletion, and so does the damaged file', async () => {
+    const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+    const [early, late] = [
+      await group.commit(ADA, 'secret 1'),
+      await group.commit(ADA, 'secret 2'),
+    ];
+    await group.commit(ADA, 'goes on', 'and on');
+    await group.kill(BEN);
+    await group.commit(ADA, { cmd: 'delete', message: early });
+    await group.commit(ADA, 'last');
+    const [tombstone] = await group
+      .peer(ADA)
+      .peer.history.read({ only: { message: early }, from: 1, to: 99 });
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(ADA), Buffer.from(tombstone.body.subarray(4, 68)).toString('latin1'));
+    const ada = await group.start(ADA);
+    expect(ada.peer.status().holes).toHaveLength(1);
+    await ada.say({ cmd: 'delete', message: late });
+    await until(() => expect(group.holdersOf('secret 2')).not.toContain(ADA), 60_000);
+    await group.start(BEN);
+    await until(() => expect(ada.peer?.status().holes).toBeUndefined());
+    await sleep(5_000);
+    expect(group.holdersOf('secret 1')).not.toContain(ADA);
+  });
+
+  test.each(['Here it comes', 'The wedding'])('damage in "%s" costs no file', async (text) => {
+    const group = await HeadlessGroup.of([ADA, BEN]);
+    const file = join(group.dataOf(ADA), '..', 'wedding.bin');
+    writeFileSync(file, 'frames');
+    await group.commit(ADA, 'Here it comes');
+    const message = await group.commit(ADA, { cmd: 'send', file, text: 'The wedding' });
+    await group.peer(BEN).downloads(message);
+    await group.kill();
+    rmSync(join(group.dataOf(BEN), 'files.noindex'), { recursive: true });
+    DAMAGE.bytes(group.dataOf(ADA), text);
+    const ada = await group.start(ADA);
+    await ada.peer.files.loaded;
+    await group.start(BEN);
+    await ada.reaches({ healing: 'done' });
+    expect(await ada.ask({ cmd: 'save', message, to: `${file}.saved` })).toMatchObject({
+      event: 'saved',
+    });
+  });
+
   test('a damaged pending text that a member holds comes back, and doubles none', async () => {
     const group = await talkingGroup();
     await group.join(1, ADA);
@@ -140,7 +247,8 @@ describe('over connections', () => {
     await leader.reaches({ healing: 'done' });
     await group.settled();
     expect(leader.all('error').map(({ code }) => code)).not.toContain('CORRUPT');
-    expect(leader.texts).toEqual(expect.arrayContaining([HISTORY[20], later.at(-1)]));
+    expect(await finalTexts(leader.peer)).toEqual(expect.arrayContaining([HISTORY[20], later[0]]));
+    expect(leader.status.holes).toBeUndefined();
   });
 
   test('a voter that has lost an acknowledged entry forms no quorum with one that missed it', async () => {
@@ -236,23 +344,17 @@ describe('the swap', () => {
     expect([bytes().equals(before), readdirSync(group.dataOf(id))]).toEqual([true, names]);
   }
 
-  test('is refused without the keys', async () => {
+  test('takes the keys from their spare copy, and is refused if both are damaged', async () => {
     const group = await HeadlessGroup.of([ADA, BEN]);
     await group.kill();
     await group.start(BEN, '--name', 'Benedict');
     await group.kill();
+    const path = join(group.dataOf(BEN), 'lockstep.db');
+    writeFileSync(path, readFileSync(path, 'latin1').replace('Benedict', '#enedict'), 'latin1');
+    expect((await group.start(BEN)).all('error')).toMatchObject([{ code: 'HEALING' }]);
+    await group.kill();
     DAMAGE.bytes(group.dataOf(BEN), 'Benedict');
     await expectRefusal(group, BEN, 'keys cannot be read');
-  });
-
-  test.each([[[ADA]], [[ADA, BEN]]])('is refused if only one of %j is a member', async (ids) => {
-    const group = await HeadlessGroup.of(ids);
-    await group.commit(ADA, 'only here');
-    if (ids.includes(BEN))
-      await group.peer(ADA).say({ cmd: 'remove', member: group.peer(BEN).status.key });
-    await group.kill();
-    DAMAGE.bytes(group.dataOf(ADA), 'only here');
-    await expectRefusal(group, ADA, 'no other member');
   });
 });
 
@@ -365,18 +467,25 @@ describe('in the app', () => {
     expect([...phases]).toEqual(['open']);
   });
 
-  test('a group of one ends, and promises no other copy', async () => {
+  test('a group of one goes on, and its conversation shows where something is missing', async () => {
     const ada = await TestApp.open('Ada');
     await ada.startGroup('Diary');
-    await ada.say('Diary', 'Dear diary');
+    for (const text of ['Monday', 'Tuesday', 'Wednesday']) await ada.say('Diary', text);
+    await ada.untilSettled('Diary');
     const { ref } = ada.group('Diary');
     await ada.quit();
-    DAMAGE.bytes(ada.store.folderOf(ref), 'Dear diary');
+    DAMAGE.bytes(ada.store.folderOf(ref), 'Tuesday');
     await ada.start();
-    const { error } = await until(() => {
-      expect(ada.manager.get(ref).phase.kind).toBe('ended');
-      return ada.manager.get(ref).phase;
-    });
-    expect(fatalErrorTextOf(error)).toBe(t.endings.onlyCopy);
+    const shown = () =>
+      ada
+        .group('Diary')
+        .snapshot()
+        .conversation.rows.flatMap(({ kind, text }) => (kind === 'hole' ? kind : (text ?? [])));
+    await until(() => expect(shown()).toEqual(['Monday', 'hole', 'Wednesday']));
+    valueOf(await ada.manager.get(ref).opener.forkGroup({ how: 'create' }));
+    await until(() => expect(ada.status('Diary').healing).toBe('done'));
+    await ada.say('Diary', 'Thursday');
+    await until(() => expect(shown()).toEqual(['Monday', 'hole', 'Wednesday', 'Thursday']));
+    expect(readdirSync(ada.store.folderOf(ref))).not.toContain('lockstep.db.damaged');
   });
 });

@@ -11,6 +11,7 @@ import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/pa
 import { textIn } from '../../shared/record/record.ts';
 import { allowedTopicAt, type Rulings } from '../../shared/record/roster/rulings.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
+import { isHole } from '../../shared/holes/holes.ts';
 import { assertNever } from '../../shared/util/assert.ts';
 import { isoScheduleOf } from './iso-schedule.ts';
 import { safeJson } from './json-writer.ts';
@@ -48,8 +49,10 @@ export function topicField(
 }
 
 /** An entry's content as JSON fields: always `text`, plus those of its payload. Invalid UTF-8 in a plain text becomes U+FFFD. */
-function contentFields({ body, kind }: Entry): string {
+function contentFields(entry: Entry): string {
+  const { body, kind } = entry;
   if (kind !== 'message') return '"text":null';
+  if (isHole(entry)) return '"text":null,"hole":true';
   const plain = textIn(body);
   if (plain !== null) return `"text":${safeJson(decoder.decode(plain))}`;
   const { text = null, ...others } = payloadFields(payloadOf(body));

@@ -19,6 +19,7 @@ import {
 } from './json.ts';
 import { LinkedAuthors } from './linked-authors.ts';
 import { WithheldRecords } from './withheld-records.ts';
+import { isHole } from '../../shared/holes/holes.ts';
 
 export interface VerifiedConversation {
   /** The last sequence number, and the hash chain's value there. */
@@ -97,6 +98,8 @@ export class ExportVerifier {
 
   #errorIn(entry: Entry, text: string, signatures: RecordVerifier): string | null {
     const { kind, seq } = entry;
+    if (isHole(entry))
+      return `#${seq} is missing, as after damage to a disk. The fingerprint can't prove the entries before it.`;
     if (!bytesEqual(chainHash(this.#hash, entry), entry.hash)) {
       return `The chain breaks at #${seq}: something was changed there, or left out before it.`;
     }

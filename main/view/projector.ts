@@ -5,6 +5,7 @@
  */
 import { runtime } from '#platform/runtime';
 import type { PeerError, Seq, TopicId } from '../../shared/model.ts';
+import { rangesWithout } from '../../shared/holes/holes.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import { patchBetween } from '../../shared/util/patch.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
@@ -108,9 +109,12 @@ export class Projector {
   constructor(source: ProjectorSource, deps: ProjectorDeps) {
     this.#source = source;
     this.#deps = deps;
-    this.#runOrRebuild(() =>
-      this.#begin(ViewDatabase.open(source.folder, source.origin, source.wasTruncated)),
-    );
+    this.#runOrRebuild(() => {
+      const view = ViewDatabase.open(source.folder, source.origin, source.wasTruncated);
+      const lacksFilled = rangesWithout(view.holes, source.holes ?? []).length > 0;
+      if (lacksFilled) view.abandon();
+      this.#begin(lacksFilled ? this.#emptiedView() : view);
+    });
   }
 
   /** Advances the commit index. */

@@ -69,6 +69,7 @@ const KINDS = [
   'seat-notice',
   'reach',
   'call',
+  'hole',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

@@ -49,8 +49,8 @@ export class ViewClient {
     this.#lastNumber += 1;
     const view = this.#lastNumber;
     this.#open.set(view, options);
-    const { folder, origin, wasTruncated, selfPerson } = options;
-    this.#post({ kind: 'open', view, folder, origin, selfPerson, wasTruncated });
+    const { folder, holes, origin, wasTruncated, selfPerson } = options;
+    this.#post({ kind: 'open', view, folder, origin, selfPerson, wasTruncated, holes });
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),

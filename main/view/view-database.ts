@@ -73,6 +73,7 @@ import {
 import type { ViewSearchQuery, UnreadQuery, UnreadRowList } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import { listAt, pickedListsOf } from '../../shared/view/series.ts';
+import type { SeqRange } from '../../shared/holes/holes.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
@@ -158,6 +159,10 @@ export class ViewDatabase {
   /** The number of rows that are not in the search index yet. */
   get unindexed(): number {
     return this.rowCount - this.#state.indexed;
+  }
+
+  get holes(): readonly SeqRange[] {
+    return this.#state.view.holes ?? [];
   }
 
   get leaderChange(): LeaderChange | undefined {

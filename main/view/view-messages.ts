@@ -25,6 +25,7 @@ import type {
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
+import type { SeqRange } from '../../shared/holes/holes.ts';
 
 /** The log that a view projects. */
 export interface ViewSource {
@@ -35,6 +36,8 @@ export interface ViewSource {
   readonly selfPerson: PersonKey;
   /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly wasTruncated?: boolean | undefined;
+  /** The log's holes. A view that has folded others lacks the entries that have filled them. */
+  readonly holes?: readonly SeqRange[] | undefined;
 }
 
 /** A chunk of final entries, with the context that the fold needs. */

@@ -7,7 +7,6 @@ type Ending = typeof t.endings.other;
 export function fatalErrorTextOf(error: PeerError | null): Ending {
   if (error?.isGone === true) return t.endings.gone;
   if (error?.hasLeft === true) return t.endings.left;
-  if (error?.isOnlyCopy === true) return t.endings.onlyCopy;
   const endings: Partial<Record<string, Ending>> = t.endings;
   return (error === null ? undefined : endings[error.code]) ?? t.endings.other;
 }

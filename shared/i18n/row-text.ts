@@ -116,6 +116,8 @@ export function rowAsText(
       return describeCall(row, nameOf(row.author));
     case 'departure':
       return t.rows.departed(nameOf(row.author));
+    case 'hole':
+      return t.rows.hole;
     case 'forked':
       return t.rows.forked(nameOf(row.author));
     case 'reach':

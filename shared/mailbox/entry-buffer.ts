@@ -6,7 +6,7 @@ import type { Seq } from '../model.ts';
 import { bytesEqual, type ChainHash, type Entry } from '../protocol/types.ts';
 import type { CheckpointRecord } from '../record/mailbox.ts';
 import type { Chain, VerifiedCheckpoint } from './finality.ts';
-import type { LogSegment } from './letter.ts';
+import type { LogSegment } from '../protocol/wire/log-segment.ts';
 
 /** The buffer's capacity in bytes, overhead included. The oldest entries are evicted first; a refill fetches them again. */
 const BYTES_MAX = 16 * 1024 * 1024;

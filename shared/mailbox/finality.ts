@@ -7,6 +7,7 @@
  * part.
  */
 import type { ForkPoint, PeerKey, Seq } from '../model.ts';
+import { hashesDiffer } from '../protocol/hole-hash.ts';
 import { bytesEqual, type Entry } from '../protocol/types.ts';
 import { votersIn } from '../protocol/wire/entry-codec.ts';
 import type { CheckpointRecord } from '../record/mailbox.ts';
@@ -58,7 +59,7 @@ export function finalityOf(
   const widened = { ...trust, voters: votersAlong(trust, chain, onChain) };
   const checkpoint = onChain.findLast(({ by, isRecord }) => !isRecord && isSigner(widened, by));
   if (checkpoint === undefined || bypassesFork(trust, chain)) return { kind: 'unproven' };
-  return { kind: bytesEqual(ownHash, chain.start.hash) ? 'final' : 'conflict', checkpoint };
+  return { kind: hashesDiffer(ownHash, chain.start.hash) ? 'conflict' : 'final', checkpoint };
 }
 
 /** The known voters, and those of each voter set that a signer's checkpoint covers. */

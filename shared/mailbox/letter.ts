@@ -2,7 +2,7 @@
  * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
  * The sender's identity key signs these bytes. A later version may append fields, and changes none up to the protocol number.
  *
- *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads · protocol 2
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads · protocol 2 · topics · holes
  */
 import { type PeerInfo, type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
 import { UNNAMED_PROTOCOL } from '../protocol-number.ts';
@@ -12,23 +12,19 @@ import {
   writePendingReads,
 } from '../protocol/pending-reads.ts';
 import { readTopicReads, type TopicReads, writeTopicReads } from '../protocol/topic-reads.ts';
-import type { Entry, Epoch, Message, Position } from '../protocol/types.ts';
+import type { Epoch, Message } from '../protocol/types.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import {
   HASH_BYTES,
-  readEntries,
   readEpoch,
   readMember,
   readMemberRows,
   readMessages,
-  readPosition,
-  writeEntries,
   writeEpoch,
   writeMember,
   writeMemberRows,
   writeMessages,
-  writePosition,
 } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import {
@@ -40,7 +36,10 @@ import {
 } from '../push/section.ts';
 import { type CheckpointRecord, encodeCheckpointRecord } from '../record/mailbox.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
+import { isHole } from '../holes/holes.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
+import { type HoleSection, readHoleSection, writeHoleSection } from '../holes/hole-section.ts';
+import { type LogSegment, readSegment, writeSegment } from '../protocol/wire/log-segment.ts';
 
 const GROUP_BYTES = 16;
 const CHECKPOINTS_MAX = 16;
@@ -93,13 +92,6 @@ export interface StorageReceipt {
   readonly readTo: Seq;
 }
 
-/** Consecutive committed entries. */
-export interface LogSegment {
-  readonly prev: Position;
-  readonly prevHash: Uint8Array;
-  readonly entries: readonly Entry[];
-}
-
 /** What a joining peer needs besides the records. */
 export interface Welcome {
   /** The sender's encoded credentials, as in a handshake. */
@@ -131,6 +123,8 @@ export interface Letter {
   readonly protocol: number;
   /** The user's read marks of topics. Absent if there are none, or they are private. */
   readonly topicReads?: TopicReads | undefined;
+  /** Absent unless the sender's log has holes, or it answers another device's. */
+  readonly holes?: HoleSection | undefined;
 }
 
 export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointRecord): Uint8Array {
@@ -146,7 +140,8 @@ export function recordsIn({
   messages,
   segment,
 }: Pick<Letter, 'messages' | 'segment'>): readonly Message[] {
-  return [...(segment?.entries ?? []).filter(({ kind }) => kind === 'message'), ...messages];
+  const entries = segment?.entries ?? [];
+  return [...entries.filter((entry) => entry.kind === 'message' && !isHole(entry)), ...messages];
 }
 
 export function encodeLetter(letter: Letter): Uint8Array {
@@ -172,7 +167,8 @@ export function encodeLetter(letter: Letter): Uint8Array {
   writeBlobSection(w, letter.blobs ?? NO_BLOBS);
   writePendingReads(w, letter.pendingReads ?? []);
   w.u16(letter.protocol);
-  if (letter.topicReads !== undefined) writeTopicReads(w, letter.topicReads);
+  if (letter.topicReads ?? letter.holes) writeTopicReads(w, letter.topicReads ?? {});
+  if (letter.holes !== undefined) writeHoleSection(w, letter.holes);
   return w.take();
 }
 
@@ -197,6 +193,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     ...(r.remaining > 0 && unlessEmpty(readPendingReads(r))),
     protocol: r.remaining > 0 ? r.u16() : UNNAMED_PROTOCOL,
     ...(r.remaining > 0 && { topicReads: readTopicReads(r) }),
+    ...(r.remaining > 0 && { holes: readHoleSection(r) }),
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }
@@ -245,17 +242,6 @@ export function encodeSegment(segment: LogSegment): Uint8Array {
 /** Null if malformed. */
 export function decodeSegment(bytes: Uint8Array): LogSegment | null {
   return decodeWhole(bytes, readSegment);
-}
-
-function writeSegment(w: ByteWriter, { entries, prev, prevHash }: LogSegment): void {
-  writePosition(w, prev);
-  w.bytes(prevHash);
-  writeEntries(w, prev, entries);
-}
-
-function readSegment(r: ByteReader): LogSegment {
-  const prev = readPosition(r);
-  return { prev, prevHash: r.bytes(HASH_BYTES), entries: readEntries(r, prev) };
 }
 
 function writeCheckpoint(w: ByteWriter, { by, hash, seq, signature }: SignedCheckpoint): void {

@@ -191,3 +191,5 @@ export const APPROVAL_ANSWER = define(109, 'custom', ['membership']);
 export const CALL = define(118, 'member', ['bookkeeping']);
 /** A phone is reminded of an event (../reminders.ts). */
 export const REMINDER = define(119, 'member', ['bookkeeping']);
+/** No member writes this type. It marks the placeholder of a damaged entry (../holes/holes.ts). */
+export const HOLE = define(127, 'custom');

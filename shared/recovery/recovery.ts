@@ -70,6 +70,10 @@ export interface Damage {
   readonly times: readonly number[];
   /** The members have yet to give back the rest. */
   readonly isOpen: boolean;
+  /** The commit index after the damage. */
+  readonly commit?: Seq;
+  /** Messages that are lost here and have left no hole: unsent ones, and those at the end of the log. */
+  readonly lost?: readonly MessageId[];
 }
 
 export interface Recovery {
@@ -125,7 +129,7 @@ export type RecoveryEvent =
   /** The log has a departure of this device, which this folder has not written. */
   | { readonly kind: 'left' }
   /** See {@link Damage}. */
-  | { readonly kind: 'damaged'; readonly now: number }
+  | ({ readonly kind: 'damaged'; readonly now: number } & Pick<Damage, 'commit' | 'lost'>)
   | { readonly kind: 'healed' }
   /** The log was rewritten, while no peer ran: for an own fork, for another member's, or for a repair. */
   | { readonly kind: 'forked' }
@@ -172,6 +176,8 @@ const CUT_GROWTH = 8;
 const LEFT_FORKS_MAX = 16;
 /** A disk that keeps damaging the log would otherwise restart the peer for ever. */
 const HEALINGS_PER_DAY = 3;
+/** Bounds {@link Damage.lost}, of which the user only learns whether any stays lost. */
+const LOST_MAX = 64;
 /**
  * The user's request covers this many cuts within this time. By mail, each waits for another member's visit. It doesn't end sooner, since
  * no agreement shows that a repair is over: another device may have brought back the history that was cut.
@@ -230,16 +236,22 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return state.hasLeft ? state : { ...state, hasLeft: true };
     case 'damaged': {
       const times = [...(state.damage?.times ?? []), event.now].slice(-HEALINGS_PER_DAY);
-      return { ...state, damage: { times, isOpen: true } };
+      const { commit = 0, lost: lostNow = [] } = event;
+      const open = state.damage?.isOpen === true ? state.damage : undefined;
+      const lost = [...new Set([...(open?.lost ?? []), ...lostNow])].slice(0, LOST_MAX);
+      const earliest = Math.min(commit, open?.commit ?? commit);
+      return { ...state, damage: { times, isOpen: true, commit: earliest, lost } };
     }
     case 'healed':
-      return withoutOpenDamage(state);
+      return state.damage?.isOpen === true
+        ? { ...state, damage: { times: state.damage.times, isOpen: false } }
+        : state;
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
       const isOldCopy = wasRestored(state) || doubt?.kind === 'restored';
       return {
-        ...withoutOpenDamage(state),
+        ...state,
         doubt: null,
         conflict: null,
         repair,
@@ -266,11 +278,6 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
 /** An older version stored only `unmet`. */
 function wasRestored({ oldCopy, unmet }: Recovery): boolean {
   return oldCopy !== undefined || unmet.length > 0;
-}
-
-function withoutOpenDamage(state: Recovery): Recovery {
-  const { damage } = state;
-  return damage?.isOpen === true ? { ...state, damage: { ...damage, isOpen: false } } : state;
 }
 
 export function mayHeal({ damage }: Recovery, now: number): boolean {

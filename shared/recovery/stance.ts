@@ -53,6 +53,8 @@ export interface Situation {
   readonly attesters: readonly PeerKey[];
   /** Whether a device may still connect and write. */
   readonly isAuthorised: (device: PeerKey) => boolean;
+  /** Whether a device whose final log ends at `commit` may still fill a hole of this log. Absent if the log has none. */
+  readonly mayFillHole?: ((device: PeerKey, commit: Seq) => boolean) | undefined;
   /** A record written since the doubt arose is final, so a quorum has vouched for this log. */
   readonly isChallengeFinal: boolean;
   /** The best first. */
@@ -163,11 +165,13 @@ function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
 }
 
 function outcomeOf(
-  { activeAt, isChallengeFinal, mail, status, attesters }: Situation,
+  { activeAt, isChallengeFinal, mail, mayFillHole, status, attesters }: Situation,
   { answers, kind }: Doubt,
   awaited: readonly PeerKey[],
 ): Stance['doubt'] {
   if (mail === 'awaited') return 'open';
+  // A hole may hide a voter set or a removal.
+  if (awaited.some((key) => mayFillHole?.(key, answers[key] ?? 0))) return 'open';
   const isAnswered = attesters.some((key) => (answers[key] ?? 0) > 0);
   // A log without a voter set knows neither its attesters, nor whether this peer has a vote.
   const knowsVoters = status.voterSets.length > 0;
@@ -192,7 +196,7 @@ function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
   // A device may get lost before it delivers.
   const ahead = Object.keys(answers).filter(
     (key) =>
-      (answers[key] ?? 0) > status.commit &&
+      ((answers[key] ?? 0) > status.commit || situation.mayFillHole?.(key, answers[key] ?? 0)) &&
       (waitedMs < STALLED_AFTER_MS || status.progress !== null || isConnected(status, key)),
   );
   const voterIds = status.voterSets.flat();

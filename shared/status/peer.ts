@@ -1,5 +1,5 @@
 /** What a peer reports about its group, and about each file. */
-import type { PeerId, PeerKey, PersonKey, ReplicaStatus, TopicView } from '../model.ts';
+import type { PeerId, PeerKey, PersonKey, ReplicaStatus, Seq, TopicView } from '../model.ts';
 import type { Applicant, OwnApproval } from './applicants.ts';
 import type { GroupInfoView } from './group-info.ts';
 import type { FileServerState, MailboxStatus } from './mailbox.ts';
@@ -82,6 +82,10 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly isRepaired?: true;
   /** The history was damaged. `done`: the members have given back what they have, since this start. */
   readonly healing?: 'fetching' | 'done';
+  /** With `done`: a message that has left no hole has not come back, such as one that had not left this device. */
+  readonly hasLostMessages?: true;
+  /** The final entries that damage has cost this log or its source, and that no member has given back yet. Absent if there are none. */
+  readonly holes?: readonly (readonly [from: Seq, to: Seq])[];
   /** Absent if the group has typed ids. */
   readonly succession?: SuccessionStatus;
   /** The group's name; empty until a member sets one. */
@@ -145,4 +149,16 @@ export interface FileState {
   readonly repairs: number;
   /** Absent unless the group has file servers. */
   readonly mail?: FileServerState;
+}
+
+/** Whether the log may lack records that it has had. Nothing may be concluded from a record's absence then. */
+export function mayLackRecords({
+  healing,
+  holes,
+  isRepaired,
+  progress,
+  stale,
+}: PeerStatus): boolean {
+  const isRefilling = isRepaired === true && progress !== null;
+  return stale === true || healing === 'fetching' || holes !== undefined || isRefilling;
 }

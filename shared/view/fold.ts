@@ -24,6 +24,7 @@ import {
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Rulings, isRetiredAt, personAt, writerRightsAt } from '../record/roster/rulings.ts';
+import { isHole, type SeqRange, withSeq } from '../holes/holes.ts';
 import { barredTopicsOf } from '../topic-rights.ts';
 import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';
@@ -43,6 +44,8 @@ export interface FoldState {
   readonly groupName: string;
   /** Absent until an admin has said where the group works. */
   readonly isAnywhere?: boolean;
+  /** The holes that were folded. Once one is filled, the view is rebuilt. */
+  readonly holes?: readonly SeqRange[];
   /** The last call that has a row. */
   readonly lastCall?: number;
   /** Absent until an admin has switched the mailbox on. */
@@ -145,7 +148,9 @@ function foldEntry(
 ): FoldUpdate | null {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, hasValidSignature, rulings);
+      return isHole(entry)
+        ? foldHole(state, withPersonAsAuthor(entry, rulings))
+        : foldMessage(state, entry, hasValidSignature, rulings);
     case 'voters': {
       const byPerson = withPersonAsAuthor(entry, rulings);
       const joinRow = foldVoters(state, byPerson, rulings);
@@ -172,6 +177,13 @@ function isMemberAt(members: Rulings['members'], { author, seq }: PersonEntry): 
 function withPersonAsAuthor(entry: Entry, rulings: Rulings): PersonEntry {
   const author = personAt(rulings, entry.author, entry.seq);
   return { ...entry, author };
+}
+
+/** Consecutive holes share one row. */
+function foldHole(state: BatchState, entry: PersonEntry): FoldUpdate | null {
+  const before = state.holes ?? [];
+  state.holes = withSeq(before, entry.seq);
+  return state.holes.length > before.length ? addRow(state, entry, { kind: 'hole' }) : null;
 }
 
 function foldMessage(

@@ -59,6 +59,8 @@ export type RowContent =
   | { readonly kind: 'mailbox'; readonly isOn: boolean }
   /** The author, an admin, made the group work from anywhere, or in one network only. */
   | { readonly kind: 'reach'; readonly isAnywhere: boolean }
+  /** Entries are missing here (../holes/holes.ts). The row has no author. */
+  | { readonly kind: 'hole' }
   /** The author started the group. */
   | { readonly kind: 'founded' }
   /** These people joined for the first time. */

@@ -4,6 +4,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { TerminalNames } from './member-names.ts';
+import { isHole } from '../../../shared/holes/holes.ts';
 
 /** Records that say nothing to a reader, or that another line reports. */
 const BOOKKEEPING: ReadonlySet<Payload['kind']> = new Set([
@@ -41,6 +42,7 @@ export function chatViewOf(
   members: readonly MemberDevice[],
   names: TerminalNames,
 ): ChatView {
+  if (isHole(entry)) return ENTRY;
   const { author, id, seq } = entry;
   const payload = entry.kind === 'message' ? payloadOf(entry.body) : null;
   const joined = members.filter((member) => hasJoinedAt(member, entry, payload));

@@ -19,6 +19,7 @@ import { describeInfoRecord } from './group-info.ts';
 import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
+import { isHole } from '../../../shared/holes/holes.ts';
 
 /** Size of the cache of sequence numbers. */
 const SEQ_CACHE_SIZE = 10_000;
@@ -64,6 +65,7 @@ export class EntryFormatter {
   }
 
   #lineOfFinal(entry: Entry, peer: Peer): string {
+    if (isHole(entry)) return '-- missing: a disk was damaged, and no member has given it back yet';
     const { author, id, seq } = entry;
     const payload = verifiedPayloadOf(entry, peer.history.hasValidSignature);
     if (payload.kind === 'mailbox-key' && payload.keys !== null)

@@ -118,6 +118,7 @@ export class Conversation {
       folder,
       origin,
       wasTruncated,
+      holes: deps.holes,
       selfPerson,
       read,
       onUpdate,

@@ -20,6 +20,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import { draftKey } from '../settings/draft-keys.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
+import { mayLackRecords } from '../../../shared/status/peer.ts';
 
 export interface DraftListener {
   readonly onDraftChanged?: () => void;
@@ -181,7 +182,8 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     await dropDeletedEdits(settingsStore, manager.get(ref));
     const { lastStatus = null, openGroup = null } = manager.get(ref) ?? {};
     const showsAllTopics = openGroup !== null && openGroup.conversation.shown.topic === undefined;
-    if (showsAllTopics && lastStatus !== null) this.#moveOrphanedDrafts(ref, lastStatus.topics);
+    if (showsAllTopics && lastStatus !== null && !mayLackRecords(lastStatus))
+      this.#moveOrphanedDrafts(ref, lastStatus.topics);
   }
 
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */

@@ -24,6 +24,7 @@ export function openConversation(
     folder: context.settingsStore.folderOf(context.ref),
     origin: bytesOfHex(origin),
     wasTruncated,
+    holes: peerHandle.status().holes,
     readState: readTracker.storedState(),
     commit: peerHandle.status().commit,
     admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,

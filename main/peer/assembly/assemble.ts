@@ -59,6 +59,7 @@ import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { Healing } from '../services/healing.ts';
+import { HoleFiller } from '../services/hole-filler.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
 import { OwnExclusion } from '../services/own-exclusion.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -129,7 +130,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     takeTapReceipts: () => outbox.takeTapReceipts(),
     withoutDeleted: (ready) => erasures.withoutDeleted(ready),
     mayDeleteSent: (ready) => erasures.sendsUnjudgedTarget(ready),
-    send: (ready) => network.send(ready),
+    send: (ready) => network.send(services.healing.withoutHoles(ready)),
     apply: (ready) => applier.apply(ready),
     onDurableAfterStop: (message) => outbox.markDurable(message),
     onDroppedAfterStop: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
@@ -232,6 +233,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
   const recentSource = new RecentMessagesSource(groupParts);
   const recentExchange = new RecentMessagesExchange({ ...groupParts, recentSource });
+  const logEvidence = new LogEvidence(groupParts);
+  const holeFiller = new HoleFiller({ ...groupParts, logEvidence });
   const files: FileSharing = new FileSharing({
     guard,
     self: identity.publicKey,
@@ -260,10 +263,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
-    healing: new Healing(groupParts),
+    healing: new Healing({ ...groupParts, holeFiller }),
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
-    logEvidence: new LogEvidence(groupParts),
+    holeFiller,
+    logEvidence,
     voidErasures: new VoidErasures({ ...groupParts, files }),
     storageReceipts: new StorageReceipts({ ...groupParts, debts, departureProof }),
   };
@@ -319,6 +323,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(debts);
   status.register(services.healing);
+  status.register(holeFiller);
   status.register(infoIndex);
   status.register(approvals);
   status.register(mailbox);

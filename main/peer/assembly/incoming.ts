@@ -41,6 +41,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       clockMonitor.sendTime(peer.id);
       deps.readReceipts.onConnected(peer.id);
       deps.voidErasures.onConnected(peer.id);
+      deps.holeFiller.onConnected(peer);
       deps.storageReceipts.onConnected(peer);
     },
     onDisconnected: (peer, refused) => {
@@ -68,6 +69,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
         },
       ],
       [SUBPROTOCOL.recent, recentExchange.handleFrame],
+      [SUBPROTOCOL.holes, deps.holeFiller.handleFrame],
       [SUBPROTOCOL.storageReceipts, deps.storageReceipts.handleFrame],
       [
         SUBPROTOCOL.compactEntries,

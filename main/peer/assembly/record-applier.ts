@@ -48,6 +48,8 @@ export class RecordApplier {
       deps.voidErasures,
       deps.notes,
       deps.approvals,
+      deps.healing,
+      deps.holeFiller,
       deps.detachedMessages,
       deps.recentSource,
       deps.cascadingDeletion,
@@ -67,6 +69,7 @@ export class RecordApplier {
       deps.debts,
       deps.departureProof,
       deps.storageReceipts,
+      deps.holeFiller,
       deps.healing,
     ];
   }

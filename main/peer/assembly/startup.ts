@@ -12,6 +12,7 @@ import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { recordId } from '../../../shared/record/record.ts';
+import { isRepairing } from '../../../shared/recovery/recovery.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
@@ -72,7 +73,8 @@ export class Startup {
     await (isReadOnly ? this.#deps.mailbox.close() : this.#deps.mailbox.open());
     await this.#deps.stance.open();
     // Files load in the background: there may be thousands, and no message depends on them.
-    this.#deps.guard(() => files.load(durable === null ? [] : this.#fileRecords(durable)));
+    const records = durable === null ? [] : this.#fileRecords(durable);
+    this.#deps.guard(() => files.load(records, this.#mayLackRecords(durable)));
     const { knownGroup } = group;
     if (knownGroup === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
@@ -127,6 +129,14 @@ export class Startup {
         return true;
       return !isOwnAddress(parsed.value, metadata.current, platformNetwork.machineHosts());
     });
+  }
+
+  /** Whether the log may lack records that it has had, so that nothing may be concluded from a record's absence. */
+  #mayLackRecords(durable: DurableState | null): boolean {
+    const { holeFiller, recovery } = this.#deps;
+    const { damage, doubt } = recovery.current;
+    const isCut = isRepairing(recovery.current, durable?.commitIndex ?? 0, wallNow());
+    return doubt !== null || damage?.isOpen === true || isCut || holeFiller.holes.length > 0;
   }
 
   async *#fileRecords(durable: DurableState): AsyncIterable<readonly Message[]> {

@@ -8,11 +8,13 @@
 import type { Seq } from '../../../shared/model.ts';
 import { keyBoundTo, knownPeersInFork } from '../../../shared/protocol/membership/known-peers.ts';
 import { createForkEntry } from '../../../shared/protocol/membership/membership.ts';
+import { hashesDiffer } from '../../../shared/protocol/hole-hash.ts';
 import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { recordId } from '../../../shared/record/record.ts';
 import { weightAfter } from '../../../shared/recovery/forks.ts';
+import { isHole } from '../../../shared/holes/holes.ts';
 import { type RecoveryEvent, reduce } from '../../../shared/recovery/recovery.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -77,7 +79,7 @@ export async function forkGroup(
     lastSharedSeq(lineageOf(currentGroup), lineageOf(next)),
   );
   const hash = await hashAt(store, durable, lastKeptSeq);
-  const differs = lastKeptSeq === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash));
+  const differs = lastKeptSeq === fork.from - 1 && (hash === null || hashesDiffer(hash, fork.hash));
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
   const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
@@ -129,7 +131,9 @@ export async function cutAfter(
 ): Promise<readonly WriteOp[]> {
   const voterEntries = await readAllEntries(store, { from: 1, to: seq, only: 'voters' });
   const later = await readAllEntries(store, { from: seq + 1, to: Infinity });
-  const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
+  const messages = later
+    .filter((entry) => entry.kind === 'message' && !isHole(entry))
+    .map(messageOf);
   return [
     { kind: 'add-pending', messages, at: 'front' },
     { kind: 'cut', after: seq },

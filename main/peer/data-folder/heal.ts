@@ -1,18 +1,22 @@
 /**
- * Turns a folder with a damaged database into a restored copy, while no peer runs. A new database gets what can be verified
- * (storage/salvage.ts), and the mark of an old copy, so the rules of shared/recovery hold its vote and fetch the rest.
- * services/healing.ts ends that.
+ * Replaces a damaged database, while no peer runs. The new one gets all that can be verified, and a hole for each final entry that can't
+ * (storage/salvage-log.ts). It can't tell whether its newest writes are lost, so it is marked as an old copy, and the rules of
+ * shared/recovery hold its vote. services/hole-filler.ts fetches the missing entries, and services/healing.ts ends the healing.
  *
  * The new database is built in a subfolder. Moving it out is the commit point: until then nothing is replaced, and from then on
  * {@link finishSwap} completes the swap at any start.
  */
 import { files } from '#platform/files';
-import { firstDeviceOf, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
-import type { WriteOp } from '../../../shared/protocol/ready.ts';
-import { compareEpochs, type Message, type MessageId } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
-import { isControlRecord, recordTypeOf } from '../../../shared/record/record.ts';
+import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import {
+  compareEpochs,
+  type Entry,
+  type Epoch,
+  EPOCH_ZERO,
+  type Message,
+  type MessageId,
+} from '../../../shared/protocol/types.ts';
+import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { mayHeal, reduce } from '../../../shared/recovery/recovery.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -20,9 +24,10 @@ import { fileErrorCode } from '../../util/file-error.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { DATABASE_FILE } from '../storage/file-names.ts';
-import type { LogStore } from '../storage/log-store.ts';
+import type { LogStore, StoreOp } from '../storage/log-store.ts';
 import { PAGE_SIZES, PageReader } from '../storage/page-reader.ts';
-import { type Salvage, salvage, salvageLog } from '../storage/salvage.ts';
+import { LogSalvage } from '../storage/salvage-log.ts';
+import { type Salvage, salvage } from '../storage/salvage.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { storageError } from '../storage/storage-errors.ts';
 import { identityIn } from '../storage/stored-state.ts';
@@ -33,9 +38,11 @@ const BUILDING_FOLDER = `${DATABASE_FILE}.building`;
 const HEALED_FILE = `${DATABASE_FILE}.healed`;
 const SET_ASIDE_FILE = `${DATABASE_FILE}.damaged`;
 
+/** The entries in one write. */
+const APPEND_BATCH = 256;
+
 const REFUSALS = {
   keys: 'Its keys cannot be read. Restore a backup, or join the group again in a new folder, with a new id.',
-  alone: 'It shows no other member to fetch the history from. Restore a backup.',
   repeated:
     'That has happened several times within a day, so the disk may be failing. Move the folder to another disk, and start again tomorrow.',
 } as const;
@@ -51,10 +58,8 @@ export async function healFolder(
   try {
     await files.removeFolder(building);
     const failure = await build(folder, building);
-    if (typeof failure === 'string') {
-      const message = `${damage.message} ${REFUSALS[failure]}`;
-      return err({ ...damage, message, ...(failure === 'alone' && { isOnlyCopy: true }) });
-    }
+    if (typeof failure === 'string')
+      return err({ ...damage, message: `${damage.message} ${REFUSALS[failure]}` });
     if (failure !== null) return err(failure);
     await removeSetAside(folder);
     await files.rename(files.join(building, DATABASE_FILE), files.join(folder, HEALED_FILE));
@@ -93,8 +98,8 @@ export async function removeSetAside(folder: string): Promise<void> {
 
 export function healingWarning(folder: string): PeerError {
   const message =
-    `The history in ${folder} was damaged. This peer has kept what it could verify, and fetches the rest from the other members. ` +
-    'Nothing becomes final here until it has heard from them. Only a message that had not left this device can be lost.';
+    `The history in ${folder} was damaged. This peer has kept every entry that is whole, and asks the other members for the rest. ` +
+    'Nothing becomes final here until it has heard from them, or goes on alone. What none of them has stays missing.';
   return { code: 'HEALING', message, fatal: false };
 }
 
@@ -148,50 +153,65 @@ async function fill(store: LogStore, { folder, found, reader }: Source): Promise
   if (!mayHeal(recovery, wallNow())) return 'repeated';
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   const verifier = new RecordVerifier(group.id);
-  const members = new Members(known.map(({ member }) => member.key));
-  const kept = new Map<MessageId, Message>();
-  const keep = (message: Message): void => {
-    if (!verifier.isIntact(message) || !verifier.isSignedByAuthor(message)) return;
-    kept.set(message.id, message);
-    members.track(message);
-  };
   await store.saveMetadata({ ...metadata, stale: 'damaged' });
   await store.saveGroup(group, null);
-  let promised = { number: state.promised_number, leader: state.promised_leader };
-  let lastSeq: Seq = 0;
-  let lastOwn: MessageId | null = null;
-  for await (const { beyond, chained } of salvageLog(reader, found, group.id)) {
-    for (const entry of chained) {
-      lastSeq = entry.seq;
-      if (compareEpochs(entry.epoch, promised) > 0) promised = entry.epoch;
-      if (entry.kind !== 'message') continue;
-      members.track(entry);
-      if (entry.author === self) lastOwn = entry.id;
-    }
-    store.write({ number: 0, ops: [{ kind: 'append', entries: chained }], urgent: false });
-    for (const [seq, message] of beyond)
-      if (seq > state.mark || message.author === self || isNeededMeanwhile(message)) keep(message);
-  }
-  found.pending.forEach(keep);
-  if (!members.canServe(self)) return 'alone';
+  const log = new LogSalvage(reader, found, group.id);
+  const survey = await log.survey();
+  const appended = await append(store, log.entries(survey), self);
+  const signed = found.pending.filter(
+    (message) => verifier.isIntact(message) && verifier.isSignedByAuthor(message),
+  );
+  const kept = new Map([...survey.unplaced, ...signed].map((message) => [message.id, message]));
   const { detached, pending } = await splitByPredecessor(store, [...kept.values()]);
   if (detached.length > 0) await writeDetached(folder, detached);
+  const storedLastOwn = state.last_own && readUuid(state.last_own, 0);
+  const named = [
+    ...[...survey.lostIds].flatMap(([seq, id]) => (seq > survey.lastSeq ? id : [])),
+    ...detached.flatMap(({ after, author }) => (author === self ? (after ?? []) : [])),
+    ...(storedLastOwn === null ? [] : [storedLastOwn]),
+  ];
+  const logged = new Set(await store.findIds([...named, ...found.taps.map((tap) => tap.message)]));
+  const isHeld = (id: MessageId): boolean => logged.has(id) || kept.has(id);
   // The next record must not follow one that may be lost for good, or it would never be ordered.
-  lastOwn = pending.findLast(({ author }) => author === self)?.id ?? lastOwn;
-  const ops: readonly WriteOp[] = [
-    { kind: 'promise', epoch: promised },
+  const lastOwn = pending.findLast(({ author }) => author === self)?.id ?? appended.lastOwn;
+  const promised = { number: state.promised_number, leader: state.promised_leader };
+  const ops: readonly StoreOp[] = [
+    {
+      kind: 'promise',
+      epoch: compareEpochs(appended.epoch, promised) > 0 ? appended.epoch : promised,
+    },
     ...known.map((peer) => ({ kind: 'known-peer', peer }) as const),
     { kind: 'add-pending', messages: pending, at: 'back' },
     ...(lastOwn === null ? [] : [{ kind: 'last-own', id: lastOwn } as const]),
+    ...found.taps.flatMap((receipt) =>
+      isHeld(receipt.message) ? ({ kind: 'tap', receipt } as const) : [],
+    ),
   ];
-  const damaged = reduce(recovery, { kind: 'damaged', now: wallNow() });
-  await store.saveFork(group, Math.min(state.mark, lastSeq), ops, damaged);
+  const commit = Math.min(state.mark, survey.lastSeq);
+  const lost = named.filter((id) => !isHeld(id));
+  const damaged = reduce(recovery, { kind: 'damaged', now: wallNow(), commit, lost });
+  await store.saveFork(group, commit, ops, damaged);
   return null;
 }
 
-/** Control records keep removals in force, and have the relays and the mail keys. A start deletes the files that no record names. */
-function isNeededMeanwhile({ body }: Message): boolean {
-  return isControlRecord(body) || recordTypeOf(body) === FILE;
+/** Returns the last entry's epoch, and the last record of `self`. */
+async function append(
+  store: LogStore,
+  entries: AsyncIterable<Entry>,
+  self: PeerKey,
+): Promise<{ readonly epoch: Epoch; readonly lastOwn: MessageId | null }> {
+  let epoch = EPOCH_ZERO;
+  let lastOwn: MessageId | null = null;
+  const batch: Entry[] = [];
+  const write = (): void =>
+    store.write({ number: 0, ops: [{ kind: 'append', entries: batch.splice(0) }], urgent: false });
+  for await (const entry of entries) {
+    ({ epoch } = entry);
+    if (entry.kind === 'message' && entry.author === self) lastOwn = entry.id;
+    if (batch.push(entry) === APPEND_BATCH) write();
+  }
+  write();
+  return { epoch, lastOwn };
 }
 
 /** Leaves out what the log has. A message is pending only if its author's earlier ones are here (I11). */
@@ -210,33 +230,4 @@ async function splitByPredecessor(
     (isAttached ? pending : detached).push(message);
   }
   return { detached, pending };
-}
-
-/** Who seems to be in the group. A roster would need a log without gaps. */
-class Members {
-  readonly #seen: Set<PeerKey>;
-  readonly #departed = new Set<PeerKey>();
-  readonly #excluded = new Set<PeerKey>();
-
-  constructor(known: readonly PeerKey[]) {
-    this.#seen = new Set(known);
-  }
-
-  track({ author, body }: Message): void {
-    this.#seen.add(author);
-    if (!isControlRecord(body)) return;
-    const payload = payloadOf(body);
-    if (payload.kind === 'admission') this.#seen.add(payload.joiner);
-    if (payload.kind === 'removal') this.#excluded.add(firstDeviceOf(payload.who));
-    if (payload.kind === 'retirement') this.#excluded.add(payload.who);
-    if (payload.kind === 'departure') this.#departed.add(author);
-    if (payload.kind === 'member-name') this.#departed.delete(author);
-  }
-
-  /** Whether this device is a member, and another one is too. */
-  canServe(self: PeerKey): boolean {
-    const isMember = (key: PeerKey): boolean =>
-      !this.#departed.has(key) && !this.#excluded.has(key);
-    return isMember(self) && [...this.#seen].some((key) => key !== self && isMember(key));
-  }
 }

@@ -66,8 +66,16 @@ export class BlobStore {
   /** Serialises the operations on each blob, so that a write never overlaps a removal. */
   readonly #queues = new Map<string, Promise<unknown>>();
   readonly #retries = new Timeouts();
+  readonly #sizesOf: (digest: string) => readonly number[];
+  /** Complete blobs that no record named at opening. Each counts as stored once a record does. */
+  readonly #unclaimed = new Map<string, number>();
 
-  private constructor(folder: string, listener: BlobStoreListener) {
+  private constructor(
+    folder: string,
+    sizesOf: (digest: string) => readonly number[],
+    listener: BlobStoreListener,
+  ) {
+    this.#sizesOf = sizesOf;
     this.#folder = folder;
     this.#listener = listener;
     this.#copies = files.temporaryCopies(files.join(folder, '..', COPIES_FOLDER));
@@ -75,15 +83,16 @@ export class BlobStore {
 
   /**
    * Opens the folder. `sizesOf` returns the sizes that undeleted records claim for a digest; unreferenced blobs are
-   * removed. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
+   * removed, except the complete ones of a log that `mayLackRecords`. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
    * {@link idle}.
    */
   static async open(
     folder: string,
     sizesOf: (digest: string) => readonly number[],
     listener: BlobStoreListener = () => undefined,
+    mayLackRecords = false,
   ): Promise<BlobStore> {
-    const store = new BlobStore(folder, listener);
+    const store = new BlobStore(folder, sizesOf, listener);
     await store.#copies?.removeAll();
     // The folder is created with the first blob.
     const entries = await files.list(folder).catch(() => []);
@@ -93,8 +102,10 @@ export class BlobStore {
       const [matchedName, digest = ''] = BLOB_FILE_NAME.exec(name) ?? [];
       if (matchedName === undefined) continue;
       const sizes = sizesOf(digest);
-      if (sizes.length === 0) await tryRemove(files.join(folder, name));
+      const isKept = mayLackRecords && names.has(digest + COMPLETE_SUFFIX);
+      if (sizes.length === 0 && !isKept) await tryRemove(files.join(folder, name));
       else if (name !== digest) continue;
+      else if (sizes.length === 0) await store.#trackUnclaimed(digest);
       else if (names.has(digest + COMPLETE_SUFFIX)) await store.#registerComplete(digest, sizes);
       else unfinished.push(digest);
     }
@@ -111,6 +122,19 @@ export class BlobStore {
   /** Resolves when the scans, writes and removals in progress have finished: those of one blob, or of all. */
   async idle(digest?: string): Promise<void> {
     await (digest === undefined ? Promise.all(this.#queues.values()) : this.#queues.get(digest));
+  }
+
+  async #trackUnclaimed(digest: string): Promise<void> {
+    const stat = await files.stat(this.#pathOf(digest)).catch(() => null);
+    if (stat !== null) this.#unclaimed.set(digest, stat.size);
+  }
+
+  #claim(digest: string): void {
+    const size = this.#unclaimed.get(digest);
+    if (size === undefined || !this.#sizesOf(digest).includes(size)) return;
+    this.#unclaimed.delete(digest);
+    if (!this.#blobs.has(digest))
+      this.#blobs.set(digest, { size, chunkDigests: null, missing: new Set() });
   }
 
   async #registerComplete(digest: string, sizes: readonly number[]): Promise<void> {
@@ -166,6 +190,7 @@ export class BlobStore {
 
   /** Which chunks of a blob are stored; null if the store has nothing of it. */
   presenceOf(digest: string): BlobPresence | null {
+    this.#claim(digest);
     const blob = this.#blobs.get(digest);
     if (blob === undefined) return null;
     const { missing, size } = blob;
@@ -211,6 +236,7 @@ export class BlobStore {
   begin(digest: string, size: number, chunkDigests: Uint8Array): Promise<BlobWriteResult> {
     if (!isManifestOf(digest, { size, chunkDigests })) return Promise.resolve('wrong');
     return this.#enqueue(digest, async () => {
+      this.#claim(digest);
       if (this.#blobs.has(digest)) return 'stored';
       const path = this.#pathOf(digest);
       return this.#tryWrite(digest, async () => {

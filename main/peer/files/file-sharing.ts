@@ -127,6 +127,7 @@ export class FileSharing implements QuotaTenant {
    */
   async load(
     stored: AsyncIterable<readonly Message[]> | Iterable<readonly Message[]>,
+    mayLackRecords = false,
   ): Promise<void> {
     const recent: IndexedRecord[] = [];
     for await (const messages of stored) {
@@ -143,7 +144,7 @@ export class FileSharing implements QuotaTenant {
     const folder = files.join(this.#deps.options.data, BLOB_FOLDER);
     const sizesOf = (digest: string): readonly number[] =>
       this.#index.files.get(digest)?.sizes ?? [];
-    const blobs = await BlobStore.open(folder, sizesOf, this.#onBlobChange);
+    const blobs = await BlobStore.open(folder, sizesOf, this.#onBlobChange, mayLackRecords);
     const markers = await MarkerFiles.open(folder);
     // Signatures are checked only for files that are still missing.
     const missing = recent.filter(({ digest }) => blobs.presenceOf(digest)?.isWhole !== true);

@@ -42,6 +42,7 @@ import {
 import { RecordVerifier } from '../record/verification.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { StateWriter } from '../../util/state-writer.ts';
+import { isHoleHash } from '../../../shared/protocol/hole-hash.ts';
 
 export interface GroupStateDeps extends Pick<
   RuntimeParts,
@@ -326,7 +327,7 @@ export class GroupState {
 
   trackFirstEntry({ epoch, hash, seq }: Entry): void {
     if (seq !== 1) return;
-    this.#firstEntryHash = hash.slice();
+    if (!isHoleHash(hash)) this.#firstEntryHash = hash.slice();
     this.#founderId = epoch.leader;
   }
 

@@ -2,12 +2,8 @@
  * Applies letters: receipts go into the mailbox's state, and records and checkpoints into the replica, after the same checks as
  * over a connection. A backlog is applied as one batch, so that removals come first and the rest in one agreed order.
  */
-import {
-  checkpointSignedBytes,
-  type LogSegment,
-  type Letter,
-  recordsIn,
-} from '../../../shared/mailbox/letter.ts';
+import { checkpointSignedBytes, type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
+import type { LogSegment } from '../../../shared/protocol/wire/log-segment.ts';
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
 import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerInfo, PeerKey, Seq } from '../../../shared/model.ts';
@@ -155,7 +151,9 @@ export class LetterApplier {
    */
   #isIntact(letter: Letter): boolean {
     if (!recordsIn(letter).every(this.#deps.group.isIntact)) return false;
-    return letter.segment === null || this.#deps.mailedLog.addSegment(letter.segment);
+    return (
+      letter.segment === null || this.#deps.mailedLog.addSegment(letter.segment, letter.sender.key)
+    );
   }
 
   #ordered(messages: readonly Message[]): readonly Message[] {

@@ -4,10 +4,10 @@ import {
   type SignedCheckpoint,
   checkpointSignedBytes,
   encodeLetter,
-  type LogSegment,
   type Letter,
   recordsIn,
 } from '../../../shared/mailbox/letter.ts';
+import type { LogSegment } from '../../../shared/protocol/wire/log-segment.ts';
 import type { PlannerDecision, PlannerInput } from '../../../shared/mailbox/planner.ts';
 import {
   ackRangesOf,

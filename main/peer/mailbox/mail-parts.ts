@@ -141,6 +141,8 @@ export function assembleMail(
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
+      if (deps.holeFiller.onLetter(letter.sender.key, letter.holes, isNewest))
+        mailStore.requireReceipt('due');
       if (isNewest) deps.logEvidence.onLetter(letter);
       if (isNewest) deps.forkAnnouncements.trackForkOf(letter.sender.key, letter.groupId);
       if (isNewest) deps.storageReceipts.onLetter(letter);

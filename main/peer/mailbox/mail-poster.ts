@@ -14,6 +14,7 @@ import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
+import type { HoleFiller } from '../services/hole-filler.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import { fragmentsOf } from './fragments.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
@@ -28,6 +29,7 @@ export interface MailPosterDeps {
   readonly guard: Guard;
   readonly transfers: Pick<FileServerTransfers, 'addSection' | 'isSectionDue' | 'onPosted'>;
   readonly composer: LetterComposer;
+  readonly holeFiller: Pick<HoleFiller, 'onPosted' | 'sectionForLetter'>;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
   readonly relays: Relays;
@@ -226,6 +228,7 @@ export class MailPoster {
     if (!isStored) outgoing.pushes.onRefused();
     if (!isStored) return false;
     this.#deps.transfers.onPosted(outgoing.letter);
+    this.#deps.holeFiller.onPosted(outgoing.letter.holes);
     onStored();
     return true;
   }
@@ -246,11 +249,12 @@ export class MailPoster {
     const isForAll = job.task !== 'welcome' && job.task !== 'copy';
     const due = transfers.addSection({ ...composed, push }, isForAll);
     const filled = job.kind === 'records' ? await composer.fillPadding(due, job.selection) : due;
+    const holes = await this.#deps.holeFiller.sectionForLetter(isForAll);
     const pushes = await pushSender.claim(job, filled);
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
     const receipt = { ...filled.receipt, wantsRefill };
-    const letter = { ...filled, push: { ...push, ...pushes.claim }, sentAt, receipt };
+    const letter = { ...filled, push: { ...push, ...pushes.claim }, sentAt, receipt, holes };
     const addressed = topology.otherDevices.filter((device) => isAddressed(letter, device));
     // Encrypt a welcome for all other members too, so that they know which records its recipient has.
     const devices = job.kind === 'welcome' ? topology.otherDevices : addressed;

@@ -151,11 +151,14 @@ export class MailboxLifecycle {
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
-    const { repair } = this.#deps.recovery.current;
+    const { damage, repair } = this.#deps.recovery.current;
     if (repair !== null && repair.cuts > 0 && repair.after === store.stored.durable?.commitIndex) {
       mailStore.forgetAfter(repair.after);
       mailStore.requireReceipt('refill');
     }
+    // Each letter names the holes.
+    if (this.#deps.holeFiller.holes.length > 0 && damage?.isOpen === true)
+      mailStore.requireReceipt('due');
     const { durable, metadata } = store.stored;
     if (metadata?.stale === 'damaged' && durable !== null) {
       const uncommitted = new Set(uncommittedOnDisk(durable).map(({ id }) => id));

@@ -13,6 +13,7 @@
  */
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { Accept, Entries, ProtocolFrame } from '../../../shared/protocol/frames.ts';
+import { isHoleHash } from '../../../shared/protocol/hole-hash.ts';
 import {
   bytesEqual,
   compareEpochs,
@@ -125,6 +126,8 @@ function writeShort(entry: Entry, before: Entry, authors: Authors): boolean {
   const last = authors.lastMessageOf(index);
   const timeStep = entry.sentAt - before.sentAt + TIME_BIAS;
   if (entry.kind !== 'message' || compareEpochs(entry.epoch, before.epoch) !== 0) return false;
+  // The hash of a hole, and that of the entry behind it, can't be derived.
+  if (isHoleHash(entry.hash) || isHoleHash(before.hash)) return false;
   if (last === undefined || last.id !== entry.after || chainedLength(body) === null) return false;
   if (index > 0xff || body.length > 0xffff || timeStep < 0 || timeStep > 0xffff_ffff) return false;
   const repeated = repeatedParts(body, last.body);

@@ -5,6 +5,7 @@
 import { runtime } from '#platform/runtime';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Input } from '../../../shared/protocol/ready.ts';
+import { withIdsReplaced } from './named-ids.ts';
 import { buildMerkleTree, SIGNED_BATCH_MAX } from '../../../shared/record/merkle-proof.ts';
 import {
   digestOfUnsigned,
@@ -27,6 +28,8 @@ export interface RecordRequest {
   readonly content: Uint8Array;
   /** For a record that is written twice and must get the same id; otherwise the salt is random. */
   readonly salt?: Uint8Array | undefined;
+  /** For a record that is signed again: its former id. Where its content names the former id of an earlier such record, it gets the new one. */
+  readonly formerId?: MessageId | undefined;
 }
 
 /** Each peer has one writer per group. */
@@ -34,6 +37,8 @@ export class RecordWriter {
   readonly #origin: Uint8Array;
   readonly #identity: Identity;
   #last: MessageId | null;
+  /** See {@link RecordRequest.formerId}. */
+  readonly #newIds = new Map<MessageId, MessageId>();
 
   /** `last`: this peer's last record. */
   constructor(origin: Uint8Array, identity: Identity, last: MessageId | null) {
@@ -54,16 +59,17 @@ export class RecordWriter {
   #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
     const author = this.#identity.publicKey;
     const salts = secureRandomBytes(records.length * SALT_BYTES);
-    const chained = records.map(({ sentAt, type, content, salt }, i) => {
+    const chained = records.map(({ sentAt, type, content, salt, formerId }, i) => {
       const record = {
         type,
-        content,
+        content: formerId === undefined ? content : withIdsReplaced(content, this.#newIds),
         salt: salt ?? salts.subarray(i * SALT_BYTES, (i + 1) * SALT_BYTES),
       };
       const after = this.#last;
       const context = { origin: this.#origin, author, after, sentAt };
       const digest = digestOfUnsigned(sha256, context, record);
       this.#last = recordId(sentAt, digest);
+      if (formerId !== undefined) this.#newIds.set(formerId, this.#last);
       return { id: this.#last, after, sentAt, record, digest };
     });
     const digests = chained.map(({ digest }) => digest);

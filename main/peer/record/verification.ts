@@ -29,6 +29,7 @@ import {
   isExclusion,
   recordId,
 } from '../../../shared/record/record.ts';
+import { acrossHoles, isHole } from '../../../shared/holes/holes.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { blockAllocator } from '../../util/block-allocator.ts';
@@ -44,8 +45,10 @@ const SIGNATURE_CACHE_SIZE = 256;
  */
 const SIGNATURE_CHECKS_PER_SECOND = 200;
 
-const computeChainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
-  kind === 'message' ? chainedPart(sha256, body) : body,
+const computeChainHash: ChainHash = acrossHoles(
+  chainHashWith(sha256, ({ body, kind }) =>
+    kind === 'message' ? chainedPart(sha256, body) : body,
+  ),
 );
 
 const allocateHash = blockAllocator(64 * HASH_BYTES);
@@ -136,7 +139,11 @@ export class RecordVerifier {
         return frame.messages.every(isKnownOrIntact);
       case 'accept':
       case 'entries':
-        return frame.entries.every((entry) => entry.kind !== 'message' || isKnownOrIntact(entry));
+        return frame.entries.every(
+          (entry) =>
+            entry.kind !== 'message' ||
+            (isHole(entry) ? entry.seq <= frame.commitIndex : isKnownOrIntact(entry)),
+        );
       default:
         return true;
     }
@@ -166,6 +173,7 @@ export class RecordVerifier {
 
   /** Whether a message's id matches its record, and its content is present unless a deletion replaces it. Only the roster can tell whether an admin's is valid. */
   isIntact(message: Message): boolean {
+    if (isHole(message)) return false;
     if (!(message instanceof DerivedEntry) && !this.#hasMatchingId(message)) return false;
     return !isErased(message.body) || this.#carriesValidDeletion(message);
   }

@@ -103,10 +103,10 @@ export class Outbox {
       this.#reject(completion, CLOSED_BEFORE_STORED);
       return;
     }
-    const { content, salt, type } = unsigned;
+    const { content, formerId, salt, type } = unsigned;
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
-    this.#queue.push({ record: { sentAt, type, content, salt }, completion });
+    this.#queue.push({ record: { sentAt, type, content, salt, formerId }, completion });
     this.#owner.onQueued();
   }
 

@@ -120,6 +120,11 @@ export class LogEvidence {
     if (!isSigner(directories.trust(), by)) this.#trackContradiction(by, runner.commitIndex, false);
   }
 
+  /** A signer's entries for a hole at `seq` don't fit between this log's. */
+  onOtherHistory(by: PeerKey, seq: Seq): void {
+    this.#trackContradiction(by, seq, false);
+  }
+
   /** A signer's newest letter has another hash at `seq` (M5). A letter from before this log's end may be of a history that it has abandoned. */
   onConflict(by: PeerKey, seq: Seq, sentAt: number): void {
     const { directories, recovery, runner, status } = this.#deps;

@@ -9,6 +9,7 @@ import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { Healing } from './healing.ts';
+import type { HoleFiller } from './hole-filler.ts';
 import type { OwnExclusion } from './own-exclusion.ts';
 import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
@@ -29,6 +30,7 @@ export interface ServiceParts extends GroupParts {
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
   readonly healing: Healing;
+  readonly holeFiller: HoleFiller;
   readonly ownExclusion: OwnExclusion;
   readonly readReceipts: ReadReceipts;
   readonly recentExchange: RecentMessagesExchange;

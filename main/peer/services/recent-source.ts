@@ -7,6 +7,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
+import { isHole } from '../../../shared/holes/holes.ts';
 
 /**
  * Maximum count and size of the entries in one answer. An answer is a suffix of the log, so it includes every edit, deletion and hiding of
@@ -50,7 +51,10 @@ export class RecentMessagesSource implements MessageListener {
     const entries = await this.#newest(after, commit);
     const from = entries[0]?.seq ?? 0;
     const context = [...this.#context.values()].filter(({ seq }) => seq > after && seq < from);
-    const messages = [...context, ...entries.filter(({ kind }) => kind === 'message')];
+    const messages = [
+      ...context,
+      ...entries.filter((entry) => entry.kind === 'message' && !isHole(entry)),
+    ];
     return [
       ...messages.filter((message) => isControlRecord(message.body) && !this.#isVoid(message)),
       ...messages.filter(({ body }) => !isControlRecord(body)),

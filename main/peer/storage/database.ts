@@ -19,7 +19,7 @@ import { bytesOfHex } from '../../util/bytes.ts';
 import { WalCheckpointer } from './wal-checkpointer.ts';
 import { Eraser } from './eraser.ts';
 import { checkAtOpening, checkChain } from './integrity-check.ts';
-import { type LogRow, MESSAGE, validLogRow } from './log-row.ts';
+import { ENTRY_KINDS, type LogRow, MESSAGE, validLogRow } from './log-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import type {
   EntryRange,
@@ -31,6 +31,7 @@ import type {
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { RangeReader } from './range-reader.ts';
+import { SpareState } from './spare-state.ts';
 import { stateChecksumOf, type StateRow, STORED_NAT_TRAVERSAL } from './state-row.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import { loadLastSeq, loadStored, type PackedStoredState } from './stored-state.ts';
@@ -48,7 +49,9 @@ import {
   readMessageSpan,
   readSpans,
   readTapReceipt,
+  REPLACE,
   RESTORE,
+  unpackEntries,
   unpackMessage,
 } from './write-codec.ts';
 
@@ -72,6 +75,7 @@ export class LogDatabase {
   readonly #ranges: RangeReader;
   readonly #checkpointer: WalCheckpointer;
   readonly #pending: PendingTable;
+  readonly #spareState: SpareState;
   /** Public keys of the known peers, hex. */
   readonly #knownPeerKeys: Set<string>;
   readonly #writer = new ByteWriter();
@@ -92,6 +96,7 @@ export class LogDatabase {
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = loadLastSeq(db);
     this.#pending = new PendingTable(db);
+    this.#spareState = new SpareState(db);
     if (this.#state.group_id !== null) {
       this.#eraser = new Eraser(db, this.#state.group_id, this.#pending);
     }
@@ -209,6 +214,7 @@ export class LogDatabase {
       work();
       const { last_own, mark, promised_leader, promised_number } = this.#state;
       saveState.run(mark, promised_number, promised_leader, last_own, this.#stateChecksum());
+      this.#spareState.refresh(this.#state);
       commit.run();
       return this.#checkFiles();
     } catch (error) {
@@ -240,6 +246,8 @@ export class LogDatabase {
         return this.#applyDeletion(packed, readMessageSpan(r));
       case RESTORE:
         return this.#eraser?.restore(unpackMessage(packed, readMessageSpan(r)));
+      case REPLACE:
+        return this.#replace(packed, r);
       case OP.promise:
         this.#state.promised_number = r.u53();
         this.#state.promised_leader = r.u32();
@@ -310,6 +318,7 @@ export class LogDatabase {
   /** Sets columns of the state row, on disk and in the copy from which the commit computes the checksum. */
   #updateState(columns: Partial<StateRow>): void {
     Object.assign(this.#state, columns);
+    this.#spareState.invalidate();
     const assignments = Object.keys(columns).map((name) => `${name} = @${name}`);
     this.#db.prepare(`UPDATE state SET ${assignments.join()}`).run(columns);
   }
@@ -387,8 +396,29 @@ export class LogDatabase {
       const [, , , , seq, epochNumber, epochLeader, kind] = run[0];
       this.#statements.insertEntries.run(packed, run, { seq, epochNumber, epochLeader, kind });
     }
+    this.#afterInsert(packed, entries);
+  }
+
+  #afterInsert(packed: Uint8Array, entries: readonly EntrySpan[]): void {
     if (this.#pending.size > 0) this.#pending.remove(packed, entries);
     for (const entry of entries) if (entry[7] === MESSAGE) this.#applyIfDeletion(packed, entry);
+  }
+
+  #replace(packed: Uint8Array, r: ByteReader): void {
+    const start = r.at + 4;
+    const spans = readSpans(r, readEntrySpan);
+    for (const entry of unpackEntries(packed.subarray(start, r.at))) {
+      const { after, author, body, epoch, hash, id, kind, sentAt, seq } = entry;
+      assert(seq <= this.#lastSeq, 'only a stored entry is replaced');
+      const keys = {
+        id: packIds([id]),
+        author: bytesOfHex(author),
+        after: after && packIds([after]),
+      };
+      const code = ENTRY_KINDS.indexOf(kind);
+      this.#statements.replaceEntry.run({ ...epoch, ...keys, seq, sentAt, body, hash, kind: code });
+    }
+    this.#afterInsert(packed, spans);
   }
 
   #addPending(packed: Uint8Array, messages: readonly MessageSpan[], at: 'front' | 'back'): void {

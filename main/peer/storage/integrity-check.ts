@@ -161,8 +161,8 @@ function followsFrom(previous: Uint8Array, row: LogRow): boolean {
   const id = must(readUuid(idBytes, 0), 'an intact log row has a valid id');
   const after = afterBytes === null ? null : readUuid(afterBytes, 0);
   const author = hexOf(authorBytes);
-  const unhashed = { seq, epoch: { number, leader }, kind, id, author, after, sentAt, body };
-  return bytesEqual(hash, chainHash(previous, unhashed));
+  const entry = { seq, epoch: { number, leader }, kind, id, author, after, sentAt, body, hash };
+  return bytesEqual(hash, chainHash(previous, entry));
 }
 
 /** Entries checked in one step, a few milliseconds of work. */

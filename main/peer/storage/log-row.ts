@@ -12,6 +12,8 @@ import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 export const LOG_COLUMNS =
   'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';
 
+export const LOG_COLUMN_COUNT = LOG_COLUMNS.split(',').length;
+
 /** In the order of {@link LOG_COLUMNS}. The types hold only for a row that passes {@link isValidLogRow}. */
 export type LogRow = [
   seq: number,

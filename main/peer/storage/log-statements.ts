@@ -32,6 +32,11 @@ export function prepareLogStatements(db: SqlDatabase) {
     commit: db.prepare('COMMIT'),
     rollback: db.prepare('ROLLBACK'),
     insertEntries: new PackedInsert<EntrySpan>(db, { table: 'log', width: 4, columns }),
+    /** A REPLACE fires none of the log's triggers. */
+    replaceEntry: db.prepare(
+      `REPLACE INTO log (${LOG_COLUMNS}) VALUES (@seq, @number, @leader, @kind,
+         ${storedId('@id', '@kind', '@seq')}, @author, @after, @sentAt, @body, @hash)`,
+    ),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
       'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',

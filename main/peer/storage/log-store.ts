@@ -155,6 +155,8 @@ export interface LogStore {
   readonly erase: (deletion: Message) => void;
   /** Queues the replacement of an entry's tombstone with its record, after the deletion has proved void. The caller has verified the record. */
   readonly restore: (message: Message) => void;
+  /** Puts entries in the place of holes, in one transaction. The caller has verified them. Resolves when they are durable. */
+  readonly replace: (entries: readonly Entry[]) => Promise<void>;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
   /** Stored entries of the range in order, perhaps fewer than asked for. */

@@ -18,6 +18,12 @@ const TABLE_LEAF = 13;
 /** Above any row that the log store writes. It bounds what a damaged length can allocate. */
 const ROW_BYTES_MAX = 4 * 1024 * 1024;
 
+const SECTOR_BYTES = 512;
+
+/** Below those of the log's rows and the pending ones. Shorter records turn up by chance. */
+const CARVED_BYTES_MIN = 64;
+const CARVED_COLUMNS_MIN = 7;
+
 /** The bytes of the serial types 0 to 9. */
 const FIXED_BYTES = [0, 1, 2, 3, 4, 6, 8, 8, 0, 0] as const;
 
@@ -27,6 +33,8 @@ export interface RawRow {
   /** The INTEGER PRIMARY KEY, whose own column is null. Null for an index, or a table WITHOUT ROWID. */
   readonly rowid: number | null;
   readonly values: readonly RawValue[];
+  /** No cell pointer leads to it. Its pointer may be damaged, or it may be the leftover of a row that has moved or was deleted. */
+  readonly isCarved: boolean;
 }
 
 export class PageReader {
@@ -97,19 +105,45 @@ export class PageReader {
   /** The rows of a page that can be decoded. */
   async rowsIn(number: number): Promise<readonly RawRow[]> {
     const page = await this.#page(number);
+    const listed = await this.#listedRows(page);
+    if (!mayHaveTableRows(page)) return listed;
+    const rowids = new Set(listed.map(({ rowid }) => rowid));
+    return [...listed, ...(await this.#carvedRows(page)).filter(({ rowid }) => !rowids.has(rowid))];
+  }
+
+  async #listedRows(page: Uint8Array): Promise<readonly RawRow[]> {
     const [type] = page;
     if (type !== TABLE_LEAF && type !== INDEX_LEAF && type !== INDEX_INTERIOR) return [];
     const view = viewOf(page);
     const pointersAt = type === INDEX_INTERIOR ? 12 : 8;
     const end = Math.min(page.length, pointersAt + 2 * view.getUint16(3));
+    const offsets = new Set<number>();
+    for (let at = pointersAt; at < end; at += 2) offsets.add(view.getUint16(at));
     const rows: RawRow[] = [];
-    for (let at = pointersAt; at < end; at += 2) {
-      const cell = new Cursor(page, view.getUint16(at) + (type === INDEX_INTERIOR ? 4 : 0));
+    for (const offset of offsets) {
+      const cell = new Cursor(page, offset + (type === INDEX_INTERIOR ? 4 : 0));
       const length = cell.varint();
       const rowid = type === TABLE_LEAF ? cell.varint() : null;
       const payload = await this.#payload(cell, length, type === TABLE_LEAF);
       const values = payload && valuesOf(payload);
-      if (values !== null) rows.push({ rowid, values });
+      if (values !== null) rows.push({ rowid, values, isCarved: false });
+    }
+    return rows;
+  }
+
+  /** Finds a table's cells without the page's header, as bytes whose record header adds up to their length. */
+  async #carvedRows(page: Uint8Array): Promise<readonly RawRow[]> {
+    const rows: RawRow[] = [];
+    for (let at = 0; at < page.length; at++) {
+      if (page[at] === 0) continue;
+      const cell = new Cursor(page, at);
+      const [length, rowid] = [cell.varint(), cell.varint()];
+      if (length < CARVED_BYTES_MIN || recordLengthAt(page, cell.at) !== length) continue;
+      const payload = await this.#payload(cell, length, true);
+      const values = payload && valuesOf(payload);
+      if (values === null || values.length < CARVED_COLUMNS_MIN) continue;
+      rows.push({ rowid, values, isCarved: true });
+      at = cell.at - 1;
     }
     return rows;
   }
@@ -152,6 +186,12 @@ class Cursor {
 
   /** Signed, because a pending message at the front has a negative rowid. */
   varint(): number {
+    const [first = 0, second = 0] = [this.#source[this.at], this.#source[this.at + 1]];
+    // Nearly all are this short, and need no bigint.
+    if (first < 0x80 || second < 0x80) {
+      this.at += first < 0x80 ? 1 : 2;
+      return first < 0x80 ? first : ((first & 0x7f) << 7) | second;
+    }
     let value = 0n;
     for (let i = 0; i < 9; i++) {
       const byte = this.#source[this.at++] ?? 0;
@@ -160,6 +200,27 @@ class Cursor {
     }
     return Number(BigInt.asIntN(64, value));
   }
+}
+
+/** False for an index, and for an overflow page, whose first byte is zero and whose other bytes a member may have chosen. */
+function mayHaveTableRows(page: Uint8Array): boolean {
+  const [type] = page;
+  if (type === INDEX_LEAF || type === INDEX_INTERIOR) return false;
+  return type !== 0 || page.subarray(0, SECTOR_BYTES).every((byte) => byte === 0);
+}
+
+function lengthOf(serialType: number): number | undefined {
+  return serialType >= 12 ? Math.floor((serialType - 12) / 2) : FIXED_BYTES[serialType];
+}
+
+/** The length of the record that begins at `at`, by its header; NaN if none does. */
+function recordLengthAt(page: Uint8Array, at: number): number {
+  const header = new Cursor(page, at);
+  let length = header.varint();
+  const end = at + length;
+  if (length > CARVED_BYTES_MIN) return Number.NaN;
+  while (header.at < end) length += lengthOf(header.varint()) ?? Number.NaN;
+  return length;
 }
 
 /** Decodes the record format (section 2.1); null if the bytes are none. The log's database has no floats. */
@@ -171,7 +232,7 @@ function valuesOf(payload: Uint8Array): RawValue[] | null {
   const values: RawValue[] = [];
   while (header.at < headerBytes) {
     const type = header.varint();
-    const length = type >= 12 ? Math.floor((type - 12) / 2) : FIXED_BYTES[type];
+    const length = lengthOf(type);
     const bytes = length === undefined ? null : body.bytes(length);
     if (bytes === null) return null;
     if (type >= 12) values.push(type % 2 === 0 ? bytes : decodeUtf8(bytes));

@@ -1,20 +1,18 @@
 /**
- * What can be verified in a damaged log database: the state row by its checksum, known peers by their CRC, entries by the hash chain, and
- * all other messages by their signatures. The schema may be lost, so a row's table follows from its columns.
+ * What can be verified in a damaged log database: the state row or its spare copy by the checksum, and known peers by their CRC.
+ * salvage-log.ts verifies the entries. The schema may be lost, so a row's table follows from its columns.
  */
 import type { Seq } from '../../../shared/model.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
-import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { sha256 } from '../keys/identity.ts';
-import { chainHash, RecordVerifier } from '../record/verification.ts';
-import { isValidLogRow, type LogRow } from './log-row.ts';
-import type { PageReader, RawRow, RawValue } from './page-reader.ts';
+import { isValidLogRow, LOG_COLUMN_COUNT, type LogRow } from './log-row.ts';
+import type { TapReceipt } from './log-store.ts';
+import type { PageReader, RawValue } from './page-reader.ts';
+import { SPARE_COUNTS, SPARE_ROWID } from './spare-state.ts';
 import { type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { type MessageColumns, messageOfRow } from './stored-state.ts';
-import { crcOfKnown, packRow, unpackEntries } from './write-codec.ts';
+import { crcOfKnown } from './write-codec.ts';
 
 /** In the order of the migrations. A row lacks the columns that were added after its last write. */
 const STATE_COLUMNS = (
@@ -22,9 +20,10 @@ const STATE_COLUMNS = (
   'name host port anywhere created_at seal journal_key stale needs_wal recovery'
 ).split(' ');
 const STATE_COLUMNS_MIN = STATE_COLUMNS.indexOf('seal') + 1;
-const LOG_COLUMN_COUNT = 10;
 const KNOWN_COLUMN_COUNT = 9;
 const PENDING_COLUMN_COUNT = 7;
+const TAP_COLUMN_COUNT = 3;
+const ID_INDEX_COLUMN_COUNT = 2;
 
 /** The state's checksum covers two row counts, which are guessed if rows are lost. This bounds the product of the two losses. */
 const GUESSES_MAX = 4_096;
@@ -34,38 +33,62 @@ export interface Salvage {
   readonly known: readonly KnownPeer[];
   /** In their order. Their signatures are not verified yet. */
   readonly pending: readonly Message[];
+  /** Oldest first, and not verified. */
+  readonly taps: readonly TapReceipt[];
   /** The pages with entries, in log order. */
   readonly logPages: readonly number[];
+  /** The pages that may belong to the index of ids. */
+  readonly indexPages: readonly number[];
 }
 
-/** Null if the state row, which has the keys, is lost. */
+/** Null if both copies of the state row, which has the keys, are lost. */
 export async function salvage(reader: PageReader): Promise<Salvage | null> {
   const states: StateRow[] = [];
+  const spares: StateRow[] = [];
   const known: KnownPeer[] = [];
   const pending = new Map<number, Message>();
-  const firstSeqs = new Map<number, Seq>();
+  const taps = new Map<number, TapReceipt>();
+  const logPages = new Map<number, Seq>();
+  const indexPages = new Set<number>();
+  let listedPending = 0;
   for (const page of reader.pageNumbers) {
-    for (const { rowid, values } of await reader.rowsIn(page)) {
+    const seqs: Seq[] = [];
+    for (const { isCarved, rowid, values } of await reader.rowsIn(page)) {
       if (rowid === null) {
         if (values.length === KNOWN_COLUMN_COUNT) known.push(...knownPeerIn(values));
+        if (values.length === ID_INDEX_COLUMN_COUNT) indexPages.add(page);
       } else if (values.length === LOG_COLUMN_COUNT) {
-        if (!firstSeqs.has(page)) firstSeqs.set(page, rowid);
+        seqs.push(rowid);
       } else if (values.length === PENDING_COLUMN_COUNT) {
         for (const message of pendingIn(values)) pending.set(rowid, message);
-      } else if (values.length >= STATE_COLUMNS_MIN && rowid === 1) {
+        if (!isCarved) listedPending++;
+      } else if (isCarved) {
+        // Nothing proves the other rows current, and a carved one may be a leftover.
+      } else if (values.length === TAP_COLUMN_COUNT) {
+        for (const receipt of tapIn(values)) taps.set(rowid, receipt);
+      } else if (values.length >= STATE_COLUMNS_MIN) {
         const columns = STATE_COLUMNS.map((name, i) => [name, values[i] ?? null]);
-        states.push(Object.fromEntries(columns) as StateRow);
+        (rowid === SPARE_ROWID ? spares : states).push(Object.fromEntries(columns) as StateRow);
       }
     }
+    if (seqs.length > 0) logPages.set(page, medianOf(seqs));
   }
-  const state = states.find((row) => isSealed(row, { pending: pending.size, known: known.length }));
+  const state =
+    states.find((row) => isSealed(row, { pending: listedPending, known: known.length })) ??
+    spares.find((row) => isSealed(row, SPARE_COUNTS));
   if (state === undefined) return null;
   return {
     state,
     known,
-    pending: [...pending].sort(([a], [b]) => a - b).map(([, message]) => message),
-    logPages: [...firstSeqs].sort(([, a], [, b]) => a - b).map(([page]) => page),
+    pending: byKey(pending),
+    taps: byKey(taps),
+    logPages: [...logPages].sort(([, a], [, b]) => a - b).map(([page]) => page),
+    indexPages: [...indexPages],
   };
+}
+
+function byKey<Value>(values: ReadonlyMap<number, Value>): readonly Value[] {
+  return [...values].sort(([a], [b]) => a - b).map(([, value]) => value);
 }
 
 function isSealed(state: StateRow, found: RowCounts): boolean {
@@ -96,42 +119,11 @@ function pendingIn([, id, author, after, sentAt, body]: readonly RawValue[]): re
   return isValidLogRow(asEntry) ? [messageOfRow(columns)] : [];
 }
 
-/** One page's share of the log. */
-export interface SalvagedEntries {
-  /** They continue the hash chain from entry 1. */
-  readonly chained: readonly Entry[];
-  /** The messages beyond the first damage, with the seqs that their rows claim. They are not verified. */
-  readonly beyond: readonly (readonly [Seq, Message])[];
+function tapIn([, tap, message]: readonly RawValue[]): readonly TapReceipt[] {
+  return typeof tap === 'string' && typeof message === 'string' ? [{ tap, message }] : [];
 }
 
-export async function* salvageLog(
-  reader: PageReader,
-  { logPages }: Salvage,
-  origin: Uint8Array,
-): AsyncGenerator<SalvagedEntries> {
-  const verifier = new RecordVerifier(origin);
-  let last: Pick<Entry, 'hash' | 'seq'> = { seq: 0, hash: groupHash(sha256, origin) };
-  for (const page of logPages) {
-    const chained: Entry[] = [];
-    const beyond: [Seq, Message][] = [];
-    for (const entry of entriesIn(await reader.rowsIn(page))) {
-      const follows =
-        entry.seq === last.seq + 1 &&
-        bytesEqual(entry.hash, chainHash(last.hash, entry)) &&
-        (entry.kind !== 'message' || verifier.isIntact(entry));
-      if (follows) chained.push((last = entry));
-      else if (entry.kind === 'message') beyond.push([entry.seq, messageOf(entry)]);
-    }
-    yield { chained, beyond };
-  }
-}
-
-function entriesIn(rows: readonly RawRow[]): readonly Entry[] {
-  const w = new ByteWriter();
-  for (const { rowid, values } of rows) {
-    const row = [rowid, ...values.slice(1)] as LogRow;
-    if (values.length === LOG_COLUMN_COUNT && row[4] instanceof Uint8Array && isValidLogRow(row))
-      packRow(w, row);
-  }
-  return unpackEntries(w.take());
+/** One damaged rowid must not move a page. */
+function medianOf(seqs: readonly Seq[]): Seq {
+  return seqs.toSorted((a, b) => a - b)[seqs.length >> 1] ?? 0;
 }

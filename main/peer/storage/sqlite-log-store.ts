@@ -28,6 +28,7 @@ import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import {
   packErasure,
+  packReplacement,
   packRestoration,
   packIds,
   packOp,
@@ -143,6 +144,14 @@ class SqliteLogStore implements LogStore {
     if (!this.#isOpen) return;
     packRestoration(this.#packer, message);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
+  }
+
+  async replace(entries: readonly Entry[]): Promise<void> {
+    if (!this.#isOpen) return;
+    packReplacement(this.#packer, entries);
+    this.write({ number: this.#lastWrite, ops: [], urgent: true });
+    // A read waits for the writes before it.
+    await this.findIds([]);
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {

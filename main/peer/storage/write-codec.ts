@@ -32,6 +32,8 @@ export const OP = {
 export const ERASE = 8;
 /** For `LogStore.restore`. */
 export const RESTORE = 9;
+/** For `LogStore.replace`. */
+export const REPLACE = 11;
 
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
@@ -103,6 +105,12 @@ export function packErasure(w: ByteWriter, deletion: Message): void {
 export function packRestoration(w: ByteWriter, message: Message): void {
   w.u8(RESTORE);
   packMessage(w, message);
+}
+
+export function packReplacement(w: ByteWriter, entries: readonly Entry[]): void {
+  w.u8(REPLACE);
+  w.u32(entries.length);
+  for (const entry of entries) packEntry(w, entry);
 }
 
 /** Packs operations into a new buffer. */

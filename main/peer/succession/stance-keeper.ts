@@ -136,6 +136,7 @@ export class StanceKeeper implements StatusExtension {
       hasTypedIds: group.hasTypedIds,
       activeAt: (device) => mailbox.activeAt(device),
       isAuthorised: (device) => group.roster.isAuthorised(device),
+      mayFillHole: this.#deps.holeFiller.mayBeFilledBy,
       mail: mailbox.reading,
       isCaughtUp,
       forks: forkAnnouncements.observe(handover?.successor ?? null),

@@ -288,6 +288,7 @@ const SYSTEM_ICONS = {
   removal: LogOut,
   retirement: LogOut,
   forked: Flag,
+  hole: TriangleAlert,
   appointment: ShieldCheck,
   'seat-notice': Armchair,
   call: Phone,

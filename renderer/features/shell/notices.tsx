@@ -43,6 +43,10 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRepaired = useChat(({ status }) => status?.isRepaired === true);
   const healing = useChat(({ status }) => status?.healing);
+  const healed = useChat(({ status }) => {
+    if (status?.hasLostMessages === true) return 'lost';
+    return status?.holes === undefined ? 'done' : 'holes';
+  });
   const { dismissWarning, forkGroup, run } = useActions();
   const alarm = health?.tone === 'alarm';
   const isRemoved = health?.kind === 'removed';
@@ -66,7 +70,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       <ForkNotice />
       <ConflictNotice />
       {healing === 'fetching' ? <HealingNotice mayFork={isStale} /> : isStale && <StaleNotice />}
-      {healing === 'done' && <MendedNotice text={t.fork.healing.done} />}
+      {healing === 'done' && <MendedNotice text={t.fork.healing[healed]} />}
       {isRepaired && <MendedNotice text={t.fork.repaired} />}
       {warning !== null && (
         <NoticeBanner kind="error" role="alert">

@@ -49,6 +49,7 @@ export const conversation = {
     appointed: (by: string, who: string) => `${by} hat ${who} zum Admin gemacht`,
     movedUp: (who: string) => `${who} ist nachgerückt und hat einen Platz`,
     personal: { appointment: 'Du bist jetzt Admin', 'seat-notice': 'Der Platz gehört jetzt dir' },
+    hole: 'Hier fehlt etwas, weil ein Datenträger beschädigt war. Es kommt zurück, wenn ein Mitglied es noch hat.',
     departed: (who: string) => `${who} hat die Gruppe verlassen`,
     retired: (by: string, who: string) =>
       by === who ? `${by} hat ein Gerät abgemeldet` : `${by} hat ein Gerät von ${who} gesperrt`,

@@ -140,8 +140,11 @@ export const group = {
     more: (number: number) => `${number} weitere`,
     healing: {
       fetching:
-        'Die Unterhaltung auf diesem Gerät war beschädigt. Was fehlt, kommt von den anderen zurück, sobald sie online sind. Du kannst inzwischen schreiben.',
-      done: 'Die Unterhaltung auf diesem Gerät war beschädigt, und Lockstep hat sie von den anderen zurückgeholt. Fehlen kann nur eine Nachricht, die dieses Gerät noch nicht verlassen hatte.',
+        'Die Unterhaltung auf diesem Gerät war beschädigt. Was fehlt, kommt von den anderen zurück, wenn es jemand noch hat. Du kannst inzwischen schreiben.',
+      done: 'Die Unterhaltung auf diesem Gerät war beschädigt, und Lockstep hat sie repariert.',
+      holes:
+        'Die Unterhaltung auf diesem Gerät war beschädigt. Ein Teil ist nicht zurückgekommen. Die Unterhaltung zeigt, wo er fehlt.',
+      lost: 'Die Unterhaltung auf diesem Gerät war beschädigt. Mindestens eine der neuesten Nachrichten ist nicht zurückgekommen. Sieh nach, ob alles da ist, was du zuletzt geschrieben hast.',
     },
     repair: 'Reihenfolge übernehmen',
     repaired:

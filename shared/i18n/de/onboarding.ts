@@ -322,11 +322,6 @@ export const onboarding = {
       body: 'Lockstep kann sie hier nicht reparieren und hat nichts gelöscht. Stell ein Backup wieder her. Oder bitte ein anderes Mitglied um eine neue Einladung, dann kommt zurück, was die anderen haben.',
       short: 'Die Daten sind beschädigt',
     },
-    onlyCopy: {
-      title: 'Die Unterhaltung auf diesem Computer ist beschädigt',
-      body: 'Lockstep kennt sonst niemanden, der sie zurückgeben könnte, und hat nichts gelöscht. Wenn du ein Backup hast, stell es wieder her.',
-      short: 'Die Daten sind beschädigt',
-    },
     DISK: {
       title: 'Dieser Computer kann nichts mehr speichern',
       body: 'Schaff Platz auf der Festplatte, und öffne dann die Gruppe wieder. Nichts von dem, was du gesendet hast, ist verloren.',

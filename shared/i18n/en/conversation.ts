@@ -48,6 +48,7 @@ export const conversation = {
     movedUp: (who: string) => `${who} has moved up and has a seat`,
     /** What the person concerned reads, in the conversation and in a notification. */
     personal: { appointment: 'You are an admin now', 'seat-notice': 'The seat is yours now' },
+    hole: 'Something is missing here, because a disk was damaged. It comes back if a member still has it.',
     departed: (who: string) => `${who} left`,
     retired: (by: string, who: string) =>
       by === who ? `${by} retired a device` : `${by} locked out a device of ${who}`,

@@ -147,8 +147,11 @@ export const group = {
     more: (number: number) => `${number} more`,
     healing: {
       fetching:
-        'The conversation on this device was damaged. What is missing comes back from the others when they are online. You can write meanwhile.',
-      done: 'The conversation on this device was damaged, and Lockstep has fetched it again from the others. Only a message that had not left this device can be missing.',
+        'The conversation on this device was damaged. What is missing comes back from the others, if one of them has it. You can write meanwhile.',
+      done: 'The conversation on this device was damaged, and Lockstep has mended it.',
+      holes:
+        'The conversation on this device was damaged. A part of it has not come back. The conversation shows where.',
+      lost: 'The conversation on this device was damaged. One or more of the newest messages have not come back. Check whether all that you wrote last is there.',
     },
     repair: 'Use the group’s order',
     repaired:

@@ -322,11 +322,6 @@ export const onboarding = {
       body: 'Lockstep can’t mend it here, and has deleted nothing. Restore a backup. Or ask another member for a new invitation, and what they have comes back.',
       short: 'Its data is damaged',
     },
-    onlyCopy: {
-      title: 'The conversation on this computer is damaged',
-      body: 'Lockstep knows of nobody else who could give it back, and has deleted nothing. If you have a backup, restore it.',
-      short: 'Its data is damaged',
-    },
     DISK: {
       title: 'This computer can’t store any more',
       body: 'Make room on its disk, then open the group again. Nothing that you sent is lost.',

@@ -13,7 +13,7 @@ import type { Following } from '../roles.ts';
 import { type ReplicaState, isSelfVoter, isStandingDown, leaderThrough } from '../state.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { isSource, isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
-import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
+import { type PeerId, type Position, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner, forgetWinnerThatFollows } from './candidacy.ts';
 import { checkDeadLinks, hasOutlivedLink } from './dead-links.ts';
@@ -30,6 +30,7 @@ import { backlogMs, deadAfterMs } from './links.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import { keepDeputiesInformed, onTestimony, takeTestimony } from './witnesses.ts';
+import { hashesDiffer } from '../hole-hash.ts';
 
 /** The heartbeat fields that are the same for every recipient. */
 type CommonFields = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo' | 'testimony'>;
@@ -194,7 +195,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
 /** Whether the sender's commit index counts other entries than this log's. No tick may rest on it then. */
 function hasOtherNumbers(s: ReplicaState, { commitHash, commitIndex }: KeptHeartbeat): boolean {
   if (commitIndex > s.commitIndex) return s.role.kind === 'leading' && commitIndex > s.log.last.seq;
-  return !bytesEqual(s.log.hashAt(commitIndex) ?? commitHash, commitHash);
+  return hashesDiffer(s.log.hashAt(commitIndex), commitHash);
 }
 
 function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: KeptHeartbeat): void {

@@ -7,11 +7,13 @@
 import { assert, must } from '../../util/assert.ts';
 import { raisePromise } from '../election/promise.ts';
 import type { Accept } from '../frames.ts';
-import { cancelDeferredAcks, write } from '../output.ts';
+import { isHoleHash } from '../hole-hash.ts';
+import { cancelDeferredAcks, emit, write } from '../output.ts';
 import type { Leading } from '../roles.ts';
 import type { ReplicaState } from '../state.ts';
 import {
   type Entry,
+  type Epoch,
   type MessageId,
   type Seq,
   type UnhashedEntry,
@@ -62,8 +64,7 @@ export function appendFromPeer(
   const { log } = s;
   const finalOnBoth = Math.min(s.commitIndex, commitIndex);
   if (prev.seq > log.last.seq) return 'mismatch';
-  const epochAtPrev = log.epochAt(prev.seq);
-  // A position evicted from memory is at or below the commit index, where all logs agree.
+  const epochAtPrev = knownEpochAt(s, prev.seq);
   if (epochAtPrev !== undefined && compareEpochs(epochAtPrev, prev.epoch) !== 0) {
     return prev.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   }
@@ -82,10 +83,16 @@ export function appendFromPeer(
   return 'adopted';
 }
 
-/** True if this exact entry is in this peer's log; assumed for a final entry that was evicted from memory. */
+/** Undefined for a hole, and for an entry that was evicted from memory. Both are final, and there all logs agree. */
+function knownEpochAt({ log }: ReplicaState, seq: Seq): Epoch | undefined {
+  return isHoleHash(log.hashAt(seq)) ? undefined : log.epochAt(seq);
+}
+
+/** True if this exact entry is in this peer's log; assumed for a final entry that was evicted from memory, or is a hole on either side. */
 export function isInOwnLog(s: ReplicaState, entry: Entry): boolean {
   if (entry.seq > s.log.last.seq) return false;
-  const epoch = s.log.epochAt(entry.seq);
+  if (entry.seq <= s.commitIndex && isHoleHash(entry.hash)) return true;
+  const epoch = knownEpochAt(s, entry.seq);
   return epoch === undefined || compareEpochs(epoch, entry.epoch) === 0;
 }
 
@@ -155,6 +162,9 @@ function forgetBeyond(s: ReplicaState, after: Seq): void {
 function appendEntry(s: ReplicaState, entry: Entry): void {
   assert(compareEpochs(s.promised, entry.epoch) >= 0, 'no entry above the promise');
   s.log.append(entry);
+  // A hole has its message's id. This peer's copy may be the last one, and the host can fill the hole with it.
+  const copy = isHoleHash(entry.hash) ? s.pending.get(entry.id) : undefined;
+  if (copy !== undefined) emit(s, { kind: 'detached', messages: [copy] });
   if (entry.kind === 'message') s.pending.remove(entry.id);
   const last = s.out.ops.at(-1);
   if (last?.kind === 'append') (last.entries as Entry[]).push(entry);

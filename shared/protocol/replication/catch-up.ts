@@ -6,6 +6,7 @@
  */
 import { must } from '../../util/assert.ts';
 import type { Entries, Fetch } from '../frames.ts';
+import { isHoleHash } from '../hole-hash.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
 import { catchUpBytes, isOverdue } from '../pace.ts';
 import type { Following } from '../roles.ts';
@@ -171,7 +172,8 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
   const isOnDiskOnly = after.seq < s.log.first - 1;
   if (
     after.seq > limit ||
-    (!isOnDiskOnly && (ownEpoch === undefined || compareEpochs(ownEpoch, after.epoch) !== 0))
+    (!isOnDiskOnly &&
+      (ownEpoch === undefined || !matches(ownEpoch, s.log.hashAt(after.seq), after)))
   ) {
     return refuseFetch(s, from, fetch);
   }
@@ -198,6 +200,11 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
     to: last,
     bytesMax: s.config.batchBytes,
   });
+}
+
+/** Whether an own entry may be the one at another peer's position. A hole's epoch is only a lower bound. */
+function matches(epoch: Epoch, hash: Uint8Array | undefined, position: Position): boolean {
+  return compareEpochs(epoch, position.epoch) === 0 || isHoleHash(hash);
 }
 
 function refuseFetch(
@@ -234,7 +241,7 @@ export function onEntriesRead(s: ReplicaState, request: number, entries: readonl
   if (first === undefined) return;
   if (after.seq === 0) {
     sendEntries(s, serving, entries);
-  } else if (first.seq === after.seq && compareEpochs(first.epoch, after.epoch) === 0) {
+  } else if (first.seq === after.seq && matches(first.epoch, first.hash, after)) {
     sendEntries(s, serving, entries.slice(1));
   } else {
     refuseFetch(s, serving.to, serving);

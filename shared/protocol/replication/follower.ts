@@ -19,6 +19,7 @@ import { commitTo } from './commit.ts';
 import { onDiverged } from './divergence.ts';
 import { advanceCommit } from './leader.ts';
 import { endStalenessAt } from './stale.ts';
+import { hashesDiffer } from '../hole-hash.ts';
 
 /**
  * Follows `from` as established leader of `epoch`, or replies REJECT if a higher epoch was promised. Returns the
@@ -101,7 +102,7 @@ export function followCommitIndex(
   const own = s.log.hashAt(commitIndex);
   const equal = own !== undefined && bytesEqual(own, commitHash);
   if (commitIndex <= s.commitIndex) {
-    if (own !== undefined && !equal) onDiverged(s, peer.id, commitIndex);
+    if (hashesDiffer(own, commitHash)) onDiverged(s, peer.id, commitIndex);
     return;
   }
   if (s.role.kind === 'leading') {

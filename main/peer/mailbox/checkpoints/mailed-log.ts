@@ -7,14 +7,17 @@ import {
   finalityOf,
   type VerifiedCheckpoint,
 } from '../../../../shared/mailbox/finality.ts';
-import type { Letter, LogSegment } from '../../../../shared/mailbox/letter.ts';
+import type { Letter } from '../../../../shared/mailbox/letter.ts';
+import type { LogSegment } from '../../../../shared/protocol/wire/log-segment.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { hashesDiffer, isHoleHash } from '../../../../shared/protocol/hole-hash.ts';
 import type { MailInput } from '../../../../shared/protocol/ready.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { CHECKPOINT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import { hexOf } from '../../../util/bytes.ts';
+import { isHole } from '../../../../shared/holes/holes.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
@@ -56,8 +59,15 @@ export class MailedLog {
   }
 
   /** Returns false, and adds nothing, unless the segment is a hash chain. */
-  addSegment(segment: LogSegment): boolean {
-    return this.#buffer.addSegment(segment);
+  addSegment(segment: LogSegment, from: PeerKey): boolean {
+    return !this.believes(segment, from) || this.#buffer.addSegment(segment);
+  }
+
+  /** No checkpoint proves the entries before a hole, so a segment with one counts only on a signer's word. An empty log knows no signers. */
+  believes({ entries, prevHash }: LogSegment, from: PeerKey): boolean {
+    const { directories, runner } = this.#deps;
+    if (!isHoleHash(prevHash) && !entries.some(isHole)) return true;
+    return runner.commitIndex === 0 || isSigner(directories.trust(), from);
   }
 
   /** The caller has verified the signatures of the letter's checkpoints. */
@@ -194,6 +204,6 @@ export class MailedLog {
     if (checkpoint === null || checkpoint === blobs.checkpoint) return;
     const own = await history.finalHashAt(checkpoint.seq);
     if (own !== undefined && checkpoint === mailStore.data.checkpoint)
-      mailStore.settleCheckpoint(hexOf(own) === checkpoint.hash);
+      mailStore.settleCheckpoint(!hashesDiffer(own, bytesOfHex(checkpoint.hash)));
   }
 }

@@ -16,9 +16,10 @@ import {
 import {
   checkpointSignedBytes,
   decodeSegment,
-  type LogSegment,
   type Letter,
+  recordsIn,
 } from '../../../../shared/mailbox/letter.ts';
+import type { LogSegment } from '../../../../shared/protocol/wire/log-segment.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry } from '../../../../shared/protocol/types.ts';
@@ -118,7 +119,7 @@ export class HistoryDownloader {
     const { announce, group, isClosed, mailedLog, runner, spool, mailStore } = this.#deps;
     const { from, pointer } = received;
     const isUseful = pointer.checkpoint.seq > runner.commitIndex && group.roster.isAuthorised(from);
-    const verified = isUseful ? await this.#verify(pointer) : 'useless';
+    const verified = isUseful ? await this.#verify(received) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
@@ -151,7 +152,7 @@ export class HistoryDownloader {
     return (content && decodeSegment(content)) ?? 'useless';
   }
 
-  async #verify(pointer: HistoryPointer): Promise<VerifiedHistory | Failure> {
+  async #verify({ from, pointer }: ReceivedHistoryPointer): Promise<VerifiedHistory | Failure> {
     const { group, mailedLog, runner } = this.#deps;
     const { by, seq, signature } = pointer.checkpoint;
     const hash = bytesOfHex(pointer.checkpoint.hash);
@@ -166,11 +167,12 @@ export class HistoryDownloader {
     for (const index of pointer.parts.keys()) {
       const segment = await this.#segmentAt(pointer, index);
       if (typeof segment === 'string') return segment;
-      const records = segment.entries.filter(({ kind }) => kind === 'message');
+      const records = recordsIn({ segment, messages: [] });
       const follows = last === undefined || bytesEqual(last.hash, segment.prevHash);
       last = segment.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, segment)) return 'useless';
       if (!records.every((record) => group.isIntact(record))) return 'useless';
+      if (!mailedLog.believes(segment, from)) return 'useless';
       startHash ??=
         segment.prev.seq === commit
           ? segment.prevHash
@@ -183,7 +185,7 @@ export class HistoryDownloader {
             body: Uint8Array.from(entry.body),
             hash: Uint8Array.from(entry.hash),
           });
-      checkpoints.push(...mailedLog.recordsAmong(records));
+      checkpoints.push(...mailedLog.recordsAmong(segment.entries));
       ends.push(last.seq);
       this.#reportProgress((index + 1) / pointer.parts.length / 2);
     }

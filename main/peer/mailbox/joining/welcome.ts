@@ -15,6 +15,7 @@ import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
 import { byLogOrder, totalSizeOf } from './record-index.ts';
 import { highlightRecords } from './welcome-highlights.ts';
+import { isHole } from '../../../../shared/holes/holes.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;
 /** The bytes reserved for the newest messages in a welcome without the history. In a large group, highlights may take up to half. */
@@ -178,7 +179,7 @@ async function newestRecords(
     return ids.has(id) || (payload.kind === 'pick' && ids.has(payload.message));
   };
   const records = [
-    ...entries.filter(({ kind, seq }) => kind === 'message' && seq <= commit),
+    ...entries.filter((entry) => entry.kind === 'message' && entry.seq <= commit && !isHole(entry)),
     ...pending,
   ].filter((record) => !isCovered(record));
   const newest = new Set<Message>();

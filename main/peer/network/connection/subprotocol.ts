@@ -15,6 +15,8 @@ export const SUBPROTOCOL = {
   storageReceipts: 15,
   /** main/peer/network/compact-entries.ts */
   compactEntries: 16,
+  /** shared/holes/hole-section.ts */
+  holes: 17,
 } as const;
 
 /** The frame header, the kind and the subprotocol's number. */

@@ -18,6 +18,7 @@ import { recoveryMigration } from './0011-recovery.ts';
 import { wholeNamesMigration } from './0012-whole-names.ts';
 import { tapsMigration } from './0013-taps.ts';
 import { tombstonesMigration } from './0014-tombstones.ts';
+import { spareStateMigration } from './0015-spare-state.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -35,6 +36,7 @@ const migrations: readonly string[] = [
   wholeNamesMigration,
   tapsMigration,
   tombstonesMigration,
+  spareStateMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

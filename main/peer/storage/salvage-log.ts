@@ -1,0 +1,180 @@
+/** The log in a damaged database: each entry that can be verified, and a hole for each other one (shared/holes/holes.ts). */
+import type { MessageId, Seq } from '../../../shared/model.ts';
+import {
+  bytesEqual,
+  compareEpochs,
+  type Entry,
+  EPOCH_ZERO,
+  type Message,
+  messageOf,
+} from '../../../shared/protocol/types.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { holeAt, isHole } from '../../../shared/holes/holes.ts';
+import { sha256 } from '../keys/identity.ts';
+import { chainHash, RecordVerifier } from '../record/verification.ts';
+import { isValidLogRow, LOG_COLUMN_COUNT, type LogRow } from './log-row.ts';
+import type { PageReader, RawRow } from './page-reader.ts';
+import type { Salvage } from './salvage.ts';
+import { packRow, unpackEntries } from './write-codec.ts';
+
+/** What becomes of a row of the log. */
+type Finding =
+  | { readonly kind: 'whole'; readonly entry: Entry }
+  /** The row is damaged, or its place in the log is not certain. */
+  | { readonly kind: 'unplaced'; readonly entry: Entry };
+
+export interface LogSurvey {
+  /** The last entry to keep. */
+  readonly lastSeq: Seq;
+  /** The ids of the final messages that are not kept, as far as the index of ids or the damaged rows tell them. */
+  readonly lostIds: ReadonlyMap<Seq, MessageId>;
+  /** The signed messages of the rows that are not kept, in log order. */
+  readonly unplaced: readonly Message[];
+}
+
+export class LogSalvage {
+  readonly #reader: PageReader;
+  readonly #found: Salvage;
+  readonly #origin: Uint8Array;
+  readonly #verifier: RecordVerifier;
+
+  constructor(reader: PageReader, found: Salvage, origin: Uint8Array) {
+    this.#reader = reader;
+    this.#found = found;
+    this.#origin = origin;
+    this.#verifier = new RecordVerifier(origin);
+  }
+
+  /** A hole must be final, and so must an entry behind it: its hash is what other peers compare. At any other gap the log ends. */
+  async survey(): Promise<LogSurvey> {
+    const { mark } = this.#found.state;
+    const lostIds = new Map<Seq, MessageId>();
+    const keptSeqs = new Set<Seq>();
+    const keptIds = new Set<MessageId>();
+    const unplaced: Message[] = [];
+    let lastSeq = 0;
+    for await (const { entry, kind } of this.#findings()) {
+      const { id, seq } = entry;
+      if (kind === 'whole' && (seq === lastSeq + 1 || seq <= mark)) {
+        lastSeq = seq;
+        keptSeqs.add(seq);
+        keptIds.add(id);
+      } else if (entry.kind === 'message') {
+        lostIds.set(seq, id);
+        if (this.#isSigned(entry)) unplaced.push(messageOf(entry));
+      }
+    }
+    // The index lies on other pages, so it is more likely to be right than a damaged row.
+    for await (const [seq, id] of this.#indexedIds()) if (!keptSeqs.has(seq)) lostIds.set(seq, id);
+    for (const [seq, id] of lostIds) {
+      if (seq > mark || keptSeqs.has(seq) || keptIds.has(id)) lostIds.delete(seq);
+      else keptIds.add(id);
+    }
+    return { lastSeq, lostIds, unplaced };
+  }
+
+  /** The new log, from entry 1 to `lastSeq`. */
+  async *entries({ lastSeq, lostIds }: LogSurvey): AsyncGenerator<Entry> {
+    let last: Entry | undefined;
+    for await (const { entry, kind } of this.#findings()) {
+      if (kind !== 'whole' || entry.seq > lastSeq) continue;
+      // The first entries are the founder's, so a log without them has its id in the next one.
+      const { epoch, sentAt } = last ?? { ...entry, epoch: { ...entry.epoch, number: 0 } };
+      for (let seq = (last?.seq ?? 0) + 1; seq < entry.seq; seq++) {
+        const id = lostIds.get(seq);
+        yield holeAt(seq, { epoch, sentAt, ...(id !== undefined && { id }) });
+      }
+      yield (last = entry);
+    }
+  }
+
+  /** The whole entries among them ascend. */
+  async *#findings(): AsyncGenerator<Finding> {
+    const start = { seq: 0, epoch: EPOCH_ZERO, hash: groupHash(sha256, this.#origin) };
+    let last: Pick<Entry, 'epoch' | 'hash' | 'seq'> = start;
+    let before: Entry | undefined;
+    for await (const [row, next] of withNext(this.#rows())) {
+      const entry: Entry | null = this.#verified(row, { last, before, next });
+      if (entry !== null) last = entry;
+      before = row;
+      yield entry === null ? { kind: 'unplaced', entry: row } : { kind: 'whole', entry };
+    }
+  }
+
+  /** Null unless the row is whole. `last` is the last whole entry; `before` and `next` are the neighbouring rows, which may be damaged. */
+  #verified(
+    row: Entry,
+    around: Record<'before' | 'next', Entry | undefined> & {
+      readonly last: Pick<Entry, 'epoch' | 'hash' | 'seq'>;
+    },
+  ): Entry | null {
+    const { before, last, next } = around;
+    if (row.seq <= last.seq || compareEpochs(row.epoch, last.epoch) < 0) return null;
+    if (row.kind === 'message' && !this.#verifier.isIntact(row)) return null;
+    if (row.seq === last.seq + 1) {
+      // If only the stored hash is damaged, the next row confirms the computed one.
+      const computed = { ...row, hash: chainHash(last.hash, row) };
+      return bytesEqual(computed.hash, row.hash) || follows(computed, next) ? computed : null;
+    }
+    if (follows(before, row)) return row;
+    // Without its predecessor's hash, a message is proven by its signature, and its place by the next row.
+    if (row.kind === 'message' && !this.#verifier.isSignedByAuthor(row)) return null;
+    if (next !== undefined && follows(row, next)) return isEpochConfirmed(row, next) ? row : null;
+    const isBehindHole = before?.seq === row.seq - 1 && isHole(before);
+    return isBehindHole && (next === undefined || isHole(next)) ? row : null;
+  }
+
+  #isSigned(message: Message): boolean {
+    return this.#verifier.isIntact(message) && this.#verifier.isSignedByAuthor(message);
+  }
+
+  async *#rows(): AsyncGenerator<Entry> {
+    for (const page of this.#found.logPages) yield* entriesIn(await this.#reader.rowsIn(page));
+  }
+
+  /** The rows of the unique index of message ids. */
+  async *#indexedIds(): AsyncGenerator<readonly [Seq, MessageId]> {
+    for (const page of this.#found.indexPages) {
+      for (const { values } of await this.#reader.rowsIn(page)) {
+        const [bytes, seq] = values;
+        const isId = bytes instanceof Uint8Array && bytes.length === UUID_BYTES;
+        const id = isId ? readUuid(bytes, 0) : null;
+        if (id !== null && typeof seq === 'number' && seq > 0) yield [seq, id];
+      }
+    }
+  }
+}
+
+function follows(before: Entry | undefined, entry: Entry | undefined): boolean {
+  if (before === undefined || entry?.seq !== before.seq + 1) return false;
+  return !isHole(before) && !isHole(entry) && bytesEqual(chainHash(before.hash, entry), entry.hash);
+}
+
+/** An epoch begins with an entry that is no message. */
+function isEpochConfirmed(entry: Entry, next: Entry): boolean {
+  const order = compareEpochs(entry.epoch, next.epoch);
+  return next.kind === 'message' ? order === 0 : order <= 0;
+}
+
+async function* withNext<Item>(
+  items: AsyncIterable<Item>,
+): AsyncGenerator<readonly [Item, Item | undefined]> {
+  let current: Item | undefined;
+  for await (const next of items) {
+    if (current !== undefined) yield [current, next];
+    current = next;
+  }
+  if (current !== undefined) yield [current, undefined];
+}
+
+function entriesIn(rows: readonly RawRow[]): readonly Entry[] {
+  const w = new ByteWriter();
+  for (const { rowid, values } of rows) {
+    const row = [rowid, ...values.slice(1)] as LogRow;
+    if (values.length === LOG_COLUMN_COUNT && row[4] instanceof Uint8Array && isValidLogRow(row))
+      packRow(w, row);
+  }
+  return unpackEntries(w.take()).toSorted((a, b) => a.seq - b.seq);
+}
