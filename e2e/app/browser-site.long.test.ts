@@ -5,10 +5,8 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linkOf, startPeer } from '../../main/peer/testing/peers.ts';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts } from './browser-peer.ts';
@@ -16,7 +14,7 @@ import { eraseStorage } from './browser-storage.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
-import { lasting, openPhone, openTab } from './phones-per-file.ts';
+import { lasting, openPhone } from './phones-per-file.ts';
 
 /** With gzip: the site's invitation page, the app and all that the service worker caches at first. */
 const FIRST_LOAD_BYTES_MAX = 1_440_000;
@@ -55,7 +53,7 @@ function release(name: string, from: string | RegExp, to: string): void {
   writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
 }
 
-function releaseBuild(build: string, protocol: number | null): void {
+function releaseBuild(build: string, protocol: number): void {
   release('index.html', /<body[^>]*>/, `<body data-build="${build}">`);
   release(
     'service-worker.js',
@@ -223,38 +221,6 @@ test('a member with a higher protocol makes the page update itself, once the use
   await page.locator('[data-build=fourth]').waitFor();
   await expect.poll(() => composer.inputValue()).toBe(draft);
   await expect.poll(() => shownTexts(phone)).toContain('just sent');
-});
-
-test('a page that names no protocol is reloaded by its successor, with its draft, its invitation and its tab lock', async () => {
-  const { composer, page } = phone.app;
-  const checkForUpdate = () => page.evaluate(() => dispatchEvent(new Event('visibilitychange')));
-  releaseBuild('unnamed', null);
-  await checkForUpdate();
-  const deaf = await page.addInitScript(
-    'ServiceWorkerContainer.prototype.addEventListener = () => {}',
-  );
-  await phone.tap(page.getByRole('button', { name: english.update.take, exact: true }));
-  await page.locator('[data-build=unnamed]').waitFor();
-  await deaf.dispose();
-  await composer.waitFor();
-  const second = await openTab(phone, `${group.site.url}/app/`);
-  const otherTab = second.getByRole('heading', { name: english.obstacles['other-tab'].title });
-  await otherTab.waitFor();
-  const { peer: stranger } = await startPeer(3, { groupName: 'Choir' });
-  const { hash } = new URL(invitationPageUrl(group.site.url, await linkOf(stranger)));
-
-  releaseBuild('fifth', PROTOCOL);
-  await checkForUpdate();
-  const draft = await typeSlowly();
-  await page.evaluate((link) => void (location.hash = link), hash);
-  await page.locator('[data-build=fifth]').waitFor();
-  await page.getByLabel(t.start.name).waitFor();
-  expect(page.url()).toBe(`${group.site.url}/app/${hash}`);
-  await second.locator('[data-build=fifth]').waitFor();
-  await otherTab.waitFor();
-  await second.close();
-  await page.goto(`${group.site.url}/app/`);
-  await expect.poll(() => composer.inputValue()).toBe(draft);
 });
 
 test('a group that was left loses its mark on the site, and neither store brings it back', async () => {

@@ -7,7 +7,6 @@
 import { languageOfLocale } from '../../shared/i18n/system-language.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
 import { incrementBadge } from './app-badge.ts';
-import { forceReload, untilDraftsRest } from './forced-reload.ts';
 import { storeShare } from './share-target.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -30,10 +29,10 @@ async function buildCaches(): Promise<readonly string[]> {
   return (await caches.keys()).filter((name) => name.startsWith(`${scope} `));
 }
 
-/** The protocol number of the build in use; null if its cache names none. */
-async function protocolInUse(): Promise<number | null> {
+/** The protocol number of the build in use. */
+async function protocolInUse(): Promise<number> {
   const [name = CACHE] = await buildCaches();
-  return Number(name.split(' ')[2]) || null;
+  return Number(name.split(' ')[2]);
 }
 
 async function install(): Promise<void> {
@@ -47,9 +46,7 @@ async function install(): Promise<void> {
   // installation the page requests this later.
   if (self.registration.active === null) return;
   await completeCache();
-  const protocol = await protocolInUse();
-  if (protocol === null) await untilDraftsRest();
-  if (protocol === null || protocol < BUILD.protocol) await self.skipWaiting();
+  if ((await protocolInUse()) < BUILD.protocol) await self.skipWaiting();
 }
 
 /** Caches the files that load on demand, since the next release removes them from the server. A failed download does not stop the rest. */
@@ -66,11 +63,8 @@ async function completeCache(): Promise<void> {
 }
 
 async function activate(): Promise<void> {
-  const replaced = await protocolInUse();
   for (const name of await buildCaches()) if (name !== CACHE) await caches.delete(name);
   await self.clients.claim();
-  // Not awaited: the page's request is served only after the activation.
-  if (replaced === null) void forceReload(await openPages(), scope);
 }
 
 async function serve(url: string): Promise<Response> {

@@ -6,7 +6,6 @@ import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import { inviteIn, isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
-import { RELOADED_QUERY } from '../forced-reload.ts';
 import { loadCatalogue } from '../i18n/load-catalogue.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
@@ -116,15 +115,6 @@ function properOrigin(): string {
   return new URL(forwarder ?? location.href).origin;
 }
 
-/** Puts the tab's earlier URL back, if the service worker has reloaded it. */
-function restoreAddress(): void {
-  if (location.search !== RELOADED_QUERY) return;
-  // The service worker may know only the URL with which the page was first loaded.
-  const { navigation } = window as { navigation?: { activation?: { from?: { url?: string } } } };
-  const { hash } = new URL(navigation?.activation?.from?.url ?? location.href);
-  history.replaceState(null, '', location.pathname + hash);
-}
-
 /** Also loads the worker, except for a newcomer. It need not wait for the tab lock, since it touches no storage before `start`. */
 async function findHeadStart(
   { acceptedAs: name, inviteLink, parcel, tapped }: PageInfo,
@@ -142,7 +132,6 @@ async function findHeadStart(
 }
 
 function launchPage(): Launch {
-  restoreAddress();
   const parcel = parcelInAddress();
   const inviteLink = invitationInAddress();
   const decision = DECISIONS.find((choice) => choice === history.state) ?? null;
