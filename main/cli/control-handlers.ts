@@ -9,9 +9,10 @@ import type { ControlHandlers } from '../platform/control-socket.ts';
 import type { PageHost } from '../platform/pages/page-host.ts';
 import type { ClubHost } from '../server/club-host.ts';
 import { clubUrlOf } from './invite-url.ts';
+import { JoinRequests } from './join-requests.ts';
 import { logBatchOf } from './log-batch.ts';
-import { answerApplicants } from './terminal/applicants.ts';
 import { errorLine } from './terminal/command.ts';
+import { answerRequests } from './terminal/invite-requests.ts';
 import { SERVER_REMOVED } from './terminal/status-lines.ts';
 import { changeMember, INVITE_DEFAULTS } from './terminal/membership-commands.ts';
 
@@ -31,14 +32,12 @@ export function controlHandlersOf(
       const page = pages?.url ?? null;
       return link === null || page === null ? (clubUrlOf(link) ?? link) : `${page}#${link}`;
     },
-    member: ({ command, name }) =>
-      isRemoved()
-        ? [errorLine({ code: 'REMOVED', message: SERVER_REMOVED })]
-        : (command === 'admit' || command === 'decline' ? answerApplicants : changeMember)(
-            peer,
-            name,
-            `/${command}`,
-          ),
+    member: ({ command, name }) => {
+      if (isRemoved()) return [errorLine({ code: 'REMOVED', message: SERVER_REMOVED })];
+      return command === 'admit' || command === 'decline'
+        ? answerRequests(new JoinRequests(peer), name, `/${command}`, { reportsOutcome: true })
+        : changeMember(peer, name, `/${command}`);
+    },
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),

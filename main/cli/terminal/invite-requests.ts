@@ -1,9 +1,9 @@
-/** Invite requests at the terminal: their notices, `/admit` and `/decline`. */
-import type { Peer } from '../../peer/assembly/peer.ts';
+/** Requests to join at the terminal and for `lockstep admit`: their notices, `/admit` and `/decline`. */
+import type { Applicant } from '../../../shared/status/applicants.ts';
 import type { InviteRequest } from '../../peer/network/invite-requests.ts';
-import type { HeadlessActions, InviteRequestEvent } from '../user-interface.ts';
-import { answerApplicants, describeApplicant, tagOf } from './applicants.ts';
-import { hasError, type Lines, usageError } from './command.ts';
+import type { JoinRequest, JoinRequests } from '../join-requests.ts';
+import type { InviteRequestEvent } from '../user-interface.ts';
+import { errorLine, type Lines, usageError } from './command.ts';
 import { printable } from './status-lines.ts';
 
 export function inviteRequestLine(event: InviteRequestEvent): string {
@@ -31,37 +31,63 @@ function describe({ name, number }: InviteRequest<null>): string {
   return `${number} ${printable(JSON.stringify(name))}`;
 }
 
-/** `/admit` and `/decline`. An applicant's outcome is printed when the status shows it. */
-export async function answerRequests(
-  { inviteRequests }: Pick<HeadlessActions, 'inviteRequests'>,
-  peer: Peer,
-  argument: string,
-  command: string,
-): Promise<Lines> {
-  const { applicants = [] } = peer.status();
-  const isForApplicant = applicants.some((one) => tagOf(one) === argument);
-  if (!isForApplicant && (inviteRequests.pending.length > 0 || applicants.length === 0)) {
-    const lines = answerInviteRequests(inviteRequests, argument, command);
-    if (argument !== 'all' || applicants.length === 0) return lines;
-  }
-  const lines = await answerApplicants(peer, argument, command);
-  return argument === '' || hasError(lines) ? lines : [];
+/** The start of an applicant's key, by which a command names them: anybody can take any name. */
+function tagOf({ key }: Applicant): string {
+  return key.slice(0, 8);
 }
 
-/** `argument`: nothing for the only request, `all`, or a number, with the name if two requests share it. */
-export function answerInviteRequests(
-  requests: HeadlessActions['inviteRequests'],
+/** The tag comes first and the applicant's words are quoted, so that they can't pass for another tag or a notice. */
+function describeApplicant(applicant: Applicant): string {
+  const { message, name } = applicant;
+  const words = message === '' ? [name] : [name, message];
+  return `${tagOf(applicant)} ${words.map((text) => printable(JSON.stringify(text))).join(': ')}`;
+}
+
+/** What an error offers as the request's argument. */
+function labelOf(request: JoinRequest): string {
+  return request.by === 'link' ? tagOf(request) : describe(request);
+}
+
+/** The arguments that choose this request. The empty argument chooses only a request with a number to compare. */
+function namesOf(request: JoinRequest): readonly string[] {
+  return [
+    'all',
+    labelOf(request),
+    ...(request.by === 'link' ? [request.key] : ['', request.number]),
+  ];
+}
+
+/**
+ * `argument`: `all`; a number, with the name if two requests share it; an applicant's tag or key; or nothing, which answers the only
+ * request with a number, and otherwise lists the applicants. A terminal prints outcomes as notices, and needs no `reportsOutcome`.
+ */
+export async function answerRequests(
+  requests: JoinRequests,
   argument: string,
   command: string,
-): Lines {
-  const { pending } = requests;
-  if (pending.length === 0) return usageError('nobody asks to join');
-  const chosen = pending.filter((request) =>
-    ['', 'all', request.number, describe(request)].includes(argument),
-  );
+  { reportsOutcome = false } = {},
+): Promise<Lines> {
+  const { waiting } = requests;
+  if (waiting.length === 0)
+    return reportsOutcome && argument === ''
+      ? ['-- nobody asks to join']
+      : usageError('nobody asks to join');
+  const chosen = waiting.filter((request) => namesOf(request).includes(argument));
+  if (argument === '' && chosen.length === 0) return waiting.map((one) => `-- ${describeAny(one)}`);
   const isUnambiguous = chosen.length === 1 && (argument !== '' || !requests.hasJustLostOne);
   if (argument !== 'all' && !isUnambiguous)
-    return usageError(`${command} takes all, or one of: ${pending.map(describe).join(', ')}`);
-  for (const { id } of chosen) requests.settle(id, command === '/admit' ? 'admitted' : 'declined');
-  return [];
+    return usageError(`${command} takes all, or one of: ${waiting.map(labelOf).join(', ')}`);
+  const isAccepted = command === '/admit';
+  const answered = await requests.answer(
+    chosen.map(({ id }) => id),
+    isAccepted,
+  );
+  if (!answered.ok) return [errorLine(answered.error)];
+  const outcome = isAccepted ? 'let in' : 'declined';
+  return reportsOutcome ? chosen.map((one) => `-- ${describeAny(one, '')} is ${outcome}`) : [];
+}
+
+function describeAny(request: JoinRequest, message?: string): string {
+  if (request.by === 'address') return describe(request);
+  return describeApplicant({ ...request, message: message ?? request.message });
 }

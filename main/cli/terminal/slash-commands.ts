@@ -6,6 +6,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer, StopMode } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { HeadlessActions } from '../user-interface.ts';
+import { JoinRequests } from '../join-requests.ts';
 import {
   asNotices,
   errorLine,
@@ -99,8 +100,10 @@ export class SlashCommands {
       asNotices(
         [statusLines, mailboxLines, addressLines].flatMap((linesOf) => linesOf(peer.status())),
       ),
-    '/admit': (peer, argument, name) => answerRequests(this.#headless, peer, argument, name),
-    '/decline': (peer, argument, name) => answerRequests(this.#headless, peer, argument, name),
+    '/admit': (peer, argument, name) =>
+      answerRequests(new JoinRequests(peer, this.#headless.inviteRequests), argument, name),
+    '/decline': (peer, argument, name) =>
+      answerRequests(new JoinRequests(peer, this.#headless.inviteRequests), argument, name),
     '/mailbox': runMailboxCommand,
     '/peers': (peer) => asNotices(peerLines(peer.status())),
     '/history': (_, argument, name) => this.#history(argument, name),

@@ -1,6 +1,7 @@
 /** The JSON command that answers an `asks` event. */
 import * as v from 'valibot';
 import { ok } from '../../../../shared/util/result.ts';
+import { JoinRequests } from '../../join-requests.ts';
 import { jsonCommand, type JsonCommand, replyWith } from './command.ts';
 import { onField } from './fields.ts';
 
@@ -13,17 +14,10 @@ export function admitCommand(): JsonCommand {
       BAD_ADMIT,
     ),
     ({ on, request }, context) => {
-      const { correlationId, events, headless, peer } = context;
-      if (typeof request === 'string') {
-        const answered = peer.approvals
-          .answerApplicants({ applicants: [request], isAccepted: on })
-          .then((outcome) => (outcome.ok ? ok({ request, on }) : outcome));
-        return replyWith('admit', answered, context);
-      }
-      if (headless.inviteRequests.settle(request, on ? 'admitted' : 'declined'))
-        events.reply('admit', { request, on }, correlationId);
-      else events.reject('unknown-request', 'no such request is waiting', correlationId);
-      return undefined;
+      const answered = new JoinRequests(context.peer, context.headless.inviteRequests)
+        .answer([request], on)
+        .then((outcome) => (outcome.ok ? ok({ request, on }) : outcome));
+      return replyWith('admit', answered, context);
     },
   );
 }
