@@ -90,14 +90,14 @@ const isOn = (phone: VisitingPhone) =>
 async function joinUntilCard(phone: VisitingPhone, url: string, name: string) {
   await phone.visit(url);
   await phone.join(name);
-  const hint = phone.page.locator('.composer-hint');
-  // In one step, because a more urgent offer may replace the one that was read.
-  const isCard = (shown, offer) => {
-    if (shown.textContent.includes(offer)) return true;
-    [...shown.querySelectorAll('button')].at(-1).click();
-    return false;
+  const hints = phone.page.locator('.composer-hint');
+  const dismiss = hints.filter({ hasNotText: texts.offer }).getByRole('button').last();
+  const isCardShown = async () => {
+    // The card may replace an offer before the click. A covered button is never clicked, and then the card never comes.
+    if (await dismiss.isVisible()) await dismiss.click({ timeout: 2_000 }).catch(() => undefined);
+    return hints.filter({ hasText: texts.offer }).isVisible();
   };
-  await expect.poll(() => hint.evaluate(isCard, texts.offer)).toBe(true);
+  await expect.poll(isCardShown).toBe(true);
 }
 
 async function joinWithPasskey(club, name: string, url?: string) {

@@ -118,7 +118,7 @@ function acrossRouters(): void {
       await expect.poll(() => finalTexts(ada)).toEqual(['I am in']);
       const path = join(launcher.folder, 'route.bin');
       writeFileSync(path, new Uint8Array(FILE_BYTES).fill(7));
-      await sendFileAt(ada, path, { text: 'Welcome', onWarning: () => undefined }, undefined);
+      await sendFileAt(ada, path, { text: 'Welcome', onWarning: () => undefined });
     };
     const isConnected = () => ada.status().peers.some(({ connected }) => connected);
     return { ada, isConnected, url, welcome };

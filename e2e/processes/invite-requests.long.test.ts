@@ -10,10 +10,15 @@ import { PeerProcess } from './peer-process.ts';
 import { TerminalPeer } from './terminal-peer.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 
-function start(id: number, args: readonly string[] = []): PeerProcess {
+function start(
+  id: number,
+  args: readonly string[] = [],
+  env: Record<string, string> = {},
+): PeerProcess {
   const peer = new PeerProcess({
     args: ['--json', '--id', String(id), '--port', '0', ...args],
     home: temporaryFolder(),
+    env,
   });
   onTestFinished(async () => void (await peer.kill()));
   return peer;
@@ -105,7 +110,7 @@ test('a guest asks again when the member has restarted', async () => {
 });
 
 test('a member whose clock is an hour behind the leader’s lets a guest in', async () => {
-  const member = start(1, [], { env: clockAhead(-3_600_000) });
+  const member = start(1, [], clockAhead(-3_600_000));
   const seed = await seedOf(member);
   for (const id of [3, 2]) {
     const guest = start(id, [...seed, '--ask']);

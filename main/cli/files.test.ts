@@ -29,7 +29,7 @@ async function send(bytes: Uint8Array | string, options = {}) {
   const files = { hasRoom: async () => true, startImport: async () => intake };
   const peer = { files, messages: { sendFile: (file: unknown) => steps.push(file) } };
   const said = { text: '', onWarning: () => steps.push('warned'), ...options };
-  const outcome = await sendFileAt(peer as unknown as Peer, path, said, 1);
+  const outcome = await sendFileAt(peer as unknown as Peer, path, said);
   return { outcome, steps, bytes: Buffer.concat(pieces) };
 }
 
@@ -80,7 +80,7 @@ test('a failed copy is reported as an error and does not end the process', async
   writeFileSync(path, 'photo');
   const take = (): Promise<never> => Promise.reject(new Error('EROFS'));
   const peer = { files: { hasRoom: () => Promise.resolve(true), take } } as unknown as Peer;
-  const sent = await sendFileAt(peer, path, { text: '' }, 1);
+  const sent = await sendFileAt(peer, path, { text: '' });
   expect(sent).toMatchObject({ ok: false, error: { code: 'BAD_COMMAND' } });
 });
 
@@ -91,7 +91,7 @@ test.runIf(has('Linux or macOS'))('rejects an oversized file before copying it',
   truncateSync(path, FILE_BYTES_MAX + 1);
   const take = vi.fn(() => Promise.resolve(null));
   const peer = { files: { hasRoom: () => Promise.resolve(true), take } } as unknown as Peer;
-  const sent = await sendFileAt(peer, path, { text: '' }, 1);
+  const sent = await sendFileAt(peer, path, { text: '' });
   expect(sent).toMatchObject({
     ok: false,
     error: { reason: 'too-large', message: expect.stringContaining('4 GB') },

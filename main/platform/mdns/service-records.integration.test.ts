@@ -1,4 +1,4 @@
-/** Interoperability with multicast-dns, the mDNS library in apps of version 0.1. */
+/** Checks our own mDNS codec against an independent implementation, multicast-dns. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import openOther, { type MulticastDns, type Told } from 'multicast-dns';
