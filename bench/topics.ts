@@ -14,8 +14,7 @@ import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
 import { ViewDatabase } from '../main/view/view-database.ts';
 import type { Entry } from '../shared/protocol/types.ts';
-import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record-types.ts';
-import { encodeTopicAssignment } from '../shared/record/topic.ts';
+import { encodeValue, TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record-types.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { percentilesOf } from './measure.ts';
 import { readBenchOptions } from './options.ts';
@@ -56,7 +55,7 @@ function build(folder: string): void {
       (_, i): RecordRequest[] => {
         const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
         return [
-          { sentAt, type: TOPIC_ASSIGNMENT, content: encodeTopicAssignment({ topic }) },
+          { sentAt, type: TOPIC_ASSIGNMENT, content: encodeValue(TOPIC_ASSIGNMENT, { topic }) },
           {
             sentAt,
             type: TEXT,

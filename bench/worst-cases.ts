@@ -16,10 +16,15 @@ import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.t
 import { personKeyFrom } from '../shared/model.ts';
 import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
-import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
 import { ProfileDirectory } from '../shared/record/profile-directory.ts';
-import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record-types.ts';
-import { encodeDeletion } from '../shared/record/record.ts';
+import {
+  DELETION,
+  DEPARTURE,
+  EDIT,
+  encodeValue,
+  REACTION,
+  TEXT,
+} from '../shared/record/record-types.ts';
 import { Roster } from '../shared/record/roster/roster.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
@@ -70,9 +75,13 @@ const deletedEdits: Case = (size) => {
   });
   const text = write(TEXT, Buffer.from(times(size * 30, (n) => `w${n}`).join(' ')));
   const changes = times(size, () => {
-    const edit = write(EDIT, encodeEdit({ message: text.id, text: 'a slip' }));
-    const reaction = encodeReaction({ message: text.id, emoji: '🛶', isOn: true });
-    return [edit, write(DELETION, encodeDeletion(edit.id)), write(REACTION, reaction)];
+    const edit = write(EDIT, encodeValue(EDIT, { message: text.id, text: 'a slip' }));
+    const reaction = encodeValue(REACTION, { message: text.id, emoji: '🛶', isOn: true });
+    return [
+      edit,
+      write(DELETION, encodeValue(DELETION, { message: edit.id })),
+      write(REACTION, reaction),
+    ];
   });
   const log = story([1], text, ...changes.flat());
   let applied = 0;

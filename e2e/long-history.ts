@@ -8,8 +8,7 @@ import type { Seq } from '../shared/model.ts';
 import { encodeVoters, groupHash } from '../shared/protocol/wire/codec.ts';
 import type { Entry, UnhashedEntry } from '../shared/protocol/types.ts';
 import { Random } from '../shared/util/random.ts';
-import { encodeAdmission } from '../shared/record/membership.ts';
-import { ADMISSION, TEXT } from '../shared/record/record-types.ts';
+import { ADMISSION, encodeValue, TEXT } from '../shared/record/record-types.ts';
 import { recordId } from '../shared/record/record.ts';
 import { groupOf } from '../main/peer/keys/group-id.ts';
 import {
@@ -177,7 +176,7 @@ function* history(messages: number): Generator<Entry[]> {
   });
   const bearerInvite = ticketBy(founder);
   const admissions = authors.slice(1).map(({ publicKey }): RecordRequest => {
-    const content = encodeAdmission(admissionFromBearerInvite(bearerInvite, publicKey));
+    const content = encodeValue(ADMISSION, admissionFromBearerInvite(bearerInvite, publicKey));
     return { sentAt: BEGUN_AT, type: ADMISSION, content };
   });
   let entries = [

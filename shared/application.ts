@@ -16,7 +16,8 @@ import {
   writeMessages,
 } from './protocol/wire/entry-codec.ts';
 import { readSubscriptions, type SignedSubscription, writeSubscriptions } from './push/section.ts';
-import { type MailKeys, readMailKeys, writeMailKeys } from './record/mailbox.ts';
+import { mailKeysLayout } from './record/layouts/members.ts';
+import type { MailKeys } from './record/mailbox.ts';
 import { APPLICATION } from './record/record-types.ts';
 import { decodeRecord } from './record/record.ts';
 import { readFirstMessage, writeFirstMessage } from './record/roster/approvals.ts';
@@ -40,7 +41,7 @@ export function encodeApplication(application: Application): Uint8Array {
   w.u8(Number(isLearner));
   writeFirstMessage(w, firstMessage);
   w.u8(Number(keys !== undefined));
-  if (keys !== undefined) writeMailKeys(w, keys);
+  if (keys !== undefined) mailKeysLayout.write(w, keys);
   writeSubscriptions(w, signed === undefined ? [] : [signed]);
   w.u8(Number(greetings.length > 0));
   if (greetings.length > 0) writeMessages(w, greetings);
@@ -55,7 +56,7 @@ export function applicationIn(body: Uint8Array): Application | null {
     member: readMember(r),
     isLearner: r.flag(),
     firstMessage: readFirstMessage(r),
-    keys: r.flag() ? readMailKeys(r) : undefined,
+    keys: r.flag() ? mailKeysLayout.read(r) : undefined,
     signed: readSubscriptions(r)[0],
     greetings: r.flag() ? readMessages(r) : [],
   }));

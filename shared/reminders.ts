@@ -1,17 +1,14 @@
 /**
  * When a person is reminded of an event. An app reminds its own user. A phone may be closed, so its reminder is a record, which the phone
  * itself or a computer writes: that rings like a mention, and tells the other devices that it is done.
- *
- *     a reminder   list 16 · start 8 · all day? 1 · device 32
  */
-import type { MessageId, PeerKey, PersonKey } from './model.ts';
+import type { PersonKey } from './model.ts';
 import { answerOf } from './i18n/event-text.ts';
-import { decodeWhole } from './protocol/wire/byte-reader.ts';
-import { ByteWriter } from './protocol/wire/byte-writer.ts';
+import type { ValueOf } from './record/declaration.ts';
 import type { List } from './record/list.ts';
 import { REMINDER } from './record/record-types.ts';
-import { decodeRecord } from './record/record.ts';
-import { EVENT_TIME_MAX, type Schedule } from './record/schedule.ts';
+import { valueIn } from './record/record.ts';
+import type { Schedule } from './record/schedule.ts';
 import { HOUR_MS } from './util/durations.ts';
 import { instantOf } from './util/zones.ts';
 import { seatedIn } from './view/seats.ts';
@@ -32,11 +29,7 @@ export interface ReminderTerms {
   readonly zone: string;
 }
 
-export interface Reminder extends Start {
-  readonly kind: 'reminder';
-  readonly message: MessageId;
-  readonly device: PeerKey;
-}
+export type Reminder = ValueOf<typeof REMINDER> & { readonly kind: 'reminder' };
 
 /** A moved event has another key, and so another reminder. */
 export function reminderKeyOf({ device, message, start }: Reminder): string {
@@ -74,22 +67,8 @@ export function describeStart({ isAllDay, start }: Start, locale: string, zone: 
   }
 }
 
-export function encodeReminder({ device, isAllDay, message, start }: Reminder): Uint8Array {
-  const w = new ByteWriter();
-  w.uuid(message);
-  w.u53(start);
-  w.u8(Number(isAllDay));
-  w.key(device);
-  return w.take();
-}
-
 /** Null for other records, and if malformed. */
 export function reminderIn(body: Uint8Array): Reminder | null {
-  const record = decodeRecord(body);
-  if (record?.type !== REMINDER) return null;
-  return decodeWhole(record.content, (r): Reminder => {
-    const [message, start] = [r.uuid(), r.u53()];
-    if (start >= EVENT_TIME_MAX) r.fail('wrong start');
-    return { kind: 'reminder', message, start, isAllDay: r.flag(), device: r.key() };
-  });
+  const value = valueIn(REMINDER, body);
+  return value && { kind: 'reminder', ...value };
 }

@@ -11,8 +11,7 @@ import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provid
 import { createLogger } from '../../main/platform/logger.ts';
 import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import { personKeyOf } from '../../shared/persons.ts';
-import { encodeEdit } from '../../shared/record/contents.ts';
-import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { EDIT, encodeValue, TEXT } from '../../shared/record/record-types.ts';
 import { must } from '../../shared/util/assert.ts';
 import { inviteLinkOf, startPeer } from '../local-peer.ts';
 import { textOf } from '../measure.ts';
@@ -78,7 +77,7 @@ function messagesOf(count: number): FillGroup {
       ).filter((_, i) => i % 9 === 8);
       write(
         author,
-        edited.map((message) => [EDIT, encodeEdit({ message, text: 'Edited' })]),
+        edited.map((message) => [EDIT, encodeValue(EDIT, { message, text: 'Edited' })]),
       );
     }
   };

@@ -30,18 +30,14 @@ import {
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry, UnhashedEntry } from '../../shared/protocol/types.ts';
 import { encodeVoters, groupHash } from '../../shared/protocol/wire/codec.ts';
-import { encodeFeatures } from '../../shared/record/contents.ts';
-import { deviceProofSignedBytes, encodeDeviceProof } from '../../shared/record/device-proof.ts';
-import { encodeDirectTerms } from '../../shared/record/direct.ts';
-import { encodeLearner } from '../../shared/record/learner.ts';
-import { encodeMailKeys, mailKeysSignedBytes } from '../../shared/record/mailbox.ts';
-import { encodeAdmission } from '../../shared/record/membership.ts';
-import { encodeReach } from '../../shared/record/reach.ts';
+import { deviceProofSignedBytes } from '../../shared/record/device-proof.ts';
+import { mailKeysSignedBytes } from '../../shared/record/mailbox.ts';
 import {
   ADMISSION,
   ALIAS,
   DEVICE_PROOF,
   DIRECT,
+  encodeValue,
   FEATURES,
   LEARNER,
   MAILBOX_KEY,
@@ -126,10 +122,10 @@ function groupContent(origin: Uint8Array, people: readonly Person[]): Content {
     const identity = createIdentity();
     keys.set(hexOf(origin), identity);
     const signature = device.sign(deviceProofSignedBytes(origin, identity.publicKey));
-    const proof = encodeDeviceProof({ id: device.publicKey, signature, colour: 0 });
+    const proof = encodeValue(DEVICE_PROOF, { id: device.publicKey, signature, colour: 0 });
     return { name, identity, records: [[DEVICE_PROOF, proof]] };
   });
-  return { members, own: [[REACH, encodeReach({ isAnywhere: false })]] };
+  return { members, own: [[REACH, encodeValue(REACH, { isAnywhere: false })]] };
 }
 
 function chatContent(
@@ -144,7 +140,7 @@ function chatContent(
   const terms = { group: bytesOfHex(carrier), person: personKeyFrom(addressee.publicKey), name };
   const identity = createIdentity();
   return {
-    first: (inviteKey) => [[DIRECT, encodeDirectTerms({ ...terms, inviteKey })]],
+    first: (inviteKey) => [[DIRECT, encodeValue(DIRECT, { ...terms, inviteKey })]],
     own: aliasesOf(given.ownKeys, given.self),
     members: [{ name, identity, records: aliasesOf([...keys, foreign], identity) }],
   };
@@ -223,8 +219,11 @@ function logOf(
   });
   const invite = bearerInviteOf(founder, createInvite(founder, { until: 0, uses: first ? 1 : 0 }));
   const admissions = members.flatMap(({ identity: { publicKey: key }, name }, i): Records => [
-    [ADMISSION, encodeAdmission(admissionFromBearerInvite(invite, key))],
-    [LEARNER, encodeLearner({ member: { id: i + 1, key, name, address: '' }, isLearner: i > 0 })],
+    [ADMISSION, encodeValue(ADMISSION, admissionFromBearerInvite(invite, key))],
+    [
+      LEARNER,
+      encodeValue(LEARNER, { member: { id: i + 1, key, name, address: '' }, isLearner: i > 0 }),
+    ],
   ]);
   write(founder, [...(first?.(invite.invite.key) ?? []), ...admissions, ...own]);
   // Its mail keys list the first member, who is no learner. Without such a member a recovery file leaves the group out.
@@ -232,10 +231,13 @@ function logOf(
     const key = identity.publicKey;
     const keys = { member: { id: 1, key, name, address: '' }, nostr: key, box: key };
     const signature = identity.sign(mailKeysSignedBytes(keys));
-    write(identity, [[MAILBOX_KEY, encodeMailKeys({ ...keys, signature })]]);
+    write(identity, [[MAILBOX_KEY, encodeValue(MAILBOX_KEY, { keys: { ...keys, signature } })]]);
   }
   for (const { identity, records } of members)
-    write(identity, [[FEATURES, encodeFeatures({ features: 0, protocol: PROTOCOL })], ...records]);
+    write(identity, [
+      [FEATURES, encodeValue(FEATURES, { features: 0, protocol: PROTOCOL })],
+      ...records,
+    ]);
   fill?.(write, [founder, ...members.map(({ identity }) => identity)]);
   return log;
 }

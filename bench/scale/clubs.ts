@@ -2,11 +2,8 @@
 import { join } from 'node:path';
 import { eventListOf } from '../../shared/i18n/event-text.ts';
 import type { MessageId, TopicId } from '../../shared/model.ts';
-import { encodeList } from '../../shared/record/contents.ts';
-import { encodePick } from '../../shared/record/list.ts';
+import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';
-import { encodeScheduleChange } from '../../shared/record/schedule.ts';
-import { encodeTopicAction, encodeTopicAssignment } from '../../shared/record/topic.ts';
 import { must } from '../../shared/util/assert.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
 import { type FillGroup, makeManyGroups } from '../people/many-groups.ts';
@@ -36,12 +33,12 @@ export function makeTopics(count: number): Promise<string> {
   return makeClub((write, [user, other]) => {
     for (const [n, topic] of topics.entries())
       write(must(user, 'a user'), [
-        [types.TOPIC, encodeTopicAction({ topic, verb: 'open', name: `Topic ${n}` })],
+        [types.TOPIC, encodeValue(types.TOPIC, { topic, verb: 'open', name: `Topic ${n}` })],
       ]);
     for (let round = 0; round < TEXTS_PER_TOPIC; round++)
       for (const topic of topics)
         write(must(other, 'a member'), [
-          [types.TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic })],
+          [types.TOPIC_ASSIGNMENT, encodeValue(types.TOPIC_ASSIGNMENT, { topic })],
           [types.TEXT, Buffer.from(`Text ${round} of a topic`)],
         ]);
   });
@@ -54,19 +51,19 @@ export async function makeSeries(count: number): Promise<{ root: string; series:
   const root = await makeClub((write, members) => {
     const user = must(members[0], 'a user');
     for (let n = 0; n < count; n++) {
-      const content = encodeList({ text: `Training ${n}` }, eventListOf(3));
+      const content = encodeValue(types.LIST, { text: `Training ${n}`, list: eventListOf(3) });
       const message = must(write(user, [[types.LIST, content]])[0], 'an id');
       const rule = { every: 'week', zone: ZONES[n % 2] ?? 'UTC', last: null } as const;
       const start = firstStart + (n % 7) * DAY_MS;
       const schedule = { isAllDay: false, start, end: null, place: '', rule };
       const change = { message, schedule, isCancelled: false, notice: null };
-      write(user, [[types.SCHEDULE, encodeScheduleChange(change)]]);
+      write(user, [[types.SCHEDULE, encodeValue(types.SCHEDULE, change)]]);
       series.push(message);
     }
     for (let occurrence = 1; occurrence <= DATES; occurrence++)
       for (const message of series)
         for (const member of members) {
-          const pick = encodePick({ message, occurrence, option: 1, isOn: true });
+          const pick = encodeValue(types.LIST_PICK, { message, occurrence, option: 1, isOn: true });
           write(member, [[types.LIST_PICK, pick]], firstStart + (occurrence - 3) * WEEK_MS);
         }
   });

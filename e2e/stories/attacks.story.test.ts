@@ -21,8 +21,7 @@ import { decodeFileFrame, encodeFileFrame } from '../../shared/files/frames.ts';
 import { replicasBefore } from '../../shared/files/replica-placement.ts';
 import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
 import type { Message } from '../../shared/protocol/types.ts';
-import { encodeFile } from '../../shared/record/contents.ts';
-import { FILE } from '../../shared/record/record-types.ts';
+import { encodeValue, FILE } from '../../shared/record/record-types.ts';
 import {
   acknowledged,
   claimAdmission,
@@ -315,7 +314,7 @@ function inventedFiles(group: string, by: Identity): readonly Message[] {
   const wishes = Array.from({ length: 6 }, (_, i) => {
     const digest = randomBytes(32).toString('hex');
     const file = { ...picture, digest, size: 900_000, name: `${i}.jpg` };
-    return { sentAt: Date.now(), type: FILE, content: encodeFile({ file, text: '' }) };
+    return { sentAt: Date.now(), type: FILE, content: encodeValue(FILE, { file, text: '' }) };
   });
   const author = by.publicKey;
   return new RecordWriter(Buffer.from(group, 'hex'), by, null)

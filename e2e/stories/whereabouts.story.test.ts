@@ -8,8 +8,7 @@ import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { linkTo } from '../../main/user/people/testing/people.ts';
 import { dhtKeyIn, parseAddressList } from '../../main/util/addresses.ts';
 import { sleep } from '../../main/util/clock.ts';
-import { decodeDhtSecret } from '../../shared/record/roster/dht-secret.ts';
-import { DHT_SECRET } from '../../shared/record/record-types.ts';
+import { decodeValue, DHT_SECRET } from '../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../shared/record/record.ts';
 import { lookUp } from '../host/dht.ts';
 import { newHome, OFFICE } from '../host/networks.ts';
@@ -200,7 +199,7 @@ describe('the members’ keys', () => {
     expect(after.map(lookUp)).toEqual(['192.0.2.1', '192.0.2.2', '192.0.2.3']);
     const log = await peerIn(ada, 'Lab').history.entries(1, 1_000);
     const [record, ...more] = log.filter(({ body }) => recordTypeOf(body) === DHT_SECRET);
-    const { secret } = decodeDhtSecret(decodeRecord(record.body).content);
+    const { secret } = decodeValue(DHT_SECRET, decodeRecord(record.body).content);
     const hasGot = (app) =>
       bytesReceivedBy(app).includes(secret) || bytesStoredBy(app).includes(secret);
     expect([more, hasGot(ben), hasGot(dan)]).toEqual([[], true, false]);

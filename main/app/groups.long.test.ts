@@ -10,8 +10,7 @@ import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Text } from '../../shared/record/contents.ts';
 import { TOPIC_ASSIGNMENT, GROUP_NAME } from '../../shared/record/record-types.ts';
-import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
-import { encodeTopicAssignment } from '../../shared/record/topic.ts';
+import { unsigned, unsignedText, unsignedWith } from '../../shared/record/testing/unsigned.ts';
 import { err, ok } from '../../shared/util/result.ts';
 import { markFolderForDeletion } from '../groups/group-folders.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
@@ -921,7 +920,7 @@ describe('an open group', () => {
     const assigned = [trip, food].flatMap((topic, i) => {
       const assignment = entryAt(2 * i + 1, {
         author: keyOf(2),
-        body: unsigned(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic })),
+        body: unsignedWith(TOPIC_ASSIGNMENT, { topic }),
       });
       return [assignment, entryAt(2 * i + 2, { author: keyOf(2), after: assignment.id })];
     });

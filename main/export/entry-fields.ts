@@ -1,17 +1,18 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import { publishedFeaturesOf } from '../../shared/features.ts';
 import type { Attachment } from '../../shared/files/attachment.ts';
-import type { PersonKey } from '../../shared/model.ts';
+import type { Mention, PersonKey } from '../../shared/model.ts';
 import { UNNAMED_PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts';
-import type { InfoChange } from '../../shared/record/group-info.ts';
+import type { Text } from '../../shared/record/contents.ts';
+import type { InfoChange, PictureFile } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
 import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
 import { textIn } from '../../shared/record/record.ts';
 import { allowedTopicAt, type Rulings } from '../../shared/record/roster/rulings.ts';
-import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { isHole } from '../../shared/holes/holes.ts';
+import { type TopicAction, type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { assertNever } from '../../shared/util/assert.ts';
 import { isoScheduleOf } from './iso-schedule.ts';
 import { safeJson } from './json-writer.ts';
@@ -73,23 +74,46 @@ function listFields(list: List | undefined): object | undefined {
   return { look: list.style, single: list.isSingle, options };
 }
 
-/** The fields of each kind of payload, as ../cli/README.md documents them. */
+function mentionFields(mentions: readonly Mention[] | undefined): object | undefined {
+  return mentions?.map(({ name, who }) => ({ name, who }));
+}
+
+function textFields({ file, list, mentions, replyTo, text }: Text): Record<string, unknown> {
+  return {
+    text,
+    re: replyTo,
+    mentions: mentionFields(mentions),
+    file: fileFields(file),
+    list: listFields(list),
+  };
+}
+
+function topicActionFields(action: TopicAction): object {
+  return { topic: action.topic, verb: action.verb, ...('name' in action && { name: action.name }) };
+}
+
+function pictureFields(picture: PictureFile | null): object | null {
+  return picture && { digest: picture.digest, size: picture.size };
+}
+
+/**
+ * The fields of each kind of payload, as ../cli/README.md documents them. Their order must not depend on a record's layout, since
+ * the verifier compares an export's fields as text.
+ */
 export function payloadFields(payload: Payload): {
   readonly text?: string;
   readonly [name: string]: unknown;
 } {
   switch (payload.kind) {
-    case 'text': {
-      const { file, list, mentions, replyTo, text } = payload;
-      return { text, re: replyTo, mentions, file: fileFields(file), list: listFields(list) };
-    }
+    case 'text':
+      return textFields(payload);
     case 'pick': {
       const { isOn: on, message, occurrence, option } = payload;
       return { picks: { message, occurrence, option, on } };
     }
     case 'option': {
-      const { kind: _, ...addsOption } = payload;
-      return { addsOption };
+      const { label, message, option, seats } = payload;
+      return { addsOption: { message, option, label, seats } };
     }
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
@@ -109,13 +133,11 @@ export function payloadFields(payload: Payload): {
       return {
         moves: { message: payload.message, topic: payload.topic, asAdmin: payload.asAdmin },
       };
-    case 'topic': {
-      const { kind: _, ...topicAct } = payload;
-      return { topicAct };
-    }
+    case 'topic':
+      return { topicAct: topicActionFields(payload) };
     case 'edit': {
-      const { kind: _, ...edits } = payload;
-      return { edits };
+      const { mentions, message, text } = payload;
+      return { edits: { text, mentions: mentionFields(mentions), message } };
     }
     case 'reaction':
       return { reacts: { message: payload.message, emoji: payload.emoji, on: payload.isOn } };
@@ -132,7 +154,7 @@ export function payloadFields(payload: Payload): {
     case 'group-info':
       return { ...infoFields(payload.change), ...(payload.asAdmin && { asAdmin: true }) };
     case 'member-picture':
-      return { memberPicture: payload.picture };
+      return { memberPicture: pictureFields(payload.picture) };
     case 'group-name':
       return { groupName: payload.name };
     case 'member-name':
@@ -183,7 +205,7 @@ function infoFields(change: InfoChange): Readonly<Record<string, unknown>> {
     case 'describe':
       return { description: change.text };
     case 'picture':
-      return { groupPicture: change.picture };
+      return { groupPicture: pictureFields(change.picture) };
     case 'restrict':
       return { restrictsInfo: change.isOn };
   }

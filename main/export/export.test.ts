@@ -2,18 +2,17 @@
 import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import { asSpoiler } from '../../shared/markup/spoilers.ts';
 import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
-import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
-import { encodeAdminDeletion, erase } from '../../shared/record/erasure.ts';
+import { erase } from '../../shared/record/erasure.ts';
 import {
   ADMIN_DELETION,
   DELETION,
   EDIT,
+  encodeValue,
   LIST,
   MEMBER_NAME,
   TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../shared/record/record.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { verifyFile } from '../cli/commands/verify.ts';
 import { createGroup } from '../peer/keys/group-id.ts';
@@ -65,7 +64,7 @@ const honest = [
     body: encodeVoters(members),
   },
   typo,
-  ada.write(DELETION, encodeDeletion(typo.id)),
+  ada.write(DELETION, encodeValue(DELETION, { message: typo.id })),
   ada.write(TEXT, Buffer.from('Who is coming? 🛶')),
   ben.write(TEXT, Buffer.from('I am.')),
 ] as const;
@@ -116,7 +115,11 @@ test('a JSON export verifies', async () => {
 test('a text may be missing only if the file holds a deletion by an admin', async () => {
   const text = ben.write(TEXT, Buffer.from('secret'));
   const deletedBy = (author: Author) => {
-    const content = encodeAdminDeletion({ message: text.id, by: author.key, additions: [] });
+    const content = encodeValue(ADMIN_DELETION, {
+      message: text.id,
+      by: author.key,
+      additions: [],
+    });
     const deletion = author.write(ADMIN_DELETION, content);
     return [{ ...text, body: erase(sha256, text, deletion) }, deletion];
   };
@@ -135,9 +138,9 @@ test('a JSON export has no raw control character, and each field round-trips', a
   const log = [
     { ...honest[0], body: voters },
     ben.write(TEXT, Buffer.from(text)),
-    ben.write(TEXT_WITH_REFERENCES, encodeText({ text, replyTo: typo.id })),
-    ben.write(EDIT, encodeEdit({ text, message: typo.id })),
-    ben.write(LIST, encodeList({ text }, { style: 'poll', isSingle: true, options })),
+    ben.write(TEXT_WITH_REFERENCES, encodeValue(TEXT_WITH_REFERENCES, { text, replyTo: typo.id })),
+    ben.write(EDIT, encodeValue(EDIT, { text, message: typo.id })),
+    ben.write(LIST, encodeValue(LIST, { text, list: { style: 'poll', isSingle: true, options } })),
   ];
   const json = await textOf(jsonExportOf(sourceFor(log)));
   expect(json.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);

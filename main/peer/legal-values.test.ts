@@ -27,28 +27,22 @@ import { framedLength } from '../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { subscriptionsWithin } from '../../shared/push/section.ts';
 import { encodeSubscription } from '../../shared/push/subscription.ts';
-import { decodeText, encodeText, memberNameIn, nameIn } from '../../shared/record/contents.ts';
-import { decodeDirectTerms, encodeDirectTerms } from '../../shared/record/direct.ts';
+import { descriptionProblem } from '../../shared/record/group-info.ts';
+import { listOptionProblem, OPTIONS_MAX, SEATS_MAX } from '../../shared/record/list.ts';
 import {
-  decodeInfoChange,
-  descriptionProblem,
-  encodeInfoChange,
-} from '../../shared/record/group-info.ts';
-import { decodeLearner, encodeLearner } from '../../shared/record/learner.ts';
-import {
-  decodeOption,
-  encodeOption,
-  listOptionProblem,
-  OPTIONS_MAX,
-  SEATS_MAX,
-} from '../../shared/record/list.ts';
-import {
-  decodeMailKeys,
-  decodeRelayChoice,
-  encodeMailKeys,
-  encodeRelayChoice,
-} from '../../shared/record/mailbox.ts';
-import { TEXT } from '../../shared/record/record-types.ts';
+  decodeValue,
+  DIRECT,
+  encodeValue,
+  GROUP_INFO,
+  GROUP_NAME,
+  LEARNER,
+  LIST_OPTION,
+  MAILBOX,
+  MAILBOX_KEY,
+  MEMBER_NAME,
+  TEXT,
+  TEXT_WITH_REFERENCES,
+} from '../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX } from '../../shared/record/record.ts';
 import { ok } from '../../shared/util/result.ts';
 import { hexOf } from '../util/bytes.ts';
@@ -374,33 +368,40 @@ test('links', () =>
 test('records', () =>
   forAll(({ letter, member, other, relays, voters }) => {
     const { name } = member;
-    expect(memberNameIn(encodeUtf8(name))).toBe(name);
-    expect(nameIn(encodeUtf8(groupNameOf(letter)))).toBe(groupNameOf(letter));
+    expect(decodeValue(MEMBER_NAME, encodeUtf8(name))?.name).toBe(name);
+    expect(decodeValue(GROUP_NAME, encodeUtf8(groupNameOf(letter)))?.name).toBe(
+      groupNameOf(letter),
+    );
 
     const learner = { member: { ...member, address: '' }, isLearner: true };
-    expectSame(decodeLearner(encodeLearner(learner)), learner);
+    expectSame(decodeValue(LEARNER, encodeValue(LEARNER, learner)), learner);
     const keys = signedMailKeys(mailIdentity, member);
-    expectSame(decodeMailKeys(encodeMailKeys(keys)), { keys });
+    expectSame(decodeValue(MAILBOX_KEY, encodeValue(MAILBOX_KEY, { keys })), { keys });
     const terms = { inviteKey: other, group: group.id, person: other, name };
-    expectSame(decodeDirectTerms(encodeDirectTerms(terms)), terms);
-    expectSame(decodeRelayChoice(encodeRelayChoice({ relays })), { relays });
+    expectSame(decodeValue(DIRECT, encodeValue(DIRECT, terms)), terms);
+    expectSame(decodeValue(MAILBOX, encodeValue(MAILBOX, { relays })), { relays });
 
     const text = longest(letter, (one) => descriptionProblem(one) === null);
     const change = { verb: 'describe', text } as const;
-    expectSame(decodeInfoChange(encodeInfoChange(change)), change);
+    expectSame(decodeValue(GROUP_INFO, encodeValue(GROUP_INFO, change)), change);
     const label = longest(letter, (one) => listOptionProblem({ label: one, seats: 0 }) === null);
     const option = { message: ID, option: OPTIONS_MAX, label, seats: SEATS_MAX };
-    expectSame(decodeOption(encodeOption(option)), option);
+    expectSame(decodeValue(LIST_OPTION, encodeValue(LIST_OPTION, option)), option);
 
     const members = voters.slice(0, MENTIONS_MAX);
     const typed = mentionCandidates(members).map((one) => `@${one.name}`);
     const mentioning = { ...resolveMentions(typed.slice(1).join(' '), members), replyTo: ID };
     expect(mentioning.mentions).toHaveLength(MENTIONS_MAX);
-    expectSame(decodeText(encodeText(mentioning)), mentioning);
+    expectSame(
+      decodeValue(TEXT_WITH_REFERENCES, encodeValue(TEXT_WITH_REFERENCES, mentioning)),
+      mentioning,
+    );
     const reply = {
       text: longest(letter, (one) => encodeUtf8(one).length <= TEXT_BYTES_MAX),
       replyTo: ID,
     };
-    expect(encodeText(reply).length + RECORD_OVERHEAD_MAX).toBeLessThanOrEqual(RECORD_BYTES_MAX);
-    expectSame(decodeText(encodeText(reply)), reply);
+    expect(
+      encodeValue(TEXT_WITH_REFERENCES, reply).length + RECORD_OVERHEAD_MAX,
+    ).toBeLessThanOrEqual(RECORD_BYTES_MAX);
+    expectSame(decodeValue(TEXT_WITH_REFERENCES, encodeValue(TEXT_WITH_REFERENCES, reply)), reply);
   }));

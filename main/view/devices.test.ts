@@ -1,7 +1,12 @@
 /** The rows of a person with two devices, with real signatures. */
-import { encodeEdit } from '../../shared/record/contents.ts';
-import { admissionTypeOf, encodeAdmission, encodeKey } from '../../shared/record/membership.ts';
-import { EDIT, RETIREMENT, TEXT } from '../../shared/record/record-types.ts';
+import { admissionTypeOf } from '../../shared/record/membership.ts';
+import {
+  ADMISSION,
+  EDIT,
+  encodeValue,
+  RETIREMENT,
+  TEXT,
+} from '../../shared/record/record-types.ts';
 import { Roster } from '../../shared/record/roster/roster.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity, verifySignature } from '../peer/keys/identity.ts';
@@ -17,7 +22,7 @@ test('a linked device writes and edits as its person until an admin retires it, 
   const admits = (maker: number, who: number, device?: 'link') => {
     const invite = createInvite(identities[maker], { until: 0, uses: 1, device });
     const admission = admissionFor(bearerInviteOf(identities[maker], invite), identities[who]);
-    return ada.write(admissionTypeOf(admission), encodeAdmission(admission));
+    return ada.write(admissionTypeOf(admission), encodeValue(ADMISSION, admission));
   };
   const text = ben.write(TEXT, Buffer.from('typo'));
   const log = logOf(group, [
@@ -25,10 +30,10 @@ test('a linked device writes and edits as its person until an admin retires it, 
     admits(0, 1),
     admits(1, 2, 'link'),
     text,
-    phone.write(EDIT, encodeEdit({ message: text.id, text: 'mended' })),
+    phone.write(EDIT, encodeValue(EDIT, { message: text.id, text: 'mended' })),
     phone.write(TEXT, Buffer.from('on the train')),
-    ada.write(RETIREMENT, encodeKey(phone.key)),
-    phone.write(EDIT, encodeEdit({ message: text.id, text: 'stolen' })),
+    ada.write(RETIREMENT, encodeValue(RETIREMENT, { who: phone.key })),
+    phone.write(EDIT, encodeValue(EDIT, { message: text.id, text: 'stolen' })),
     phone.write(TEXT, Buffer.from('send money')),
   ]);
   const roster = new Roster(ada.key, { hasValidSignature: () => true, verify: verifySignature });

@@ -1,15 +1,11 @@
 /** Lists and topics in a view. The result at each seq does not depend on how the view was built. */
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { encodeList, encodeText } from '../../shared/record/contents.ts';
 import { erase } from '../../shared/record/erasure.ts';
-import { encodeClosing, encodeOption, encodePick } from '../../shared/record/list.ts';
-import { encodeKey } from '../../shared/record/membership.ts';
+import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';
-import { encodeDeletion, textIn } from '../../shared/record/record.ts';
+import { textIn } from '../../shared/record/record.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
-import { encodeTopicAssignment, encodeMove } from '../../shared/record/topic.ts';
-import { encodeHiding } from '../../shared/record/contents.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
@@ -56,7 +52,12 @@ class Author {
       texts.flatMap(([text, topic]) => [
         ...(topic === null
           ? []
-          : [{ type: types.TOPIC_ASSIGNMENT, content: encodeTopicAssignment({ topic }) }]),
+          : [
+              {
+                type: types.TOPIC_ASSIGNMENT,
+                content: encodeValue(types.TOPIC_ASSIGNMENT, { topic }),
+              },
+            ]),
         { type: types.TEXT, content: Buffer.from(text) },
       ]),
     );
@@ -69,20 +70,20 @@ class Author {
     ];
     return this.writes(
       types.LIST,
-      encodeList({ text }, { style: 'list', isSingle: true, options }),
+      encodeValue(types.LIST, { text, list: { style: 'list', isSingle: true, options } }),
     );
   }
 
   picks({ id: message }: Message, option = 1, isOn = true): Message {
-    return this.writes(types.LIST_PICK, encodePick({ message, option, isOn }));
+    return this.writes(types.LIST_PICK, encodeValue(types.LIST_PICK, { message, option, isOn }));
   }
 
   moves(message: MessageId, topic: TopicId | null, type = types.TOPIC_MOVE): Message {
-    return this.writes(type, encodeMove({ message, topic }));
+    return this.writes(type, encodeValue(types.TOPIC_MOVE, { message, topic }));
   }
 
   deletes({ id }: Message): Message {
-    return this.writes(types.DELETION, encodeDeletion(id));
+    return this.writes(types.DELETION, encodeValue(types.DELETION, { message: id }));
   }
 }
 
@@ -128,7 +129,7 @@ test('a pick counts only if it is by a member, is signed, and follows its list',
 test('a removed member loses their seat and cannot pick again, and the next in line is notified', () => {
   const list = ann.lists('Who drives?');
   const before = [list, ben.picks(list), cleo.picks(list)];
-  const removal = ann.writes(types.REMOVAL, encodeKey(ben.key));
+  const removal = ann.writes(types.REMOVAL, encodeValue(types.REMOVAL, { who: ben.key }));
   const rulings = {
     ...RULINGS,
     removals: [removal.id],
@@ -148,7 +149,9 @@ test('a seat passes along two heirs who have never picked, and each removal refr
   const list = ann.lists('Who drives?');
   const [first, second] = [new Author(), new Author()];
   const before = [list, ben.picks(list), cleo.picks(list)];
-  const removals = [ben, first, second].map(({ key }) => ann.writes(types.REMOVAL, encodeKey(key)));
+  const removals = [ben, first, second].map(({ key }) =>
+    ann.writes(types.REMOVAL, encodeValue(types.REMOVAL, { who: key })),
+  );
   const rulings = {
     ...RULINGS,
     removals: removals.map(({ id }) => id),
@@ -171,7 +174,7 @@ test('a seat passes along two heirs who have never picked, and each removal refr
 test("only an admin can close another member's list, and open lists exclude closed ones", () => {
   const [first, second] = [ann.lists('First'), ann.lists('Second')];
   const closes = ({ id }: Message): Message =>
-    ben.writes(types.ADMIN_LIST_CLOSING, encodeClosing({ message: id }));
+    ben.writes(types.ADMIN_LIST_CLOSING, encodeValue(types.ADMIN_LIST_CLOSING, { message: id }));
   const view = viewOf([first, second, closes(first), closes(second)], {
     ...RULINGS,
     adminRecordSeqs: new Set([5]),
@@ -183,7 +186,7 @@ test('search finds a list by its options, and deleting the list leaves nothing o
   const list = ann.lists('Who drives?');
   const added = ann.writes(
     types.LIST_OPTION,
-    encodeOption({ message: list.id, option: 3, label: 'Bicycle', seats: 0 }),
+    encodeValue(types.LIST_OPTION, { message: list.id, option: 3, label: 'Bicycle', seats: 0 }),
   );
   const found = (view: ViewDatabase): readonly number[] =>
     ['train', 'bicycle', 'has:list'].map(
@@ -237,10 +240,16 @@ test('a topic has its own unread count and search filter, and a muted topic is n
 });
 
 test('a move does not mark a message as read, and a mention counts even in a muted topic', () => {
-  const assignment = ann.writes(types.TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: FOOD }));
+  const assignment = ann.writes(
+    types.TOPIC_ASSIGNMENT,
+    encodeValue(types.TOPIC_ASSIGNMENT, { topic: FOOD }),
+  );
   const call = ann.writes(
     types.TEXT_WITH_REFERENCES,
-    encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
+    encodeValue(types.TEXT_WITH_REFERENCES, {
+      text: '@Ben',
+      mentions: [{ name: 'Ben', who: ben.key }],
+    }),
   );
   const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
   const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 7 } };
@@ -261,7 +270,7 @@ test('deleting a pick or the closing does not change a closed result', () => {
   const list = ann.lists('Who drives?');
   const [pick, closing] = [
     ben.picks(list),
-    ann.writes(types.LIST_CLOSING, encodeClosing({ message: list.id })),
+    ann.writes(types.LIST_CLOSING, encodeValue(types.LIST_CLOSING, { message: list.id })),
   ];
   const view = viewOf(
     [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
@@ -311,12 +320,14 @@ function randomAct(author: Author, kind: number, about: Message, n: number): rea
     () => [
       author.writes(
         types.LIST_OPTION,
-        encodeOption({ message, option: 3, label: 'Boat', seats: 1 }),
+        encodeValue(types.LIST_OPTION, { message, option: 3, label: 'Boat', seats: 1 }),
       ),
     ],
-    () => [author.writes(types.LIST_CLOSING, encodeClosing({ message }))],
+    () => [author.writes(types.LIST_CLOSING, encodeValue(types.LIST_CLOSING, { message }))],
     () => [author.writes(types.DEPARTURE, new Uint8Array(0))],
-    () => [author.writes(types.ADMIN_LIST_CLOSING, encodeClosing({ message }))],
+    () => [
+      author.writes(types.ADMIN_LIST_CLOSING, encodeValue(types.ADMIN_LIST_CLOSING, { message })),
+    ],
     () => [author.moves(message, topic, types.ADMIN_TOPIC_MOVE)],
   ];
   return acts[kind]?.() ?? [author.picks(about, 1 + (n % 3), n % 4 > 0)];
@@ -361,7 +372,7 @@ test('cached unread counts equal fresh ones, whatever has changed since', () => 
   const said = ann.says(['a', TRIP], ['b', FOOD], ['c', null], ['d', TRIP], ['e', FOOD]);
   const [a, b, c, d, e] = said.filter(({ body }) => textIn(body) !== null);
   const hides = (isHidden: boolean) =>
-    ben.writes(types.HIDING, encodeHiding({ message: d.id, isHidden }));
+    ben.writes(types.HIDING, encodeValue(types.HIDING, { message: d.id, isHidden }));
   const log = story(
     [1],
     ...said,

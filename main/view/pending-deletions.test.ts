@@ -1,6 +1,5 @@
 /** A pending deletion takes effect whenever it reaches the projector. */
-import { encodeEdit } from '../../shared/record/contents.ts';
-import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { EDIT, encodeValue, TEXT } from '../../shared/record/record-types.ts';
 import { NO_RULINGS } from '../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
@@ -16,7 +15,10 @@ import { expect, test } from 'vitest';
 const group = new Uint8Array(16).fill(3);
 const [ada, ben] = [new Author(group, createIdentity()), new Author(group, createIdentity())];
 const message = ada.write(TEXT, Buffer.from('the key is in the flowerpot'));
-const edit = ada.write(EDIT, encodeEdit({ message: message.id, text: 'behind the flowerpot' }));
+const edit = ada.write(
+  EDIT,
+  encodeValue(EDIT, { message: message.id, text: 'behind the flowerpot' }),
+);
 const other = ben.write(TEXT, Buffer.from('Thanks'));
 const log = logOf(group, [message, edit, other]);
 

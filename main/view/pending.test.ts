@@ -1,8 +1,7 @@
 /** A message has the same row while it is pending and once it is final. */
 import { messageOf } from '../../shared/protocol/testing/entries.ts';
-import { encodeEdit } from '../../shared/record/contents.ts';
 import { decodedMessageOf } from '../../shared/record/payload.ts';
-import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { EDIT, encodeValue, TEXT } from '../../shared/record/record-types.ts';
 import { ERASED } from '../../shared/record/record.ts';
 import { unsigned } from '../../shared/record/testing/unsigned.ts';
 import { foldPending } from '../../shared/view/fold-pending.ts';
@@ -14,7 +13,7 @@ import { expect, test } from 'vitest';
 const signatures = new RecordVerifier(new Uint8Array(16));
 const hasValidSignature = signatures.isSignedByAuthor.bind(signatures);
 const nothing = new Uint8Array(32);
-const edit = encodeEdit({ message: messageOf(9, 2).id, text: 'Mine!' });
+const edit = encodeValue(EDIT, { message: messageOf(9, 2).id, text: 'Mine!' });
 
 test.each([
   ['a text without a signature', TEXT, nothing, ['text']],

@@ -6,16 +6,9 @@ import type { MessageId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import {
-  encodeEdit,
-  encodeFile,
-  encodeHiding,
-  encodeLinkPreview,
-  encodeReaction,
-  encodeText,
-} from '../../shared/record/contents.ts';
-import {
   DELETION,
   EDIT,
+  encodeValue,
   FILE,
   HIDING,
   LINK_PREVIEW,
@@ -23,7 +16,6 @@ import {
   TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../shared/record/record.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { MessageDetails, SearchResult } from '../../shared/view/query-results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -139,20 +131,26 @@ class Author {
   }
 
   deletes({ id }: Message): Message {
-    return this.#write(DELETION, encodeDeletion(id));
+    return this.#write(DELETION, encodeValue(DELETION, { message: id }));
   }
 
   answers({ id }: Message, text: string): Message {
-    return this.#write(TEXT_WITH_REFERENCES, encodeText({ replyTo: id, text }));
+    return this.#write(
+      TEXT_WITH_REFERENCES,
+      encodeValue(TEXT_WITH_REFERENCES, { replyTo: id, text }),
+    );
   }
 
   calls(name: string, who: PeerKey | null): Message {
     const mentions = [{ name, who }];
-    return this.#write(TEXT_WITH_REFERENCES, encodeText({ text: `@${name}!`, mentions }));
+    return this.#write(
+      TEXT_WITH_REFERENCES,
+      encodeValue(TEXT_WITH_REFERENCES, { text: `@${name}!`, mentions }),
+    );
   }
 
   edits({ id }: Message, text: string): Message {
-    return this.#write(EDIT, encodeEdit({ message: id, text }));
+    return this.#write(EDIT, encodeValue(EDIT, { message: id, text }));
   }
 
   sends(name: string, text: string): Message {
@@ -163,21 +161,24 @@ class Author {
       width: 3,
       height: 2,
     } as const;
-    const content = encodeFile({ text, file: { ...file, name, thumbnail: new Uint8Array(0) } });
+    const content = encodeValue(FILE, {
+      text,
+      file: { ...file, name, thumbnail: new Uint8Array(0) },
+    });
     return this.#write(FILE, content);
   }
 
   previews({ id }: Message, address: string, title: string): Message {
     const preview = { address, title, site: '', picture: new Uint8Array(0) };
-    return this.#write(LINK_PREVIEW, encodeLinkPreview({ message: id, preview }));
+    return this.#write(LINK_PREVIEW, encodeValue(LINK_PREVIEW, { message: id, preview }));
   }
 
   hides({ id }: Message, isHidden = true): Message {
-    return this.#write(HIDING, encodeHiding({ message: id, isHidden }));
+    return this.#write(HIDING, encodeValue(HIDING, { message: id, isHidden }));
   }
 
   reacts({ id }: Message, emoji: string, isOn = true): Message {
-    return this.#write(REACTION, encodeReaction({ message: id, emoji, isOn }));
+    return this.#write(REACTION, encodeValue(REACTION, { message: id, emoji, isOn }));
   }
 
   get key(): PeerKey {

@@ -1,14 +1,5 @@
-/**
- * Encoding of a file attachment in a record. The file's bytes are transferred between peers outside the log.
- *
- * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · thumbnail 2+n`
- */
+/** A file attachment as a record describes it. The file's bytes are transferred between peers outside the log. */
 import type { MessageId } from '../model.ts';
-import type { ByteReader } from '../protocol/wire/byte-reader.ts';
-import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { FILE_BYTES_MAX } from './chunks.ts';
-import { isFileName } from './names.ts';
 import { sizeOfWebp } from './webp.ts';
 
 /** Indexed by the media byte. This is only the sender's claim; the file's content decides how it is displayed. */
@@ -52,43 +43,6 @@ export const REDUCED_PIXELS_MAX = 1024;
 /** Whether this is a voice message. Its thumbnail is a waveform. */
 export function isVoice({ media, thumbnail }: Pick<Attachment, 'media' | 'thumbnail'>): boolean {
   return media === 'sound' && thumbnail.length > 0;
-}
-
-export function writeAttachment(w: ByteWriter, file: Attachment): void {
-  const name = encodeUtf8(file.name);
-  w.u53(file.size);
-  w.key(file.digest);
-  w.u8(MEDIA.indexOf(file.media));
-  w.u16(file.width);
-  w.u16(file.height);
-  w.u8(name.length);
-  w.bytes(name);
-  w.u16(file.thumbnail.length);
-  w.bytes(file.thumbnail);
-}
-
-/** Fails the reader on a truncated or invalid attachment. */
-export function readAttachment(r: ByteReader): Attachment {
-  const size = r.u53();
-  const digest = r.key();
-  const media = MEDIA[r.u8()];
-  const width = r.u16();
-  const height = r.u16();
-  const name = decodeUtf8(r.bytes(r.u8())) ?? '';
-  const thumbnail = r.bytes(r.u16());
-  if (size > FILE_BYTES_MAX) r.fail('file too large');
-  if (media === undefined) r.fail('unknown media');
-  if (!isFileName(name)) r.fail('invalid file name');
-  if (!isValidThumbnail(thumbnail)) r.fail('bad thumbnail');
-  return {
-    digest,
-    size,
-    media: media ?? 'file',
-    width,
-    height,
-    name,
-    thumbnail: thumbnail.slice(),
-  };
 }
 
 /** Whether these bytes are valid as a thumbnail in a record. */

@@ -1,7 +1,6 @@
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { encodeHiding } from '../record/contents.ts';
 import { PINS_MAX } from '../record/group-info-limits.ts';
-import { type InfoChange, encodeInfoChange, encodePicture } from '../record/group-info.ts';
+import type { InfoChange } from '../record/group-info.ts';
 import {
   ADMIN_GROUP_INFO,
   DELETION,
@@ -9,8 +8,7 @@ import {
   HIDING,
   MEMBER_PICTURE,
 } from '../record/record-types.ts';
-import { encodeDeletion } from '../record/record.ts';
-import { unsigned } from '../record/testing/unsigned.ts';
+import { unsignedWith } from '../record/testing/unsigned.ts';
 import { GroupInfo } from './group-info.ts';
 import { describe, expect, test } from 'vitest';
 
@@ -27,7 +25,7 @@ const rights = {
 type Written = readonly [author: number, body: Uint8Array];
 const changes = (by: number, change: InfoChange, type = GROUP_INFO): Written => [
   by,
-  unsigned(type, encodeInfoChange(change)),
+  unsignedWith(type, change),
 ];
 /** Ben has written all messages. */
 const pins = (by: number, n: number, type = GROUP_INFO): Written =>
@@ -37,16 +35,16 @@ const restricts = (by: number, isOn = true, type = ADMIN_GROUP_INFO): Written =>
   changes(by, { verb: 'restrict', isOn }, type);
 const deletes = (by: number, n: number): Written => [
   by,
-  unsigned(DELETION, encodeDeletion(idOf(n))),
+  unsignedWith(DELETION, { message: idOf(n) }),
 ];
 const hides = (by: number, n: number, isHidden = true): Written => [
   by,
-  unsigned(HIDING, encodeHiding({ message: idOf(n), isHidden })),
+  unsignedWith(HIDING, { message: idOf(n), isHidden }),
 ];
 const fileOf = (n: number) => ({ digest: keyOf(n), size: n });
 const shows = (by: number, n: number | null): Written => [
   by,
-  unsigned(MEMBER_PICTURE, encodePicture(n === null ? null : fileOf(n))),
+  unsignedWith(MEMBER_PICTURE, { picture: n === null ? null : fileOf(n) }),
 ];
 const decorates = (by: number, n: number): Written =>
   changes(by, { verb: 'picture', picture: fileOf(n) });

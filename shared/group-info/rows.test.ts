@@ -1,9 +1,9 @@
 /** The rows that changes of the group info get in the conversation. */
 import { rowAsText } from '../i18n/row-text.ts';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { type InfoChange, encodeInfoChange } from '../record/group-info.ts';
+import type { InfoChange } from '../record/group-info.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record-types.ts';
-import { unsigned } from '../record/testing/unsigned.ts';
+import { unsigned, unsignedWith } from '../record/testing/unsigned.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS, foldEntries } from '../view/fold.ts';
 import { story } from '../view/testing/log-builder.ts';
 import { expect, test } from 'vitest';
@@ -22,7 +22,7 @@ test('a change gets a row only if it counts', () => {
   const entries = story(
     ...records.map(([by, type, change], i) => ({
       ...messageOf(i + 1, by),
-      body: unsigned(type, encodeInfoChange(change)),
+      body: unsignedWith(type, change),
     })),
     { ...messageOf(20, 2), body: unsigned(MEMBER_PICTURE, new Uint8Array(0)) },
   );

@@ -1,7 +1,6 @@
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { encodeBlobPointer } from '../record/file-servers.ts';
 import { BLOB_POINTER } from '../record/record-types.ts';
-import { unsigned } from '../record/testing/unsigned.ts';
+import { unsignedWith } from '../record/testing/unsigned.ts';
 import { BlobDirectory } from './blob-directory.ts';
 import { expect, test } from 'vitest';
 
@@ -9,7 +8,7 @@ const TARGET = idOf(99);
 
 /** Applies a pointer by each of `signed`, then an unsigned one in the name of each of `forged`. Returns the ids of those to try. */
 function pointersAfter(signed: number[], forged: number[]) {
-  const body = unsigned(BLOB_POINTER, encodeBlobPointer({ target: TARGET, parts: [keyOf(7)] }));
+  const body = unsignedWith(BLOB_POINTER, { target: TARGET, parts: [keyOf(7)] });
   const records = [...signed, ...forged].map((author, n) => ({ ...messageOf(n, author), body }));
   const directory = new BlobDirectory(({ id }) =>
     records.slice(0, signed.length).some((one) => one.id === id),

@@ -7,7 +7,7 @@ import type { PeerKey, Seq } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readShortIds, shortIdOf, writeShortIds } from '../push/section.ts';
-import { readPartHashes, writePartHashes } from '../record/file-servers.ts';
+import { partHashes } from '../record/layouts/fields.ts';
 
 export const HAS_MAX = 512;
 export const WANTS_MAX = 32;
@@ -60,7 +60,7 @@ export function writeBlobSection(
   const { by, hash, seq, signature } = pointer.checkpoint;
   writeShortIds(w, pointer.to);
   w.key(pointer.key);
-  writePartHashes(w, pointer.parts);
+  partHashes(HISTORY_PARTS_MAX).write(w, pointer.parts);
   w.key(by);
   w.u53(seq);
   for (const hex of [hash, signature.slice(0, 64), signature.slice(64)]) w.key(hex);
@@ -75,7 +75,7 @@ export function readBlobSection(r: ByteReader): BlobSection {
       ? {
           to: readShortIds(r, RECIPIENTS_MAX),
           key: r.key(),
-          parts: readPartHashes(r, HISTORY_PARTS_MAX),
+          parts: partHashes(HISTORY_PARTS_MAX).read(r),
           checkpoint: { by: r.key(), seq: r.u53(), hash: r.key(), signature: r.key() + r.key() },
         }
       : null,

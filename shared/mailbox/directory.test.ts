@@ -1,6 +1,5 @@
 import { idOf, keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
-import { encodeMailKeys, encodeRelayChoice } from '../record/mailbox.ts';
-import { MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
+import { encodeValue, MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { MailDirectory } from './directory.ts';
 import { expect, test } from 'vitest';
@@ -23,14 +22,14 @@ const record = (n: number, author: number, type: number, content: Uint8Array) =>
   body: unsigned(type, content),
 });
 const choice = (n: number, author: number, relays: string[]) =>
-  record(n, author, MAILBOX, encodeRelayChoice({ relays }));
+  record(n, author, MAILBOX, encodeValue(MAILBOX, { relays }));
 const keys = (n: number, author: number, of: number | null, hasValidSignature = true) => {
   const signature = new Uint8Array(64).fill(Number(hasValidSignature));
   const published =
     of === null
       ? null
       : { member: { ...memberOf(of), address: '' }, nostr: keyOf(n), box: keyOf(n), signature };
-  return record(n, author, MAILBOX_KEY, encodeMailKeys(published));
+  return record(n, author, MAILBOX_KEY, encodeValue(MAILBOX_KEY, { keys: published }));
 };
 
 test('only admins choose relays, and pending choices count together until the log decides', () => {

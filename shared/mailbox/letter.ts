@@ -34,7 +34,8 @@ import {
   writePushSection,
   writeShortIds,
 } from '../push/section.ts';
-import { type CheckpointRecord, encodeCheckpointRecord } from '../record/mailbox.ts';
+import type { CheckpointRecord } from '../record/mailbox.ts';
+import { CHECKPOINT, encodeValue } from '../record/record-types.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
 import { isHole } from '../holes/holes.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
@@ -131,7 +132,7 @@ export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointReco
   const w = new ByteWriter();
   w.bytes(encodeUtf8('lockstep checkpoint\0'));
   w.bytes(groupId);
-  w.bytes(encodeCheckpointRecord(claim));
+  w.bytes(encodeValue(CHECKPOINT, claim));
   return w.take();
 }
 

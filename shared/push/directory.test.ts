@@ -1,6 +1,5 @@
 import type { Message } from '../protocol/types.ts';
-import { encodeSealedSubscription } from '../record/push.ts';
-import { PUSH } from '../record/record-types.ts';
+import { encodeValue, PUSH } from '../record/record-types.ts';
 import { SALT_BYTES, SIGNATURE_BYTES } from '../record/record.ts';
 import { PushDirectory } from './directory.ts';
 import { expect, test } from 'vitest';
@@ -17,7 +16,8 @@ const sealed = (byte: number) => ({
   recipients: [ADA],
   envelope: Uint8Array.of(byte),
 });
-const subscribing = (byte: number) => record(`${byte}`, encodeSealedSubscription(sealed(byte)));
+const subscribing = (byte: number) =>
+  record(`${byte}`, encodeValue(PUSH, { sealed: sealed(byte) }));
 
 test('the commit of an older record does not undo a pending one', () => {
   const directory = new PushDirectory(() => true);
@@ -30,7 +30,7 @@ test('the commit of an older record does not undo a pending one', () => {
   expect(directory.all.get(MIA)).toEqual(sealed(3));
 });
 
-test.each([[encodeSealedSubscription(null)], [Uint8Array.of(1, 2, 3)]])(
+test.each([[encodeValue(PUSH, { sealed: null })], [Uint8Array.of(1, 2, 3)]])(
   'an empty or malformed record withdraws, unless it is forged',
   (content) => {
     const directory = new PushDirectory(({ id }) => id !== 'forged');

@@ -1,10 +1,13 @@
 /** The members' sealed push subscriptions, derived from the control records. Pending records count too. */
 import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import type { ValueOf } from '../record/declaration.ts';
 import type { SignatureCheck } from '../record/payload.ts';
-import { decodeSealedSubscription, type SealedSubscription } from '../record/push.ts';
 import { PUSH } from '../record/record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record/record.ts';
+import { recordTypeOf, valueIn } from '../record/record.ts';
+
+/** A browser's push subscription, as it gives it to the members' computers. */
+export type SealedSubscription = NonNullable<ValueOf<typeof PUSH>['sealed']>;
 
 export class PushDirectory {
   readonly #hasValidSignature: SignatureCheck;
@@ -41,8 +44,8 @@ export class PushDirectory {
   }
 
   #apply({ author, body }: Message): void {
-    const record = decodeRecord(body);
-    const sealed = record && decodeSealedSubscription(record.content);
+    // A malformed record counts as a withdrawal.
+    const sealed = valueIn(PUSH, body)?.sealed ?? null;
     if (sealed === null) this.#current.delete(author);
     else this.#current.set(author, sealed);
   }

@@ -1,49 +1,20 @@
 /**
  * The deletion of a record that another device of the same person has written. A tombstone must be verifiable without the
- * log (erasure.ts), so the deletion names its author, and carries the admissions that link the two devices:
- *
- *     message 16 · the deleting device 32 · count 1 · admissions
+ * log (erasure.ts), so the deletion names its author, and carries the admissions that link the two devices.
  *
  * The admissions lead from the devices' closest common ancestor in the tree of invites to each of the two.
  */
 import type { MessageId, PeerKey } from '../model.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { type Admission, readAdmission, writeAdmission } from './membership.ts';
+import type { ValueOf } from './declaration.ts';
+import type { Admission } from './membership.ts';
 import { DEVICE_DELETION } from './record-types.ts';
-import { decodeRecord, deletedIdIn, recordTypeOf } from './record.ts';
+import { deletedIdIn, valueIn } from './record.ts';
 
-/** The most admissions in one deletion. Each takes 299 bytes and three signature checks. */
-export const DEVICE_PATH_MAX = 32;
-
-export interface DeviceDeletion {
-  readonly message: MessageId;
-  readonly by: PeerKey;
-  readonly path: readonly Admission[];
-}
-
-export function encodeDeviceDeletion({ by, message, path }: DeviceDeletion): Uint8Array {
-  const w = new ByteWriter();
-  w.uuid(message);
-  w.key(by);
-  w.u8(path.length);
-  for (const admission of path) writeAdmission(w, admission);
-  return w.take();
-}
+export type DeviceDeletion = ValueOf<typeof DEVICE_DELETION>;
 
 /** Null for a record of another type, or if malformed. */
 export function deviceDeletionIn(body: Uint8Array): DeviceDeletion | null {
-  const record = recordTypeOf(body) === DEVICE_DELETION ? decodeRecord(body) : null;
-  if (record === null) return null;
-  const r = new ByteReader(record.content);
-  const message = r.uuid();
-  const by = r.key();
-  const count = r.u8();
-  if (count === 0 || count > DEVICE_PATH_MAX) return null;
-  const path = Array.from({ length: count }, () => readAdmission(r));
-  r.end();
-  const isOfDevices = path.every(({ invite }) => invite.device !== undefined);
-  return r.error === null && isOfDevices ? { message, by, path } : null;
+  return valueIn(DEVICE_DELETION, body);
 }
 
 /** The record that a deletion of either type targets; null for other records. */

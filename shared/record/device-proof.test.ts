@@ -1,8 +1,8 @@
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { DeviceProofDirectory, deviceProofSignedBytes, encodeDeviceProof } from './device-proof.ts';
+import { DeviceProofDirectory, deviceProofSignedBytes } from './device-proof.ts';
 import { MEMBER_COLOURS } from './group-info-limits.ts';
 import { DEVICE_PROOF } from './record-types.ts';
-import { unsigned } from './testing/unsigned.ts';
+import { unsignedWith } from './testing/unsigned.ts';
 import { expect, test } from 'vitest';
 
 const ORIGIN = new Uint8Array(16).fill(7);
@@ -28,7 +28,7 @@ function directoryWith(checks = {}): DeviceProofDirectory {
 /** A proof of Ben's key. */
 function proofOf(id: string, { author = BEN, colour = 3, origin = ORIGIN, signer = id } = {}) {
   const signature = sign(signer, deviceProofSignedBytes(origin, BEN));
-  const body = unsigned(DEVICE_PROOF, encodeDeviceProof({ id, signature, colour }));
+  const body = unsignedWith(DEVICE_PROOF, { id, signature, colour });
   return { ...messageOf(1, 1), author, body };
 }
 

@@ -1,25 +1,15 @@
-/**
- * A device has a key in each group, and one more that spans them, whose public half is its *device id*. A proof binds the two.
- *
- *     device proof   device id 32 · its signature of the author's key and the group's origin 64 · colour 1
- */
+/** A device has a key in each group, and one more that spans them, whose public half is its *device id*. A proof binds the two. */
 import type { PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { MEMBER_COLOURS } from './group-info-limits.ts';
+import type { ValueOf } from './declaration.ts';
 import type { Verify } from './membership.ts';
 import type { SignatureCheck } from './payload.ts';
 import { DEVICE_PROOF } from './record-types.ts';
-import { decodeRecord, recordTypeOf, SIGNATURE_BYTES } from './record.ts';
+import { recordTypeOf, valueIn } from './record.ts';
 
-export interface DeviceProofRecord {
-  readonly id: string;
-  readonly signature: Uint8Array;
-  /** The colour that the author's person has in their other groups. */
-  readonly colour: number;
-}
+export type DeviceProofRecord = ValueOf<typeof DEVICE_PROOF>;
 
 export function deviceProofSignedBytes(origin: Uint8Array, key: PeerKey): Uint8Array {
   const w = new ByteWriter();
@@ -27,24 +17,6 @@ export function deviceProofSignedBytes(origin: Uint8Array, key: PeerKey): Uint8A
   w.key(key);
   w.bytes(origin);
   return w.take();
-}
-
-export function encodeDeviceProof({ colour, id, signature }: DeviceProofRecord): Uint8Array {
-  const w = new ByteWriter();
-  w.key(id);
-  w.bytes(signature);
-  w.u8(colour);
-  return w.take();
-}
-
-/** Null if malformed. */
-export function decodeDeviceProof(content: Uint8Array): DeviceProofRecord | null {
-  const proof = decodeWhole(content, (r) => ({
-    id: r.key(),
-    signature: r.bytes(SIGNATURE_BYTES),
-    colour: r.u8(),
-  }));
-  return proof !== null && proof.colour < MEMBER_COLOURS ? proof : null;
 }
 
 export interface DeviceProofChecks {
@@ -82,8 +54,7 @@ export class DeviceProofDirectory {
     if (recordTypeOf(body) !== DEVICE_PROOF || proofs.has(author)) return false;
     const { hasValidSignature, verify } = this.#checks;
     const origin = this.#checks.origin();
-    const content = decodeRecord(body)?.content;
-    const proof = content === undefined ? null : decodeDeviceProof(content);
+    const proof = valueIn(DEVICE_PROOF, body);
     if (proof === null || origin === undefined || !hasValidSignature(message)) return false;
     if (!verify(proof.id, deviceProofSignedBytes(origin, author), proof.signature)) return false;
     proofs.set(author, { id: proof.id, colour: proof.colour });

@@ -7,9 +7,7 @@
  * signature and the hash chain stay valid. Another device of the author's person can delete it too (device-deletion.ts).
  *
  * An admin's right does not follow from the tombstone. Such a tombstone is justified only if the final log has a valid
- * ADMIN_DELETION of the record (`Roster.adminDeletions`), whose content is:
- *
- *     message 16 · the admin's device 32 · additions 16 each
+ * ADMIN_DELETION of the record (`Roster.adminDeletions`).
  */
 import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
@@ -17,6 +15,7 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { readUuid, UUID_BYTES } from '../protocol/wire/uuid.ts';
+import type { ValueOf } from './declaration.ts';
 import { deletionTargetOf, deviceDeletionIn, isPathTo } from './device-deletion.ts';
 import { ADMIN_DELETION, APPLICATION, EDIT, hasTrait } from './record-types.ts';
 import {
@@ -29,36 +28,14 @@ import {
   isControlRecord,
   isErased,
   recordTypeOf,
+  valueIn,
 } from './record.ts';
 
-/** The most additions in one ADMIN_DELETION, which each of their tombstones embeds. Further ones need further records. */
-export const DELETED_ADDITIONS_MAX = 32;
-
-export interface AdminDeletion {
-  readonly message: MessageId;
-  readonly by: PeerKey;
-  /** The message's edits, link previews and the like. Their tombstones don't say to which message they belonged. */
-  readonly additions: readonly MessageId[];
-}
-
-export function encodeAdminDeletion({ additions, by, message }: AdminDeletion): Uint8Array {
-  const w = new ByteWriter();
-  w.uuid(message);
-  w.key(by);
-  for (const addition of additions) w.uuid(addition);
-  return w.take();
-}
+export type AdminDeletion = ValueOf<typeof ADMIN_DELETION>;
 
 /** Null for a record of another type, or if malformed. */
 export function adminDeletionIn(body: Uint8Array): AdminDeletion | null {
-  const record = recordTypeOf(body) === ADMIN_DELETION ? decodeRecord(body) : null;
-  if (record === null) return null;
-  const r = new ByteReader(record.content);
-  const [message, by] = [r.uuid(), r.key()];
-  const length = Math.min(DELETED_ADDITIONS_MAX, Math.floor(r.remaining / UUID_BYTES));
-  const additions = Array.from({ length }, () => r.uuid());
-  r.end();
-  return r.error === null ? { message, by, additions } : null;
+  return valueIn(ADMIN_DELETION, body);
 }
 
 /** The records that a deletion of any type names; empty for other records. */

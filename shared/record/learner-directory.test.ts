@@ -1,8 +1,7 @@
 /** Who may say that a member is a learner, which learner keeps an id, and who may forbid learners. */
 import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { LearnerDirectory } from './learner-directory.ts';
-import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
-import { BROWSER_POLICY, LEARNER } from './record-types.ts';
+import { BROWSER_POLICY, decodeValue, encodeValue, LEARNER } from './record-types.ts';
 import { encodeRecord } from './record.ts';
 import { expect, test } from 'vitest';
 
@@ -36,7 +35,12 @@ function says(
   who: number,
   { id = who, isLearner = true, after = null as string | null } = {},
 ) {
-  return record(by, LEARNER, encodeLearner({ member: { ...memberOf(who), id }, isLearner }), after);
+  return record(
+    by,
+    LEARNER,
+    encodeValue(LEARNER, { member: { ...memberOf(who), id }, isLearner }),
+    after,
+  );
 }
 
 test.each([
@@ -55,7 +59,7 @@ test.each([
 test('a forged or malformed record has no effect', () => {
   expect(directory(false).applyFinal(says(MIA, MIA))).toBe(false);
   expect(directory().applyFinal(record(MIA, LEARNER, Uint8Array.of(1)))).toBe(false);
-  expect(decodeLearner(new Uint8Array(0))).toBeNull();
+  expect(decodeValue(LEARNER, new Uint8Array(0))).toBeNull();
 });
 
 test('the admitter does not overrule the member', () => {
@@ -79,7 +83,7 @@ test('the first final record binds an id, until that learner takes another', () 
 test('only an admin forbids learners, with or without a quorum', () => {
   const learners = directory();
   const policy = (by: number, isAllowed: boolean) =>
-    record(by, BROWSER_POLICY, encodeBrowserPolicy({ isAllowed }));
+    record(by, BROWSER_POLICY, encodeValue(BROWSER_POLICY, { isAllowed }));
   learners.applyPending(policy(MIA, false));
   learners.applyFinal(policy(MIA, false));
   expect(learners.areBrowsersForbidden).toBe(false);

@@ -1,16 +1,13 @@
 /**
- * Encoding of a link preview, as fetched by the sender's app, so that recipients never contact the site. It is a
+ * A link preview, as fetched by the sender's app, so that recipients never contact the site. It is a
  * separate record that refers to the text, so an app that cannot decode previews still shows the text.
- *
- * `address 2+n · title 1+n · site 1+n · picture 2+n`
  */
 import { isValidThumbnail } from '../files/attachment.ts';
 import { CONTROL_OR_BIDI } from '../files/names.ts';
 import { truncateToBytes } from '../markup/truncate.ts';
-import type { MessageId } from '../model.ts';
-import type { ByteReader } from '../protocol/wire/byte-reader.ts';
-import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import type { ValueOf } from './declaration.ts';
+import type { LINK_PREVIEW } from './record-types.ts';
 
 export interface LinkPreview {
   /** The URL exactly as written in the text. */
@@ -23,10 +20,7 @@ export interface LinkPreview {
 }
 
 /** A preview for a link in an earlier message. */
-export interface AddedLinkPreview {
-  readonly message: MessageId;
-  readonly preview: LinkPreview;
-}
+export type AddedLinkPreview = ValueOf<typeof LINK_PREVIEW>;
 
 const ADDRESS_BYTES_MAX = 2048;
 /** Length limit of the title and of the site name. */
@@ -84,30 +78,4 @@ export function containsUrl(text: string, address: string): boolean {
     at = text.indexOf(address, end);
   }
   return false;
-}
-
-export function writeLinkPreview(
-  w: ByteWriter,
-  { address, picture, site, title }: LinkPreview,
-): void {
-  const bytes = encodeUtf8(address);
-  w.u16(bytes.length);
-  w.bytes(bytes);
-  for (const line of [title, site].map(encodeUtf8)) {
-    w.u8(line.length);
-    w.bytes(line);
-  }
-  w.u16(picture.length);
-  w.bytes(picture);
-}
-
-/** Fails the reader on a truncated or invalid preview. */
-export function readLinkPreview(r: ByteReader): LinkPreview {
-  const address = decodeUtf8(r.bytes(r.u16())) ?? '';
-  const title = decodeUtf8(r.bytes(r.u8())) ?? '';
-  // Invalid UTF-8 becomes a control character, which validation rejects.
-  const site = decodeUtf8(r.bytes(r.u8())) ?? '\0';
-  const preview = { address, title, site, picture: r.bytes(r.u16()).slice() };
-  if (!isLinkPreview(preview)) r.fail('invalid link preview');
-  return preview;
 }

@@ -1,19 +1,9 @@
-/**
- * Encodings of lists. A list is a message with options, each with a number of seats; polls, tasks and queues are all
- * lists. The rules are in view/seats.ts.
- *
- *     a list             style 1 · single choice? 1 · count 1 · options · mentions · text
- *     an option          seats 2 · length 1 · label
- *     an added option    list 16 · number 1 · option
- *     a pick             list 16 · number of the option 1 · is on 1 · (occurrence 2)
- *     a closing          list 16
- *     a seat notice      list 16 · person 32 · (occurrence 2)
- */
+/** A list is a message with options, each with a number of seats; polls, tasks and queues are all lists. The rules are in view/seats.ts. */
 import type { MessageId, PersonKey } from '../model.ts';
-import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { type CalendarEvent, readOccurrence } from './schedule.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import type { ValueOf } from './declaration.ts';
+import type { LIST_CLOSING, LIST_OPTION, LIST_PICK, SEAT_NOTICE } from './record-types.ts';
+import type { CalendarEvent } from './schedule.ts';
 
 /** How a list is displayed. All styles follow the same rules. */
 export const LIST_STYLES = ['poll', 'task', 'list', 'queue'] as const;
@@ -72,28 +62,17 @@ export interface ListRef {
   readonly occurrence?: number | undefined;
 }
 
-/** A member picks an option. */
-export interface OptionPick extends ListRef {
-  readonly option: number;
-  /** False withdraws the pick. */
-  readonly isOn: boolean;
-}
+/** A member picks an option, or withdraws the pick. */
+export type OptionPick = ValueOf<typeof LIST_PICK>;
 
 /** An option that the list's author adds later, with its number. */
-export interface AddedOption extends NewOption {
-  readonly message: MessageId;
-  readonly option: number;
-}
+export type AddedOption = ValueOf<typeof LIST_OPTION>;
 
 /** Closes a list: later picks have no effect. */
-export interface Closing {
-  readonly message: MessageId;
-}
+export type Closing = ValueOf<typeof LIST_CLOSING>;
 
 /** Says that a person has moved up from a waiting list to a seat. */
-export interface SeatNotice extends ListRef {
-  readonly who: PersonKey;
-}
+export type SeatNotice = ValueOf<typeof SEAT_NOTICE>;
 
 /** Returns why the list is invalid, or null if it is valid. */
 export function listProblem({ options }: NewList): string | null {
@@ -113,108 +92,13 @@ export function listOptionProblem({ label, seats }: NewOption): string | null {
   return isTooLong ? `an option has at most ${LABEL_BYTES_MAX} bytes` : null;
 }
 
-export function writeList(w: ByteWriter, { isSingle, style, options }: NewList): void {
-  w.u8(LIST_STYLES.indexOf(style));
-  w.u8(isSingle ? 1 : 0);
-  w.u8(options.length);
-  for (const option of options) writeOption(w, option);
-}
-
-/** Reads a list, with no picks yet. */
-export function readList(r: ByteReader): List {
-  const style = LIST_STYLES[r.u8()];
-  const isSingle = r.flag();
-  const count = r.u8();
-  if (style === undefined) r.fail('unknown style');
-  if (count < 1 || count > OPTIONS_MAX) r.fail('wrong number of options');
-  const options = Array.from({ length: r.count(count, 3) }, (_, i): ListOption => {
-    return { number: i + 1, ...readOption(r), by: [] };
-  });
-  return { style: style ?? 'list', isSingle, options, isClosed: false };
-}
-
-function writeOption(w: ByteWriter, { label, seats }: NewOption): void {
-  const bytes = encodeUtf8(label);
-  w.u16(seats);
-  w.u8(bytes.length);
-  w.bytes(bytes);
-}
-
-function readOption(r: ByteReader): NewOption {
-  const seats = r.u16();
-  const label = decodeUtf8(r.bytes(r.u8()));
-  if (label === null || listOptionProblem({ label, seats }) !== null) r.fail('wrong option');
-  return { label: label ?? '', seats };
-}
-
-function readOptionNumber(r: ByteReader): number {
-  const option = r.u8();
-  if (option < 1 || option > OPTIONS_MAX) r.fail('no such option');
-  return option;
-}
-
-function occurrenceAtEnd(r: ByteReader): Pick<ListRef, 'occurrence'> {
-  return r.remaining > 0 ? { occurrence: readOccurrence(r) } : {};
-}
-
-const writer = new ByteWriter();
-
-export function encodePick({ isOn, message, occurrence, option }: OptionPick): Uint8Array {
-  writer.reset();
-  writer.uuid(message);
-  writer.u8(option);
-  writer.u8(isOn ? 1 : 0);
-  if (occurrence !== undefined) writer.u16(occurrence);
-  return writer.take();
-}
-
-/** Null if malformed. */
-export function decodePick(content: Uint8Array): OptionPick | null {
-  return decodeWhole(content, (r) => ({
-    message: r.uuid(),
-    option: readOptionNumber(r),
-    isOn: r.flag(),
-    ...occurrenceAtEnd(r),
+/** A list as it begins, without picks. */
+export function openListOf(list: NewList): List {
+  const options = list.options.map(({ label, seats }, i) => ({
+    number: i + 1,
+    label,
+    seats,
+    by: [],
   }));
-}
-
-export function encodeOption(added: AddedOption): Uint8Array {
-  writer.reset();
-  writer.uuid(added.message);
-  writer.u8(added.option);
-  writeOption(writer, added);
-  return writer.take();
-}
-
-/** Null if malformed. */
-export function decodeOption(content: Uint8Array): AddedOption | null {
-  return decodeWhole(content, (r) => ({
-    message: r.uuid(),
-    option: readOptionNumber(r),
-    ...readOption(r),
-  }));
-}
-
-export function encodeClosing({ message }: Closing): Uint8Array {
-  writer.reset();
-  writer.uuid(message);
-  return writer.take();
-}
-
-/** Null if malformed. */
-export function decodeClosing(content: Uint8Array): Closing | null {
-  return decodeWhole(content, (r) => ({ message: r.uuid() }));
-}
-
-export function encodeSeatNotice({ message, occurrence, who }: SeatNotice): Uint8Array {
-  writer.reset();
-  writer.uuid(message);
-  writer.key(who);
-  if (occurrence !== undefined) writer.u16(occurrence);
-  return writer.take();
-}
-
-/** Null if malformed. */
-export function decodeSeatNotice(content: Uint8Array): SeatNotice | null {
-  return decodeWhole(content, (r) => ({ message: r.uuid(), who: r.key(), ...occurrenceAtEnd(r) }));
+  return { ...list, options, isClosed: false };
 }

@@ -1,15 +1,8 @@
-import {
-  encodeEdit,
-  encodeFeatures,
-  encodeFile,
-  encodeHiding,
-  encodeReaction,
-  encodeText,
-} from './contents.ts';
 import { payloadOf } from './payload.ts';
 import {
   DELETION,
   EDIT,
+  encodeValue,
   FEATURES,
   FILE,
   GROUP_NAME,
@@ -19,7 +12,7 @@ import {
   TEXT_WITH_REFERENCES,
   TEXT,
 } from './record-types.ts';
-import { encodeDeletion, encodeRecord, ERASED } from './record.ts';
+import { encodeRecord, ERASED } from './record.ts';
 import { expect, test } from 'vitest';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
@@ -57,36 +50,45 @@ function utf8(text: string): Uint8Array {
 
 test.each([
   [record(TEXT, utf8('Grüße 👋')), { kind: 'text', text: 'Grüße 👋' }],
-  [record(DELETION, encodeDeletion(ID)), { kind: 'deletion', message: ID }],
+  [record(DELETION, encodeValue(DELETION, { message: ID })), { kind: 'deletion', message: ID }],
   [
-    record(TEXT_WITH_REFERENCES, encodeText({ replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] })),
+    record(
+      TEXT_WITH_REFERENCES,
+      encodeValue(TEXT_WITH_REFERENCES, { replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] }),
+    ),
     { kind: 'text', replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] },
   ],
   [
-    record(TEXT_WITH_REFERENCES, encodeText({ replyTo: ID, text: 'Yes.' })),
+    record(TEXT_WITH_REFERENCES, encodeValue(TEXT_WITH_REFERENCES, { replyTo: ID, text: 'Yes.' })),
     { kind: 'text', replyTo: ID, text: 'Yes.' },
   ],
-  [record(FILE, encodeFile({ file: photo, text: '' })), { kind: 'text', text: '', file: photo }],
   [
-    record(FILE, encodeFile({ file: photo, text: 'Look, @Ben', replyTo: ID, mentions: [ben] })),
+    record(FILE, encodeValue(FILE, { file: photo, text: '' })),
+    { kind: 'text', text: '', file: photo },
+  ],
+  [
+    record(
+      FILE,
+      encodeValue(FILE, { file: photo, text: 'Look, @Ben', replyTo: ID, mentions: [ben] }),
+    ),
     { kind: 'text', text: 'Look, @Ben', replyTo: ID, mentions: [ben], file: photo },
   ],
   [
-    record(EDIT, encodeEdit({ message: ID, text: 'Hi @all', mentions: [all] })),
+    record(EDIT, encodeValue(EDIT, { message: ID, text: 'Hi @all', mentions: [all] })),
     { kind: 'edit', message: ID, text: 'Hi @all', mentions: [all] },
   ],
   [
-    record(REACTION, encodeReaction({ message: ID, emoji: '👩🏽‍💻', isOn: true })),
+    record(REACTION, encodeValue(REACTION, { message: ID, emoji: '👩🏽‍💻', isOn: true })),
     { kind: 'reaction', message: ID, emoji: '👩🏽‍💻', isOn: true },
   ],
   [record(GROUP_NAME, utf8('Lake weekend')), { kind: 'group-name', name: 'Lake weekend' }],
   [record(MEMBER_NAME, utf8('Ada')), { kind: 'member-name', name: 'Ada' }],
   [
-    record(HIDING, encodeHiding({ message: ID, isHidden: true })),
+    record(HIDING, encodeValue(HIDING, { message: ID, isHidden: true })),
     { kind: 'hiding', message: ID, isHidden: true },
   ],
   [
-    record(FEATURES, encodeFeatures({ features: 2 ** 31 + 2, protocol: 7 })),
+    record(FEATURES, encodeValue(FEATURES, { features: 2 ** 31 + 2, protocol: 7 })),
     { kind: 'features', features: 2 ** 31 + 2, protocol: 7 },
   ],
   [record(FEATURES, Uint8Array.of(0, 0, 0, 6)), { kind: 'features', features: 6, protocol: 4 }],
@@ -98,27 +100,36 @@ test.each([
 test.each([
   ['no record', new Uint8Array(3)],
   ['a text that is not UTF-8', record(TEXT, Uint8Array.of(0xff))],
-  ['a reference to nothing', record(TEXT_WITH_REFERENCES, encodeText({ text: 'Yes.' }))],
+  [
+    'a reference to nothing',
+    record(TEXT_WITH_REFERENCES, encodeValue(TEXT_WITH_REFERENCES, { text: 'Yes.' })),
+  ],
   [
     'a mention of somebody who is not in the text',
-    record(TEXT_WITH_REFERENCES, encodeText({ text: 'Hi Ben', mentions: [ben] })),
+    record(
+      TEXT_WITH_REFERENCES,
+      encodeValue(TEXT_WITH_REFERENCES, { text: 'Hi Ben', mentions: [ben] }),
+    ),
   ],
-  ['a file with a path', record(FILE, encodeFile({ file: { ...photo, name: 'a/b' }, text: '' }))],
+  [
+    'a file with a path',
+    record(FILE, encodeValue(FILE, { file: { ...photo, name: 'a/b' }, text: '' })),
+  ],
   [
     'a name that is read backwards',
-    record(FILE, encodeFile({ file: { ...photo, name: 'photo\u202egpj.exe' }, text: '' })),
+    record(FILE, encodeValue(FILE, { file: { ...photo, name: 'photo\u202egpj.exe' }, text: '' })),
   ],
   [
     'a thumbnail that is large',
-    record(FILE, encodeFile({ file: { ...photo, thumbnail: webp(257, 20) }, text: '' })),
+    record(FILE, encodeValue(FILE, { file: { ...photo, thumbnail: webp(257, 20) }, text: '' })),
   ],
   [
     'a thumbnail that is no picture',
-    record(FILE, encodeFile({ file: { ...photo, thumbnail: utf8('<svg/>') }, text: '' })),
+    record(FILE, encodeValue(FILE, { file: { ...photo, thumbnail: utf8('<svg/>') }, text: '' })),
   ],
   [
     'a file beyond 4 GB',
-    record(FILE, encodeFile({ file: { ...photo, size: 4 * 1024 ** 3 + 1 }, text: '' })),
+    record(FILE, encodeValue(FILE, { file: { ...photo, size: 4 * 1024 ** 3 + 1 }, text: '' })),
   ],
 ])('decodes %s as unknown', (_, bytes) => {
   expect(payloadOf(bytes)).toEqual({ kind: 'unknown' });
@@ -136,16 +147,16 @@ test.each([
     'two mentions of one name',
     record(
       EDIT,
-      encodeEdit({ message: ID, text: '@Ben', mentions: [ben, { ...all, name: 'Ben' }] }),
+      encodeValue(EDIT, { message: ID, text: '@Ben', mentions: [ben, { ...all, name: 'Ben' }] }),
     ),
   ],
   [
     'a reaction in words',
-    record(REACTION, encodeReaction({ message: ID, emoji: 'ok', isOn: true })),
+    record(REACTION, encodeValue(REACTION, { message: ID, emoji: 'ok', isOn: true })),
   ],
   [
     'a reaction without an emoji',
-    record(REACTION, encodeReaction({ message: ID, emoji: '1', isOn: true })),
+    record(REACTION, encodeValue(REACTION, { message: ID, emoji: '1', isOn: true })),
   ],
   ['a name that is too long', record(MEMBER_NAME, utf8('a'.repeat(65)))],
 ])('decodes %s as void', (_, bytes) => {

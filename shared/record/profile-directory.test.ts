@@ -2,11 +2,10 @@
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { encodeFeatures } from './contents.ts';
 import { ProfileDirectory } from './profile-directory.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
 import { Roster } from './roster/roster.ts';
-import { unsigned } from './testing/unsigned.ts';
+import { unsigned, unsignedWith } from './testing/unsigned.ts';
 import { expect, test } from 'vitest';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];
@@ -90,7 +89,7 @@ test("a member's features are the ones that member last announced, even while pe
     () => roster,
   );
   const says = (n: number, author: number, features: number): Message & { seq: number } => {
-    const body = unsigned(FEATURES, encodeFeatures({ features, protocol: 5 }));
+    const body = unsignedWith(FEATURES, { features, protocol: 5 });
     return { ...messageOf(n, author), seq: n, body };
   };
   expect(state.appOf(ada)).toBeNull();

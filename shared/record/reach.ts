@@ -1,29 +1,14 @@
-/**
- * The record that says where a group works, and the directory that follows it.
- *
- *     reach   is anywhere 1
- */
+/** The directory that follows the records about where a group works. */
 import type { MessageId, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import { decodeWhole } from '../protocol/wire/byte-reader.ts';
+import type { ValueOf } from './declaration.ts';
 import type { SignatureCheck } from './payload.ts';
 import { REACH } from './record-types.ts';
-import { decodeRecord, recordTypeOf } from './record.ts';
+import { valueIn } from './record.ts';
 import type { Roster } from './roster/roster.ts';
 
 /** An admin's wish. Apps follow it into the DHT, and an admin's app looks for relays until it has some. */
-export interface ReachChoice {
-  readonly isAnywhere: boolean;
-}
-
-export function encodeReach({ isAnywhere }: ReachChoice): Uint8Array {
-  return Uint8Array.of(isAnywhere ? 1 : 0);
-}
-
-/** Null if malformed. */
-export function decodeReach(content: Uint8Array): ReachChoice | null {
-  return decodeWhole(content, (r) => ({ isAnywhere: r.flag() }));
-}
+export type ReachChoice = ValueOf<typeof REACH>;
 
 export type SignedReach = ReachChoice & Pick<Message, 'author' | 'id' | 'sentAt'>;
 
@@ -66,8 +51,7 @@ export class ReachDirectory {
 
   #choiceIn(message: Message): SignedReach | null {
     const { author, body, id, sentAt } = message;
-    const content = recordTypeOf(body) === REACH ? decodeRecord(body)?.content : undefined;
-    const choice = content === undefined ? null : decodeReach(content);
+    const choice = valueIn(REACH, body);
     return choice && this.#hasValidSignature(message) ? { ...choice, author, id, sentAt } : null;
   }
 }

@@ -13,12 +13,14 @@
 import type { MessageId, PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { HASH_BYTES, type Sha256 } from '../protocol/wire/entry-codec.ts';
-import { writeKey } from '../protocol/wire/key.ts';
+import { SIGNATURE_BYTES, writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
 import { assert } from '../util/assert.ts';
+import type { RecordType } from './declaration.ts';
 import {
   ADMISSION,
   APPOINTMENT,
+  decodeValue,
   DELETION,
   DEVICE_ADMISSION,
   EDIT,
@@ -36,7 +38,7 @@ export const ERASED = 0x80;
 
 /** Random salt before the content. */
 export const SALT_BYTES = 16;
-export const SIGNATURE_BYTES = 64;
+export { SIGNATURE_BYTES };
 /** Length of each sibling hash in a Merkle path. */
 export const NODE_BYTES = 16;
 /**
@@ -226,18 +228,15 @@ function contentDigest(sha256: Sha256, bytes: Uint8Array, at: number): Uint8Arra
   return sha256(bytes.subarray(at), contentHash);
 }
 
-/** The id that a deletion targets; null for other records. */
-export function deletedIdIn(bytes: Uint8Array): MessageId | null {
-  const at = bytes[0] === DELETION ? saltAt(bytes) : null;
-  if (at === null || bytes.length !== at + SALT_BYTES + UUID_BYTES) return null;
-  return readUuid(bytes, at + SALT_BYTES);
+/** What a record of this type holds; null for another type, and if it is erased or malformed. */
+export function valueIn<Value>(type: RecordType<Value>, bytes: Uint8Array): Value | null {
+  const at = bytes[0] === type ? saltAt(bytes) : null;
+  return at === null ? null : decodeValue(type, bytes.subarray(at + SALT_BYTES));
 }
 
-/** The content of a deletion. */
-export function encodeDeletion(id: MessageId): Uint8Array {
-  const content = new Uint8Array(UUID_BYTES);
-  writeUuid(id, content, 0);
-  return content;
+/** The id that a deletion targets; null for other records. */
+export function deletedIdIn(bytes: Uint8Array): MessageId | null {
+  return valueIn(DELETION, bytes)?.message ?? null;
 }
 
 /** The UTF-8 bytes of a text, without copying; null for another record type, or if malformed. */

@@ -1,14 +1,6 @@
-/**
- * An event is a list with a *schedule*: its time and place. The schedule is a record of its own.
- *
- *     a schedule   list 16 · has notice? 1 · (notice 16) · flags 1 · (occurrence 2) · (rule) · all day? 1 · start 8 · has end? 1 · (end 8) · place
- *     flags        1 is cancelled, 2 has an occurrence, 4 has a rule
- *     a rule       interval 1 · last occurrence, or 0 for none 2 · length 1 · zone
- */
+/** An event is a list with a *schedule*: its time and place. The schedule is a record of its own. */
 import type { MessageId, PersonKey } from '../model.ts';
-import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { DAY_MS } from '../util/durations.ts';
 
 /** Longest place, UTF-8 bytes. It has room for an address and the link to a map. */
@@ -20,8 +12,6 @@ export const EVENT_TIME_MAX = 32_503_680_000_000;
 export const OCCURRENCES_MAX = 65_535;
 export const INTERVALS = ['week', 'fortnight', 'month'] as const;
 export const ZONE_NAME = /^[\w/+-]{1,64}$/;
-
-const FLAGS = { isCancelled: 1, hasOccurrence: 2, hasRule: 4 };
 
 /** How an event repeats. */
 export interface Rule {
@@ -86,68 +76,6 @@ export function scheduleProblem({ end, isAllDay, place, rule, start }: Schedule)
 
 export function isSameSchedule(a: Schedule, b: Schedule): boolean {
   return a.isAllDay === b.isAllDay && a.start === b.start && a.end === b.end && a.place === b.place;
-}
-
-export function encodeScheduleChange({
-  isCancelled,
-  message,
-  notice,
-  occurrence,
-  schedule,
-}: ScheduleChange): Uint8Array {
-  const w = new ByteWriter();
-  w.uuid(message);
-  w.u8(notice === null ? 0 : 1);
-  if (notice !== null) w.uuid(notice);
-  const { rule } = schedule;
-  w.u8(
-    (isCancelled ? FLAGS.isCancelled : 0) |
-      (occurrence === undefined ? 0 : FLAGS.hasOccurrence) |
-      (rule === undefined ? 0 : FLAGS.hasRule),
-  );
-  if (occurrence !== undefined) w.u16(occurrence);
-  if (rule !== undefined) writeRule(w, rule);
-  w.u8(schedule.isAllDay ? 1 : 0);
-  w.u53(schedule.start);
-  w.u8(schedule.end === null ? 0 : 1);
-  if (schedule.end !== null) w.u53(schedule.end);
-  w.bytes(encodeUtf8(schedule.place));
-  return w.take();
-}
-
-/** Null if malformed. */
-export function decodeScheduleChange(content: Uint8Array): ScheduleChange | null {
-  return decodeWhole(content, (r) => {
-    const head = { message: r.uuid(), notice: r.flag() ? r.uuid() : null };
-    const flags = r.u8();
-    if (flags >= 2 * FLAGS.hasRule) r.fail('unknown flags');
-    const occurrence = flags & FLAGS.hasOccurrence ? { occurrence: readOccurrence(r) } : {};
-    const rule = flags & FLAGS.hasRule ? { rule: readRule(r) } : {};
-    const times = { isAllDay: r.flag(), start: r.u53(), end: r.flag() ? r.u53() : null };
-    const place = decodeUtf8(r.bytes(r.remaining));
-    const schedule = { ...times, place: place ?? '', ...rule };
-    if (place === null || scheduleProblem(schedule) !== null) r.fail('wrong schedule');
-    return { ...head, isCancelled: (flags & FLAGS.isCancelled) !== 0, ...occurrence, schedule };
-  });
-}
-
-export function readOccurrence(r: ByteReader): number {
-  const occurrence = r.u16();
-  if (occurrence === 0) r.fail('no such occurrence');
-  return occurrence;
-}
-
-function writeRule(w: ByteWriter, { every, last, zone }: Rule): void {
-  w.u8(INTERVALS.indexOf(every));
-  w.u16(last ?? 0);
-  w.u8(zone.length);
-  w.bytes(encodeUtf8(zone));
-}
-
-function readRule(r: ByteReader): Rule {
-  const every = INTERVALS[r.u8()];
-  if (every === undefined) r.fail('unknown interval');
-  return { every: every ?? 'week', last: r.u16() || null, zone: decodeUtf8(r.bytes(r.u8())) ?? '' };
 }
 
 const DATE_LINE_MARK = '\n🗓️ ';

@@ -2,9 +2,9 @@
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record-types.ts';
-import { unsigned } from './testing/unsigned.ts';
+import { unsignedWith } from './testing/unsigned.ts';
 import { findTopicByName, TopicDirectory } from './topic-directory.ts';
-import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
+import { type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
 import { expect, test } from 'vitest';
 
 const topic = 'c0ffee00c0ffee00';
@@ -31,7 +31,7 @@ const [closes, reopens] = [
 const announces = { topic, verb: 'announce' } as const;
 
 function act(n: number, author: number, what: TopicAction): Message & { readonly seq: number } {
-  return { ...messageOf(n, author), seq: n, body: unsigned(TOPIC, encodeTopicAction(what)) };
+  return { ...messageOf(n, author), seq: n, body: unsignedWith(TOPIC, what) };
 }
 
 test.each<[string, readonly (readonly [number, TopicAction])[], object | undefined]>([

@@ -1,13 +1,12 @@
-import { encodeReaction } from '../record/contents.ts';
 import { REACTION } from '../record/record-types.ts';
-import { unsigned } from '../record/testing/unsigned.ts';
+import { unsignedWith } from '../record/testing/unsigned.ts';
 import { explainSeqGap } from './seq-gap.ts';
 import { expect, test } from 'vitest';
 
 const message = '01900000-0000-7000-8000-000000000009';
 const reaction = {
   kind: 'message',
-  body: unsigned(REACTION, encodeReaction({ message, emoji: '👍', isOn: true })),
+  body: unsignedWith(REACTION, { message, emoji: '👍', isOn: true }),
 };
 
 test('a gap lists its causes in order, and counts the entries beyond those given as other', () => {

@@ -1,6 +1,6 @@
 /** The occurrences of a series, and the picks and changes on them. */
 import { expect, test } from 'vitest';
-import { decodeScheduleChange, encodeScheduleChange } from '../record/schedule.ts';
+import { decodeValue, encodeValue, SCHEDULE } from '../record/record-types.ts';
 import { reminderPeriodOf } from '../reminders.ts';
 import { isCurrentList, listWithSchedules } from './events.ts';
 import { listAfter, owedSeatNotices } from './seats.ts';
@@ -111,7 +111,7 @@ test('an end only comes forward, and then the last occurrence stays', () => {
 test('a rule and an occurrence survive their record', () => {
   for (const part of [{}, { occurrence: 65_535, isCancelled: true }]) {
     const change = { message: ID, notice: null, isCancelled: false, schedule: TUESDAYS, ...part };
-    expect(decodeScheduleChange(encodeScheduleChange(change))).toEqual(change);
+    expect(decodeValue(SCHEDULE, encodeValue(SCHEDULE, change))).toEqual(change);
   }
 });
 

@@ -23,26 +23,27 @@ import { RecordWriter } from '../../../main/peer/record/record-writer.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
-import { deviceDeletionIn, encodeDeviceDeletion } from '../../../shared/record/device-deletion.ts';
+import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
 import {
   type Admission,
-  encodeAdmission,
-  encodeInvite,
-  encodeKey,
   inviteSignedBytes,
   verifyAdmission,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
+  ADMISSION,
   DEVICE_ADMISSION,
   DEVICE_DELETION,
   DEVICE_INVITE,
+  encodeValue,
+  INVITE,
+  REMOVAL,
   RETIREMENT,
   TEXT,
 } from '../../../shared/record/record-types.ts';
 import { decodeRecord } from '../../../shared/record/record.ts';
-import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import { unsignedWith } from '../../../shared/record/testing/unsigned.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget, textOf } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -69,16 +70,16 @@ const text = written(laptop, TEXT, Buffer.from('to be deleted'));
 const deletion = written(
   phone,
   DEVICE_DELETION,
-  encodeDeviceDeletion({ message: text.id, by: phone.publicKey, path: [admission] }),
+  encodeValue(DEVICE_DELETION, { message: text.id, by: phone.publicKey, path: [admission] }),
 );
 const signatures = new RecordVerifier(group);
 
 export function devices(): FuzzTarget {
   const person = laptop.publicKey;
   const valid = [
-    unsigned(DEVICE_INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) })),
-    unsigned(DEVICE_ADMISSION, encodeAdmission(admission)),
-    unsigned(RETIREMENT, encodeKey(phone.publicKey)),
+    unsignedWith(DEVICE_INVITE, { ...invite, nonce: new Uint8Array(8) }),
+    unsignedWith(DEVICE_ADMISSION, admission),
+    unsignedWith(RETIREMENT, { who: phone.publicKey }),
     deletion.body,
     must(erase(sha256, text, deletion), 'the phone can delete the text'),
     encodeCredentials({ kind: 'invited', admission, person }),
@@ -126,14 +127,14 @@ function check(input: FuzzInput): void {
 
 function checkRecord(body: Uint8Array): void {
   const [payload, ofDevice] = [payloadOf(body), deviceDeletionIn(body)];
-  let again = ofDevice && encodeDeviceDeletion(ofDevice);
-  if (payload.kind === 'retirement') again = encodeKey(payload.who);
+  let again = ofDevice && encodeValue(DEVICE_DELETION, ofDevice);
+  if (payload.kind === 'retirement') again = encodeValue(REMOVAL, { who: payload.who });
   if (payload.kind === 'invite') {
     assertInvariant(
       (payload.device !== undefined) === (body[0] === DEVICE_INVITE),
       'an invite has the wrong type',
     );
-    again = encodeInvite(payload);
+    again = encodeValue(INVITE, payload);
   }
   if (payload.kind === 'admission') {
     assertInvariant(
@@ -141,7 +142,7 @@ function checkRecord(body: Uint8Array): void {
       'an admission has the wrong type',
     );
     checkAdmission(payload);
-    again = encodeAdmission(payload);
+    again = encodeValue(ADMISSION, payload);
   }
   const content = decodeRecord(body)?.content;
   if (again !== null && content !== undefined)
@@ -149,7 +150,7 @@ function checkRecord(body: Uint8Array): void {
 }
 
 function checkAdmission(found: Admission): void {
-  const isReal = bytesEqual(encodeAdmission(found), encodeAdmission(admission));
+  const isReal = bytesEqual(encodeValue(ADMISSION, found), encodeValue(ADMISSION, admission));
   assertInvariant(
     isReal || !verifyAdmission(found, verifySignature),
     'a changed admission is valid',

@@ -13,7 +13,7 @@ import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Sealer } from '../../../main/peer/sealing/envelope.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/sealing/note-sealer.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { decodeDirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
+import { decodeValue, DIRECT, encodeValue } from '../../../shared/record/record-types.ts';
 import { assertInvariant, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -99,8 +99,11 @@ async function layers(): Promise<readonly Layer[]> {
       'a direct note survives a round trip',
     ],
     [
-      [encodeDirectTerms(terms)],
-      survives(decodeDirectTerms, encodeDirectTerms),
+      [encodeValue(DIRECT, terms)],
+      survives(
+        (content) => decodeValue(DIRECT, content),
+        (terms) => encodeValue(DIRECT, terms),
+      ),
       'a DIRECT record survives a round trip',
     ],
     [

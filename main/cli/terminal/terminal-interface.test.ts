@@ -7,9 +7,8 @@ import type { Hiding, MemberDevice, MessageId, SendOutcome } from '../../../shar
 import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { encodeFile, encodeList } from '../../../shared/record/contents.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import {
+  encodeValue,
   permissionOf,
   LIST,
   FILE,
@@ -27,7 +26,7 @@ import {
   says,
   story,
 } from '../../../shared/view/testing/log-builder.ts';
-import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.ts';
+import { unsigned, unsignedText, unsignedWith } from '../../../shared/record/testing/unsigned.ts';
 import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
@@ -233,7 +232,7 @@ test.each([
     name: 'Hütte.jpg',
     thumbnail: new Uint8Array(0),
   } as const;
-  const body = unsigned(FILE, encodeFile({ file, text }));
+  const body = unsignedWith(FILE, { file, text });
   terminal.showFinal(chain(epoch(4, 2), [{ ...messageOf(1, 2), body }]));
   expect(printed).toEqual([shown]);
 });
@@ -274,7 +273,7 @@ test('an unsigned message is marked', () => {
 test('a member who joined by mail is named before a status lists them', () => {
   const member = { id: 3, key: keyOf(3), name: 'Cleo', address: '' };
   const keys = { member, nostr: keyOf(8), box: keyOf(9), signature: new Uint8Array(64) };
-  const published = { ...messageOf(1, 2), body: unsigned(MAILBOX_KEY, encodeMailKeys(keys)) };
+  const published = { ...messageOf(1, 2), body: unsignedWith(MAILBOX_KEY, { keys }) };
   terminal.showFinal(chain(epoch(4, 2), [published, textOf(2, 3)]));
   expect(printed.at(-1)).toMatch(/^#2 Cleo: /);
 });
@@ -474,14 +473,14 @@ test('/save twice while the file is on its way writes both copies', async () => 
 
 describe('a service’s log', () => {
   const types = Array.from({ length: 256 }, (_, type) => type).filter(permissionOf);
-  const poll = encodeList(
-    { text: 'Where?' },
-    {
+  const poll = encodeValue(LIST, {
+    text: 'Where?',
+    list: {
       style: 'list',
       isSingle: true,
       options: ['Pier', 'Boathouse'].map((label) => ({ label, seats: 0 })),
     },
-  );
+  });
 
   test.each(types)('has nothing of a past, pending or final record of type %i', async (type) => {
     vi.useFakeTimers();

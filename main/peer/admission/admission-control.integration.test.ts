@@ -1,9 +1,9 @@
 import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
-import { type Admission, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
+import type { Admission } from '../../../shared/record/membership.ts';
 import { ADMISSION, REVOCATION } from '../../../shared/record/record-types.ts';
 import { Roster } from '../../../shared/record/roster/roster.ts';
-import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import { unsignedWith } from '../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import { createIdentity, type Identity, verifySignature } from '../keys/identity.ts';
 import {
@@ -78,7 +78,7 @@ interface Claim {
 
 /** The founder's admission record with this timestamp. */
 function admissionRecordOf(admission: Admission, sentAt: number): Message {
-  const body = unsigned(ADMISSION, encodeAdmission(admission));
+  const body = unsignedWith(ADMISSION, admission);
   return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
 }
 
@@ -193,7 +193,7 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
     ...admissionRecordOf(admissionFromBearerInvite(bearerInvite, other), 1),
     seq: 2,
   });
-  const body = unsigned(REVOCATION, encodeKey(bearerInvite.invite.key));
+  const body = unsignedWith(REVOCATION, { inviteKey: bearerInvite.invite.key });
   control.roster.applyFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isPlausible(bearerInvite)).toBe(false);
 });

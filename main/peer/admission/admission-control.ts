@@ -8,17 +8,16 @@ import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { InviteKey, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
-import { encodeLearner } from '../../../shared/record/learner.ts';
 import {
   type Admission,
   admissionTypeOf,
-  encodeAdmission,
   verifyHolder,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
 import type { Application } from '../../../shared/application.ts';
+import type { RecordType } from '../../../shared/record/declaration.ts';
 import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
@@ -90,7 +89,11 @@ export interface AdmissionDeps {
   /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
   /** Writes a record; resolves once it is durable, with false if it was rejected. */
-  readonly writeRecord: (type: number, content: Uint8Array, sentAt?: number) => Promise<boolean>;
+  readonly writeRecord: <Value>(
+    type: RecordType<Value>,
+    value: NoInfer<Value>,
+    sentAt?: number,
+  ) => Promise<boolean>;
   /** A joining peer was refused on its connection; `name` and `protocol` are from its HELLO. */
   readonly onTurnedAway: (admission: Admission, name: string, protocol: number) => void;
 }
@@ -433,13 +436,9 @@ export class AdmissionControl {
     admission: Admission,
     at: number,
   ): Promise<boolean> {
-    const written = this.#deps.writeRecord(
-      admissionTypeOf(admission),
-      encodeAdmission(admission),
-      at,
-    );
+    const written = this.#deps.writeRecord(admissionTypeOf(admission), admission, at);
     if (hasLearnerFlag(features)) {
-      void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
+      void this.#deps.writeRecord(LEARNER, { member: peer, isLearner: true });
     }
     return written;
   }

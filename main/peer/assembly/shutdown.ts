@@ -1,7 +1,6 @@
 /** The ways in which a peer shuts down: graceful stop, close, store failure, a bug, removal by an admin, and a crash-like abort. */
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { encodeKey } from '../../../shared/record/membership.ts';
 import { DEPARTURE, RETIREMENT, REVOCATION } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/util/result.ts';
@@ -126,9 +125,7 @@ export class Shutdown {
     stance.beginLeaving();
     mailbox.introduceVoters();
     if (mode === 'depart-as-person') this.#revokeDeviceInvites();
-    const stored = group.roster.departed.has(group.self)
-      ? null
-      : outbox.send(DEPARTURE, new Uint8Array(0));
+    const stored = group.roster.departed.has(group.self) ? null : outbox.send(DEPARTURE, {});
     const handedOver = succession.mustHandOver ? succession.handOver(mode === 'depart') : null;
     await waitAtMost(
       Promise.all([stored, handedOver]),
@@ -150,7 +147,7 @@ export class Shutdown {
     for (const invite of roster.invites.values()) {
       const isOwn = invite.device !== undefined && group.isSelfPerson(invite.maker);
       if (isOwn && isUsableWithinGrace(invite, wallNow()))
-        void outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
+        void outbox.sendWithoutEvent(REVOCATION, { inviteKey: invite.key });
     }
   }
 

@@ -9,7 +9,6 @@ import { Replica } from '../../../shared/protocol/replica.ts';
 import { EPOCH_ZERO, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { recordId } from '../../../shared/record/record.ts';
 import { isRepairing } from '../../../shared/recovery/recovery.ts';
@@ -262,8 +261,8 @@ export class Startup {
     const isAnnounced = [announcedName, directories.profiles.nameOf(group.selfPerson)].some(
       (logged) => logged === name || isStoredCutOf(name, logged ?? ''),
     );
-    if (!isAnnounced) void outbox.send(MEMBER_NAME, encodeUtf8(name));
-    else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
+    if (!isAnnounced) void outbox.send(MEMBER_NAME, { name });
+    else if (self?.departed === true) void outbox.send(MEMBER_NAME, { name: self.name });
   }
 }
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, test, vi } from 'vitest';
 import { personKeyOf } from '../../../shared/persons.ts';
+import { erase } from '../../../shared/record/erasure.ts';
 import {
+  ADMIN_DELETION,
   DELETED_ADDITIONS_MAX,
-  encodeAdminDeletion,
-  erase,
-} from '../../../shared/record/erasure.ts';
-import { ADMIN_DELETION } from '../../../shared/record/record-types.ts';
+  encodeValue,
+} from '../../../shared/record/record-types.ts';
 import { exportAs } from '../../cli/commands/export.ts';
 import { verifyFile } from '../../cli/commands/verify.ts';
 import type { Peer } from '../assembly/peer.ts';
@@ -50,7 +50,7 @@ function withhold(data: string, message, table: 'log' | 'pending'): void {
   const db = new Database(join(data, DATABASE_FILE));
   const { group_id, identity_seed } = db.prepare('SELECT * FROM state').get();
   const self = new Author(group_id, identityFromPrivateKey(identity_seed));
-  const content = encodeAdminDeletion({ message: message.id, by: self.key, additions: [] });
+  const content = encodeValue(ADMIN_DELETION, { message: message.id, by: self.key, additions: [] });
   const body = erase(sha256, message, self.write(ADMIN_DELETION, content));
   const id = Buffer.from(message.id.replaceAll('-', ''), 'hex');
   expect(db.prepare(`UPDATE ${table} SET body = ? WHERE id = ?`).run(body, id).changes).toBe(1);

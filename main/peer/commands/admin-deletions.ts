@@ -4,13 +4,8 @@
  */
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import {
-  addedToIn,
-  adminDeletionIn,
-  DELETED_ADDITIONS_MAX,
-  encodeAdminDeletion,
-} from '../../../shared/record/erasure.ts';
-import { ADMIN_DELETION } from '../../../shared/record/record-types.ts';
+import { addedToIn, type AdminDeletion, adminDeletionIn } from '../../../shared/record/erasure.ts';
+import { ADMIN_DELETION, DELETED_ADDITIONS_MAX } from '../../../shared/record/record-types.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -48,8 +43,8 @@ export class AdminDeletions implements MessageListener {
   /** Deletes another person's message with its additions. */
   async delete(message: Message, tap?: TapId, onQueued?: () => void): Promise<SendOutcome> {
     const additions = await this.#additionsTo(message);
-    const content = this.#encode(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
-    const deleted = this.#deps.outbox.send(ADMIN_DELETION, content, tap);
+    const deletion = this.#deletionOf(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
+    const deleted = this.#deps.outbox.send(ADMIN_DELETION, deletion, tap);
     this.#deleteAdditions(message.id, additions);
     onQueued?.();
     return deleted;
@@ -57,14 +52,14 @@ export class AdminDeletions implements MessageListener {
 
   #deleteAdditions(messageId: MessageId, additions: readonly MessageId[]): void {
     for (let at = 0; at < additions.length; at += DELETED_ADDITIONS_MAX) {
-      const content = this.#encode(messageId, additions.slice(at, at + DELETED_ADDITIONS_MAX));
-      void this.#deps.outbox.sendWithoutEvent(ADMIN_DELETION, content);
+      const deletion = this.#deletionOf(messageId, additions.slice(at, at + DELETED_ADDITIONS_MAX));
+      void this.#deps.outbox.sendWithoutEvent(ADMIN_DELETION, deletion);
     }
   }
 
-  #encode(message: MessageId, additions: readonly MessageId[]): Uint8Array {
+  #deletionOf(message: MessageId, additions: readonly MessageId[]): AdminDeletion {
     for (const id of additions) this.#named.add(id);
-    return encodeAdminDeletion({ message, by: this.#deps.group.self, additions });
+    return { message, by: this.#deps.group.self, additions };
   }
 
   /** The author's additions to a message that are not erased, final or not. */

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { encodeAdmission } from '../../../shared/record/membership.ts';
 import { Random } from '../../../shared/util/random.ts';
 import { sleep } from '../../util/clock.ts';
 import { createIdentity } from '../keys/identity.ts';
@@ -24,7 +23,7 @@ import { startClub } from '../push/testing/club.ts';
 import { ringsAt, subscriptionOf } from '../push/testing/phones.ts';
 import { finalAt, joinPeer, openTestPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 import { decodeContent } from '../../../shared/record/payload.ts';
-import { ADMISSION } from '../../../shared/record/record-types.ts';
+import { ADMISSION, encodeValue } from '../../../shared/record/record-types.ts';
 
 const SECRET = 'The key is under the blue pot';
 
@@ -204,7 +203,7 @@ test('revoking the link ends its requests; its end does so three days later', as
 test('a link that asks admits by no path, also if its holder leaves the asking out', async () => {
   const { peer: ada } = await startPeer(9);
   const parsed = valueOf(parseInvite((await askingLink(ada)).link));
-  const admission = encodeAdmission(admissionFor(parsed.bearerInvite, createIdentity()));
+  const admission = encodeValue(ADMISSION, admissionFor(parsed.bearerInvite, createIdentity()));
   expect(decodeContent(ADMISSION, admission).kind).toBe('unknown');
   const { approvalBox: _, ...invite } = parsed.bearerInvite.invite;
   const inviteLink = formatInvite({ ...parsed, bearerInvite: { ...parsed.bearerInvite, invite } });

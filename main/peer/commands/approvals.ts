@@ -5,19 +5,15 @@
 import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { MessageId, PeerError, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeAdminDeletion, erasureTargetsOf } from '../../../shared/record/erasure.ts';
-import { encodeLearner } from '../../../shared/record/learner.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { encodeAdmission } from '../../../shared/record/membership.ts';
+import { erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import * as types from '../../../shared/record/record-types.ts';
-import { encodeDeletion, recordTypeOf } from '../../../shared/record/record.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { type Application, applicationIn, encodeApplication } from '../../../shared/application.ts';
 import {
   approvalKeyOf,
   approvalRecordIn,
   type ApprovalState,
   type ApprovalSubject,
-  encodeApprovalRecord,
 } from '../../../shared/record/roster/approvals.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -115,8 +111,7 @@ export class Approvals implements MessageListener, StatusExtension {
     if (rings) this.#rungAt = wallNow();
     this.#writing.set(approvalKeyOf(subject), subject);
     void outbox.sendWithoutEvent(types.APPLICATION, encodeApplication(application));
-    const request = encodeApprovalRecord({ kind: 'approval-request', ...subject, rings });
-    const isStored = await outbox.sendWithoutEvent(types.APPROVAL_REQUEST, request);
+    const isStored = await outbox.sendWithoutEvent(types.APPROVAL_REQUEST, { ...subject, rings });
     this.#writing.delete(approvalKeyOf(subject));
     return isStored;
   }
@@ -142,10 +137,7 @@ export class Approvals implements MessageListener, StatusExtension {
     // Nothing is awaited between these records, so they share one write.
     for (const application of admitted) this.#admit(application);
     const answers = chosen.map(({ applicant, invite }) =>
-      outbox.sendWithoutEvent(
-        types.APPROVAL_ANSWER,
-        encodeApprovalRecord({ kind: 'approval-answer', applicant, invite, isAdmitted }),
-      ),
+      outbox.sendWithoutEvent(types.APPROVAL_ANSWER, { applicant, invite, isAdmitted }),
     );
     if ((await Promise.all(answers)).includes(false)) return err(CLOSED_BEFORE_STORED);
     onNews(
@@ -160,11 +152,10 @@ export class Approvals implements MessageListener, StatusExtension {
   #admit({ isLearner, keys, member }: Application): void {
     const { identity, outbox } = this.#deps;
     const invite = bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 1 }));
-    const admission = encodeAdmission(admissionFromBearerInvite(invite, member.key));
+    const admission = admissionFromBearerInvite(invite, member.key);
     void outbox.sendWithoutEvent(types.ADMISSION, admission);
-    if (isLearner)
-      void outbox.sendWithoutEvent(types.LEARNER, encodeLearner({ member, isLearner }));
-    if (keys !== undefined) void outbox.sendWithoutEvent(types.MAILBOX_KEY, encodeMailKeys(keys));
+    if (isLearner) void outbox.sendWithoutEvent(types.LEARNER, { member, isLearner });
+    if (keys !== undefined) void outbox.sendWithoutEvent(types.MAILBOX_KEY, { keys });
   }
 
   /** How a request has ended; null if nobody has answered it. */
@@ -248,7 +239,7 @@ export class Approvals implements MessageListener, StatusExtension {
       const request = approvals.get(approvalKeyOf(subject));
       if (request !== undefined && this.#isWaiting(request)) continue;
       this.#undeleted.delete(id);
-      if (isOwn) void outbox.sendWithoutEvent(types.DELETION, encodeDeletion(id));
+      if (isOwn) void outbox.sendWithoutEvent(types.DELETION, { message: id });
       else if (!group.roster.adminDeletions.has(id)) guard(() => this.#deleteAsAdmin(id));
     }
   }
@@ -258,7 +249,7 @@ export class Approvals implements MessageListener, StatusExtension {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found === null || applicationIn(found.body) === null) return;
-    const deletion = encodeAdminDeletion({ message, by: group.self, additions: [] });
+    const deletion = { message, by: group.self, additions: [] };
     await outbox.sendWithoutEvent(types.ADMIN_DELETION, deletion);
   }
 

@@ -12,19 +12,18 @@ import {
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
   deletionTargetOf,
-  DEVICE_PATH_MAX,
+  type DeviceDeletion,
   devicePathBetween,
-  encodeDeviceDeletion,
 } from '../../../shared/record/device-deletion.ts';
 import { containsUrl } from '../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
-import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
+import { DELETION, DEVICE_DELETION, DEVICE_PATH_MAX } from '../../../shared/record/record-types.ts';
+import { isAddition } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
-import type { RecordRequest } from '../record/record-writer.ts';
+import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -32,12 +31,6 @@ export type CascadingDeletionDeps = Pick<
   ServiceParts,
   'group' | 'guard' | 'history' | 'outbox' | 'status'
 >;
-
-type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
-
-function ownDeletionOf(messageId: MessageId): DeletionRecord {
-  return { type: DELETION, content: encodeDeletion(messageId) };
-}
 
 export class CascadingDeletion implements MessageListener {
   readonly wantsPlainTexts = false;
@@ -69,7 +62,7 @@ export class CascadingDeletion implements MessageListener {
     const { group } = this.#deps;
     const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
     if (otherDevices.length > 0) return this.#deleteAcrossDevices(otherDevices, messageId, tap);
-    const deleted = this.#delete(messageId, ownDeletionOf(messageId), tap);
+    const deleted = this.#delete(messageId, recordOf(DELETION, { message: messageId }), tap);
     onQueued?.();
     return deleted;
   }
@@ -82,10 +75,12 @@ export class CascadingDeletion implements MessageListener {
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
     const author = (await history.find(messageId))?.author ?? '';
-    const deletion = otherDevices.includes(author)
-      ? this.#deletionFor(author, messageId)
-      : ok(ownDeletionOf(messageId));
-    if (!deletion.ok) return deletion;
+    const ofOther = otherDevices.includes(author) ? this.#deletionFor(author, messageId) : null;
+    if (ofOther?.ok === false) return ofOther;
+    const deletion =
+      ofOther === null
+        ? recordOf(DELETION, { message: messageId })
+        : recordOf(DEVICE_DELETION, ofOther.value);
     const pending = history
       .pending(isAddition)
       .flatMap((addition) =>
@@ -102,16 +97,16 @@ export class CascadingDeletion implements MessageListener {
         }
       }
     }
-    const deletionSent = this.#delete(messageId, deletion.value, tap);
+    const deletionSent = this.#delete(messageId, deletion, tap);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
-      if (record.ok) void outbox.sendWithoutEvent(record.value.type, record.value.content);
+      if (record.ok) void outbox.sendWithoutEvent(DEVICE_DELETION, record.value);
     }
     return deletionSent;
   }
 
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
-  #deletionFor(author: PeerKey, messageId: MessageId): Result<DeletionRecord, PeerError> {
+  #deletionFor(author: PeerKey, messageId: MessageId): Result<DeviceDeletion, PeerError> {
     const { group } = this.#deps;
     const chainOf = (device: PeerKey): readonly Admission[] =>
       group.roster.admissionChainOf(device) ?? [];
@@ -122,24 +117,21 @@ export class CascadingDeletion implements MessageListener {
         `more than ${DEVICE_PATH_MAX} links lie between this device and the one that wrote it`,
       );
     }
-    return ok({
-      type: DEVICE_DELETION,
-      content: encodeDeviceDeletion({ message: messageId, by: group.self, path }),
-    });
+    return ok({ message: messageId, by: group.self, path });
   }
 
   #delete(
     messageId: MessageId,
-    { content, type }: DeletionRecord,
+    deletion: EncodedRecord,
     tap: TapId | undefined,
   ): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // Flush first, because a queued edit has no id yet and could not be deleted.
     outbox.flush();
     this.#deleted.add(messageId);
-    const deleted = outbox.send(type, content, tap);
+    const deleted = outbox.sendEncoded(deletion, tap);
     for (const addition of this.#takeUndeletedAdditions(messageId))
-      void outbox.send(DELETION, encodeDeletion(addition));
+      void outbox.send(DELETION, { message: addition });
     return deleted;
   }
 
@@ -147,7 +139,7 @@ export class CascadingDeletion implements MessageListener {
   deleteOutdatedLinkPreviews(messageId: MessageId, text: string): void {
     for (const [id, address] of this.#additions.get(messageId) ?? []) {
       if (address === null || this.#deleted.has(id) || containsUrl(text, address)) continue;
-      void this.#deps.outbox.send(DELETION, encodeDeletion(id));
+      void this.#deps.outbox.send(DELETION, { message: id });
     }
   }
 
@@ -194,7 +186,7 @@ export class CascadingDeletion implements MessageListener {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(messageId))) return;
     for (const id of this.#takeUndeletedAdditions(messageId))
-      void outbox.sendWithoutEvent(DELETION, encodeDeletion(id));
+      void outbox.sendWithoutEvent(DELETION, { message: id });
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -12,7 +12,6 @@ import {
   type PersonKey,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -74,8 +73,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, bearerInvite } = this.#createInvite({ device, until, uses });
-    if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
-      return err(CLOSED_BEFORE_STORED);
+    if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, made))) return err(CLOSED_BEFORE_STORED);
     const invite = group.roster.invites.get(made.key);
     const link = membership.inviteLinkOf(bearerInvite);
     if (invite === undefined || link === null) return err(STILL_JOINING);
@@ -125,7 +123,7 @@ export class DeviceCommands {
         'without that device nothing could become final: leave the group on it, or go on without it',
       );
     }
-    return outbox.send(RETIREMENT, encodeKey(device));
+    return outbox.send(RETIREMENT, { who: device });
   }
 
   /**

@@ -1,8 +1,6 @@
 /** The traps of several devices in one group, with real peers. */
 import { DEVICE_LINK_AS_INVITE } from '../../../shared/invites/link.ts';
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
-import { encodeDeviceDeletion } from '../../../shared/record/device-deletion.ts';
-import { encodeAdmission } from '../../../shared/record/membership.ts';
 import { ADMISSION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
@@ -126,10 +124,7 @@ test('a member who has seen a used device link erases nothing with it', async ()
   const identity = await identityIn(before.data);
   const path = [admissionFor(valueOf(parseDeviceLink(link)).bearerInvite, identity)];
   const outbox = await outboxOf((await startPeer(1, { data: before.data })).peer);
-  await finalAt(
-    ada.peer,
-    outbox.send(DEVICE_DELETION, encodeDeviceDeletion({ message, by: identity.publicKey, path })),
-  );
+  await finalAt(ada.peer, outbox.send(DEVICE_DELETION, { message, by: identity.publicKey, path }));
   await finalAt(ada.peer, ada.peer.messages.sendText({ text: 'a later write' }));
   expect(await ada.peer.history.isErased(message)).toBe(false);
 });
@@ -146,7 +141,7 @@ test('a device that a dishonest admitter has recorded as a person of its own end
     bearerInviteOf(liar, createInvite(liar, { until: 0, uses: 1 })),
     keyOf(waiting),
   );
-  await finalAt(peer, (await outboxOf(peer)).send(ADMISSION, encodeAdmission(admission)));
+  await finalAt(peer, (await outboxOf(peer)).send(ADMISSION, admission));
   const phone = await openTestPeer(1, { data: waiting.data, deviceLink: link });
   await until(() =>
     expect(errorsOf(phone)).toMatchObject([

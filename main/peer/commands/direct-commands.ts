@@ -3,7 +3,7 @@
  * to a given person in a direct chat, which is a separate group.
  */
 import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
-import { type DirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
+import type { DirectTerms } from '../../../shared/record/direct.ts';
 import { ALIAS, DIRECT } from '../../../shared/record/record-types.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -61,7 +61,7 @@ export class DirectCommands {
     const invite =
       left === undefined ? await membership.makeInvite({ until: 0, uses: 1 }) : ok(left);
     if (!invite.ok) return invite;
-    const terms = encodeDirectTerms({ ...addressee, inviteKey: invite.value.key });
+    const terms = { ...addressee, inviteKey: invite.value.key };
     return (await outbox.sendWithoutEvent(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 

@@ -1,12 +1,8 @@
 /** Commands on existing lists (polls, tasks, queues, events). */
 import { changeNoticeOf } from '../../../shared/event-records.ts';
 import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
-import { encodeText } from '../../../shared/record/contents.ts';
 import {
   type Closing,
-  encodeClosing,
-  encodeOption,
-  encodePick,
   type List,
   type ListRef,
   type NewOption,
@@ -27,7 +23,6 @@ import {
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   type CalendarEvent,
-  encodeScheduleChange,
   isSameSchedule,
   type Schedule,
   type ScheduleChange,
@@ -45,6 +40,7 @@ import {
 } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
 import { badCommand } from '../command-errors.ts';
+import { recordOf } from '../record/encoded-record.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult, OccurrenceFilter } from './list-index.ts';
@@ -89,7 +85,7 @@ export class ListCommands {
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the rejection. */
   pick({ tap, ...pick }: OptionPick & Tapped): Promise<SendOutcome> {
     const { outbox } = this.#deps;
-    return outbox.once(tap, () => outbox.send(LIST_PICK, encodePick(pick), tap));
+    return outbox.once(tap, () => outbox.send(LIST_PICK, pick, tap));
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
@@ -125,7 +121,7 @@ export class ListCommands {
     if (option > OPTIONS_MAX)
       return badCommand('limit-reached', `a list has at most ${OPTIONS_MAX} options`);
     this.#lastOptionNumbers.set(message, option);
-    return this.#deps.outbox.send(LIST_OPTION, encodeOption({ ...added, option }));
+    return this.#deps.outbox.send(LIST_OPTION, { ...added, option });
   }
 
   /** Only the list's author and admins may close it. */
@@ -136,7 +132,7 @@ export class ListCommands {
     const isOwn = group.isSelfPerson(found.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can close a list');
-    return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, encodeClosing({ message }));
+    return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
   }
 
   /** Gives an event another time or place. The picks stay. */
@@ -185,26 +181,19 @@ export class ListCommands {
       wish === 'end'
         ? pickedListsOf(result.list).filter((one) => (one.event?.occurrence ?? 0) >= from)
         : [list];
-    const closing = {
-      type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
-      content: encodeClosing({ message }),
-    };
+    const closing = recordOf(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
     const followUps: SendCompletion['followUps'] = (notice) => [
-      {
-        type: isOwn ? SCHEDULE : ADMIN_SCHEDULE,
-        content: encodeScheduleChange({ ...change, notice }),
-      },
+      recordOf(isOwn ? SCHEDULE : ADMIN_SCHEDULE, { ...change, notice }),
       // A schedule never affects who is on the list: only a closing ends the picks.
       ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
-    const content = encodeText(
+    const record = recordOf(
+      TEXT_WITH_REFERENCES,
       changeNoticeOf(change, { affected, event }, { members, selfPerson: group.selfPerson }),
     );
     // If the topic is closed, the notice has none.
     this.#deps.topics.enqueueTopicAssignment(topic);
-    return new Promise((settle) =>
-      outbox.enqueue({ type: TEXT_WITH_REFERENCES, content }, { followUps, settle }),
-    );
+    return new Promise((settle) => outbox.enqueue(record, { followUps, settle }));
   }
 
   resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {

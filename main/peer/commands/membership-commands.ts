@@ -21,14 +21,8 @@ import {
 } from '../../../shared/model.ts';
 import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
 import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
-import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
-import {
-  type Appointment,
-  encodeAppointment,
-  encodeInvite,
-  encodeKey,
-  type RecordedInvite,
-} from '../../../shared/record/membership.ts';
+import type { BrowserPolicy } from '../../../shared/record/learner-directory.ts';
+import type { Appointment, RecordedInvite } from '../../../shared/record/membership.ts';
 import {
   APPOINTMENT,
   APPROVAL_INVITE,
@@ -123,7 +117,7 @@ export class MembershipCommands {
     const { asks = false, until, uses } = terms;
     const approvalKeys = asks ? await createApprovalKeys() : {};
     const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
-    if (!(await outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, encodeInvite(invite))))
+    if (!(await outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, invite)))
       return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
@@ -182,7 +176,7 @@ export class MembershipCommands {
     if (!group.isSelfPerson(invite.maker) && !group.isAdmin) {
       return badCommand('not-owner', 'only its maker and admins can take back an invite');
     }
-    return outbox.send(REVOCATION, encodeKey(key));
+    return outbox.send(REVOCATION, { inviteKey: key });
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
@@ -236,8 +230,8 @@ export class MembershipCommands {
     }
     this.#revokeInvitesOf(person, revokesInvites);
     const type = isClaimed ? INHERITANCE : REPLACEMENT;
-    if (replacedBy !== undefined) void outbox.sendWithoutEvent(type, encodeKey(replacedBy));
-    return outbox.send(REMOVAL, encodeKey(person));
+    if (replacedBy !== undefined) void outbox.sendWithoutEvent(type, { who: replacedBy });
+    return outbox.send(REMOVAL, { who: person });
   }
 
   /**
@@ -254,7 +248,7 @@ export class MembershipCommands {
         roster.approvals.has(approvalKeyOf({ invite: invite.key, applicant: device })) ||
         (revokesInvites && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
-      void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.sendWithoutEvent(REVOCATION, { inviteKey: invite.key });
     }
   }
 
@@ -269,7 +263,7 @@ export class MembershipCommands {
     }
     if (!isAdmin && !group.roster.mayRemoveOrDemote(group.self, who))
       return EARLIER_ADMIN_REJECTION;
-    return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }));
+    return outbox.send(APPOINTMENT, { who: group.personOf(who), isAdmin });
   }
 
   /** Forbids or allows browsers; for admins. */
@@ -282,7 +276,7 @@ export class MembershipCommands {
         'a browser can not forbid browsers: it would lock itself out',
       );
     }
-    return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy));
+    return outbox.send(BROWSER_POLICY, policy);
   }
 
   /** The safety number that members compare to verify each other's keys. */

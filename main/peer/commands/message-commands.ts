@@ -23,20 +23,8 @@ import {
   type SendOutcome,
   TEXT_BYTES_MAX,
 } from '../../../shared/model.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { type CallSummary, encodeCallSummary } from '../../../shared/calls/call-summary.ts';
-import {
-  encodeEdit,
-  encodeFile,
-  encodeHiding,
-  encodeLinkPreview,
-  encodeList,
-  encodeReaction,
-  encodeText,
-  isEmoji,
-  isOneEmoji,
-  type Text,
-} from '../../../shared/record/contents.ts';
+import type { CallSummary } from '../../../shared/calls/call-summary.ts';
+import { isEmoji, isOneEmoji, type Text } from '../../../shared/record/contents.ts';
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
@@ -56,15 +44,11 @@ import {
   isControlRecord,
   RECORD_OVERHEAD_MAX,
 } from '../../../shared/record/record.ts';
-import {
-  encodeScheduleChange,
-  type Schedule,
-  scheduleProblem,
-} from '../../../shared/record/schedule.ts';
+import { type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
-import type { RecordRequest } from '../record/record-writer.ts';
+import { type EncodedRecord, plainTextRecordOf, recordOf } from '../record/encoded-record.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { CLOSED_REJECTION } from './list-commands.ts';
@@ -111,7 +95,7 @@ const LONG_TITLE_REJECTION = badCommand(
 );
 const DELETED_REJECTION = badCommand('message-deleted', 'that message is deleted');
 
-type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
+type EncodeResult = Result<EncodedRecord, PeerError>;
 
 /** Commands resolve when their record is durable or rejected. */
 export class MessageCommands {
@@ -142,7 +126,7 @@ export class MessageCommands {
     const followUps: SendCompletion['followUps'] = (message) => {
       if (schedule === undefined) return [];
       const change = { message, schedule, isCancelled: false, notice: null };
-      return [{ type: SCHEDULE, content: encodeScheduleChange(change) }];
+      return [recordOf(SCHEDULE, change)];
     };
     const encoded = this.#encodeList(text, list, schedule);
     return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle }));
@@ -155,7 +139,7 @@ export class MessageCommands {
     if (problem !== null) return badCommand('invalid-argument', problem);
     const dated = datedText(checked.value, schedule);
     if (dated === null) return LONG_TITLE_REJECTION;
-    return withinSizeLimit(LIST, encodeList(dated, list), 'these options');
+    return withinSizeLimit(recordOf(LIST, { ...dated, list }), 'these options');
   }
 
   /** A message's topic is a separate record that precedes it. */
@@ -179,7 +163,7 @@ export class MessageCommands {
     if (!encoded.ok) return reject(encoded);
     const assigned = topics.enqueueTopicAssignment(caption.topic);
     if (!assigned.ok) return reject(assigned);
-    const sent = await outbox.send(encoded.value.type, encoded.value.content, caption.tap);
+    const sent = await outbox.sendEncoded(encoded.value, caption.tap);
     if (sent.ok && caption.reducedPicture !== undefined)
       await this.#deps.reducedPictures.sendIfNeeded({
         message: sent.value,
@@ -203,12 +187,12 @@ export class MessageCommands {
       !(file.media === 'picture' && isValidReducedPicture(reducedPicture))
     )
       return badCommand('invalid-argument', 'a reduced picture is a small WebP copy of a picture');
-    const content = encodeFile({
+    const record = recordOf(FILE, {
       ...checked.value,
       file,
       ...(replyTo !== undefined && { replyTo }),
     });
-    return withinSizeLimit(FILE, content, 'a file');
+    return withinSizeLimit(record, 'a file');
   }
 
   /** The message that a tap has written; null if there is none. */
@@ -220,7 +204,7 @@ export class MessageCommands {
   /** Sends a text from another group, without mentions. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
-    return checked.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(checked);
+    return checked.ok ? this.#deps.outbox.send(TEXT, { text }) : Promise.resolve(checked);
   }
 
   /** Edits one of the user's messages. */
@@ -244,7 +228,7 @@ export class MessageCommands {
     if (dated === null) return LONG_TITLE_REJECTION;
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated }), tap);
+    const edited = this.#deps.outbox.send(EDIT, { message, ...dated }, tap);
     this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }
@@ -256,7 +240,7 @@ export class MessageCommands {
     const barred = await this.#deps.topics.rewordingError(added.message);
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
-    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
+    return this.#deps.outbox.send(LINK_PREVIEW, added);
   }
 
   /** Adds or removes a reaction. */
@@ -266,7 +250,7 @@ export class MessageCommands {
     if (!isAllowed(reaction.emoji))
       return badCommand('invalid-argument', 'a reaction is one emoji');
     const { outbox } = this.#deps;
-    return outbox.once(tap, () => outbox.send(REACTION, encodeReaction(reaction), tap));
+    return outbox.once(tap, () => outbox.send(REACTION, reaction, tap));
   }
 
   /**
@@ -298,14 +282,14 @@ export class MessageCommands {
 
   /** Writes the line that the conversation keeps of a call. */
   summariseCall(summary: CallSummary): Promise<SendOutcome> {
-    return this.#deps.outbox.send(CALL, encodeCallSummary(summary));
+    return this.#deps.outbox.send(CALL, summary);
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until it is deleted. */
   async hideMessage({ isHidden, message }: Hiding): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
-    return outbox.send(HIDING, encodeHiding({ isHidden, message }));
+    return outbox.send(HIDING, { isHidden, message });
   }
 
   /** A text without a reply or mentions uses the shorter record type. */
@@ -313,10 +297,14 @@ export class MessageCommands {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     if (replyTo === undefined && checked.value.mentions === undefined) {
-      return ok({ type: TEXT, content: runtime.toUtf8(text) });
+      return ok(plainTextRecordOf(text));
     }
-    const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { replyTo }) });
-    return ok({ type: TEXT_WITH_REFERENCES, content });
+    return ok(
+      recordOf(TEXT_WITH_REFERENCES, {
+        ...checked.value,
+        ...(replyTo !== undefined && { replyTo }),
+      }),
+    );
   }
 
   /** Unlike a caption, a text must not be empty. */
@@ -344,8 +332,8 @@ export class MessageCommands {
 }
 
 /** Rejects a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
-function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
-  if (content.length + RECORD_OVERHEAD_MAX <= RECORD_BYTES_MAX) return ok({ type, content });
+function withinSizeLimit(record: EncodedRecord, sentWith: string): EncodeResult {
+  if (record.content.length + RECORD_OVERHEAD_MAX <= RECORD_BYTES_MAX) return ok(record);
   const message = `the text is too long to go with ${sentWith}`;
   return badCommand('text-too-long', message);
 }

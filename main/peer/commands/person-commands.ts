@@ -7,8 +7,7 @@ import {
   type PersonKey,
 } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
-import { type DeviceProofRecord, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
-import { encodeKey } from '../../../shared/record/membership.ts';
+import type { DeviceProofRecord } from '../../../shared/record/device-proof.ts';
 import { DEVICE_PROOF, HEIR_CLAIM } from '../../../shared/record/record-types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -42,12 +41,12 @@ export class PersonCommands {
 
   /** Resolves with whether the record was stored. Try again later if not. */
   publishDeviceProof(proof: DeviceProofRecord): Promise<boolean> {
-    return this.#deps.outbox.sendWithoutEvent(DEVICE_PROOF, encodeDeviceProof(proof));
+    return this.#deps.outbox.sendWithoutEvent(DEVICE_PROOF, proof);
   }
 
   /** Says that the user is this earlier member, which lets an admin pass that member's seats on to them. Resolves like {@link publishDeviceProof}. */
   claimToBe(earlier: PersonKey): Promise<boolean> {
-    return this.#deps.outbox.sendWithoutEvent(HEIR_CLAIM, encodeKey(earlier));
+    return this.#deps.outbox.sendWithoutEvent(HEIR_CLAIM, { who: earlier });
   }
 
   mayRemove(person: PersonKey): boolean {

@@ -2,7 +2,7 @@
 import { REDUCED_BYTES_MAX } from '../../../shared/files/attachment.ts';
 import { webpOfSize } from '../../../shared/files/testing/samples.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { decodeReducedPicture, encodeReducedPicture } from '../../../shared/record/contents.ts';
+import { decodeValue, encodeValue, REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { Timeouts } from '../../util/clock.ts';
@@ -40,7 +40,7 @@ function adaWith(change: object = {}) {
     ),
     lifecycle: { rejectsCommands: false, timeouts: new Timeouts() },
     outbox: {
-      send: async (_, content) => ok(idOf(written.push(decodeReducedPicture(content)?.message))),
+      send: async (_, { message }) => ok(idOf(written.push(message))),
     },
     status: { current: () => status as unknown as PeerStatus },
   });
@@ -95,6 +95,9 @@ test.each([
   ['empty', new Uint8Array(0)],
 ])('a received picture that is %s is ignored', (_, bytes) => {
   expect(
-    decodeReducedPicture(encodeReducedPicture({ message: idOf(1), picture: bytes })),
+    decodeValue(
+      REDUCED_PICTURE,
+      encodeValue(REDUCED_PICTURE, { message: idOf(1), picture: bytes }),
+    ),
   ).toBeNull();
 });

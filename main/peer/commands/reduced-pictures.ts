@@ -6,7 +6,6 @@
  */
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/files/attachment.ts';
 import { isFormerMember, type MessageId } from '../../../shared/model.ts';
-import { encodeReducedPicture } from '../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
@@ -63,7 +62,7 @@ export class ReducedPictures {
     const { cascadingDeletion, lifecycle, outbox, status } = this.#deps;
     if (lifecycle.rejectsCommands || !isWorthWriting(status.current())) return;
     if (await cascadingDeletion.isDeleted(reduced.message)) return;
-    await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));
+    await outbox.send(REDUCED_PICTURE, reduced);
   }
 }
 

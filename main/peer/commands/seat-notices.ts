@@ -5,7 +5,6 @@
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeSeatNotice } from '../../../shared/record/list.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LIST_PICK, SEAT_NOTICE } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -83,9 +82,6 @@ export class SeatNotices implements MessageListener {
     const { listIndex, outbox } = this.#deps;
     const untold = await listIndex.untoldOn(message);
     if (!this.#leads) this.#unchecked.add(message);
-    else
-      await Promise.all(
-        untold.map((notice) => outbox.sendWithoutEvent(SEAT_NOTICE, encodeSeatNotice(notice))),
-      );
+    else await Promise.all(untold.map((notice) => outbox.sendWithoutEvent(SEAT_NOTICE, notice)));
   }
 }

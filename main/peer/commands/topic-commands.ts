@@ -20,13 +20,7 @@ import {
   normalizeTopicName,
   TOPICS_MAX,
 } from '../../../shared/record/topic-directory.ts';
-import {
-  encodeTopicAssignment,
-  encodeMove,
-  encodeTopicAction,
-  type TopicAction,
-  topicIdIn,
-} from '../../../shared/record/topic.ts';
+import { type TopicAction, topicIdIn } from '../../../shared/record/topic.ts';
 import { mayWriteIn, type Writing } from '../../../shared/topic-rights.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { changesIn, topicAfter } from '../../../shared/view/changes.ts';
@@ -98,8 +92,7 @@ export class TopicCommands {
   enqueueTopicAssignment(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#resolveOpenTopic(wanted);
-    if (topic.ok)
-      void this.#deps.outbox.send(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: topic.value }));
+    if (topic.ok) void this.#deps.outbox.send(TOPIC_ASSIGNMENT, { topic: topic.value });
     return topic;
   }
 
@@ -147,10 +140,7 @@ export class TopicCommands {
       return badCommand('not-owner', 'only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(
-      isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE,
-      encodeMove({ ...move, topic: topic.value }),
-    );
+    return outbox.send(isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE, { ...move, topic: topic.value });
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
@@ -213,7 +203,7 @@ export class TopicCommands {
   }
 
   #send(action: TopicAction): Promise<SendOutcome> {
-    return this.#deps.outbox.send(TOPIC, encodeTopicAction(action));
+    return this.#deps.outbox.send(TOPIC, action);
   }
 }
 

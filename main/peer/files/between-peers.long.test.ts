@@ -4,8 +4,7 @@ import { decodeFileFrame, type FileFrame, MANIFEST_INDEX } from '../../../shared
 import { t } from '../../../shared/i18n/texts.ts';
 import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeFile } from '../../../shared/record/contents.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
+import { encodeValue, FILE } from '../../../shared/record/record-types.ts';
 import { encodeRecord } from '../../../shared/record/record.ts';
 import { streamChunks } from './complete-file.ts';
 import { DiskQuota } from './disk-quota.ts';
@@ -100,7 +99,7 @@ async function stop(id: number): Promise<void> {
 
 function record(author: number, digest: string, size: number): Message {
   const file = { digest, size, name: 'a', media: 'file', width: 0, height: 0 } as const;
-  const content = encodeFile({ file: { ...file, thumbnail: new Uint8Array(0) }, text: '' });
+  const content = encodeValue(FILE, { file: { ...file, thumbnail: new Uint8Array(0) }, text: '' });
   const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
   const body = encodeRecord({ type: FILE, salt: new Uint8Array(16), content }, proof);
   const message = { ...messageOf(log.length + 1, author), sentAt: Date.now(), body };

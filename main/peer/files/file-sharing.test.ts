@@ -9,9 +9,8 @@ import {
   messageOf,
 } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeFile } from '../../../shared/record/contents.ts';
-import { DELETION, FILE } from '../../../shared/record/record-types.ts';
-import { encodeDeletion, encodeRecord } from '../../../shared/record/record.ts';
+import { DELETION, encodeValue, FILE } from '../../../shared/record/record-types.ts';
+import { encodeRecord } from '../../../shared/record/record.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { DiskQuota } from './disk-quota.ts';
 import { FileSharing } from './file-sharing.ts';
@@ -48,7 +47,7 @@ function says(n: number, author: number, type: number, content: Uint8Array): Mes
 }
 
 function sends(n: number, author: number, file: Attachment): Message {
-  return says(n, author, FILE, encodeFile({ file, text: '' }));
+  return says(n, author, FILE, encodeValue(FILE, { file, text: '' }));
 }
 
 interface Group {
@@ -117,7 +116,7 @@ test.each([
   const files = filesIn({ hasValidSignature });
   await files.load([]);
   files.apply(sends(1, 1, film));
-  files.apply(says(2, author, DELETION, encodeDeletion(idOf(1))));
+  files.apply(says(2, author, DELETION, encodeValue(DELETION, { message: idOf(1) })));
   expect(files.stateOf(idOf(1)) === null).toBe(isGone);
   await files.close();
 });
@@ -131,7 +130,7 @@ test.each([
   const photo = await photoIn(files);
   files.apply(sends(1, 1, photo));
   files.apply(sends(2, 2, { ...photo, size }));
-  files.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
+  files.apply(says(3, 1, DELETION, encodeValue(DELETION, { message: idOf(1) })));
   expect(files.stateOf(idOf(2))?.localBytes).toBe(here);
   await files.close();
 });
@@ -217,7 +216,7 @@ test('an audio file is unplayed until this user plays it, also after a restart',
   const later = filesIn({});
   await later.load([said]);
   expect(isPlayedOrOwn(later, 1)).toBe(true);
-  later.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
+  later.apply(says(3, 1, DELETION, encodeValue(DELETION, { message: idOf(1) })));
   await later.close();
   expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
 });

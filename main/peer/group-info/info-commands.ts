@@ -3,7 +3,6 @@ import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { type MessageId, type PeerError, type SendOutcome } from '../../../shared/model.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   DESCRIPTION_LENGTH_MAX,
   PICTURE_BYTES_MAX,
@@ -14,8 +13,6 @@ import {
   type InfoChange,
   type PictureFile,
   descriptionProblem,
-  encodeInfoChange,
-  encodePicture,
 } from '../../../shared/record/group-info.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
@@ -64,7 +61,7 @@ export class InfoCommands {
   async renameGroup({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
-    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name));
+    return this.#deps.outbox.send(GROUP_NAME, { name });
   }
 
   /** Renames the user, in the group and for later starts. Resolves with the record's `durable` event, as the JSON interface needs. */
@@ -73,7 +70,7 @@ export class InfoCommands {
     if (problem !== null) return badCommand(problem.reason, problem.message);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
-    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
+    return this.#deps.outbox.send(MEMBER_NAME, { name });
   }
 
   pinMessage({ isOn, message }: { isOn: boolean; message: MessageId }): Promise<SendOutcome> {
@@ -127,7 +124,7 @@ export class InfoCommands {
       const picture = stored.value;
       const sent = await (of === 'group'
         ? this.#change({ verb: 'picture', picture })
-        : this.#deps.outbox.send(MEMBER_PICTURE, encodePicture(picture)));
+        : this.#deps.outbox.send(MEMBER_PICTURE, { picture }));
       if (!sent.ok && picture !== null) await this.#deps.files.dropUnsent(picture.digest);
       return sent;
     });
@@ -160,10 +157,7 @@ export class InfoCommands {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
     if (needsAdmin && !group.isAdmin) return ADMINS_ONLY;
-    return this.#deps.outbox.send(
-      needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO,
-      encodeInfoChange(change),
-    );
+    return this.#deps.outbox.send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, change);
   }
 
   #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {

@@ -1,6 +1,6 @@
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { DELETION, MEMBER_NAME, TEXT } from '../../../shared/record/record-types.ts';
-import { deletedIdIn, encodeDeletion, isErased } from '../../../shared/record/record.ts';
+import { DELETION, encodeValue, MEMBER_NAME, TEXT } from '../../../shared/record/record-types.ts';
+import { deletedIdIn, isErased } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
@@ -87,8 +87,10 @@ test.for(['before', 'after'])(
     const [ada, eve] = [newAuthor(), newAuthor()];
     const [secret, kept] = [say(ada, 'my secret'), say(ada, 'my answer')];
     const deletions = [
-      ada.write(DELETION, encodeDeletion(secret.id)),
-      ...[secret, kept].map(({ id }) => eve.write(DELETION, encodeDeletion(id))),
+      ada.write(DELETION, encodeValue(DELETION, { message: secret.id })),
+      ...[secret, kept].map(({ id }) =>
+        eve.write(DELETION, encodeValue(DELETION, { message: id })),
+      ),
     ];
     const { detached, file } = open();
     for (const batch of when === 'before'

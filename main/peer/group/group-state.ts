@@ -291,7 +291,7 @@ export class GroupState {
       isMailboxFull: this.#deps.isMailboxFull,
       onApplication: this.#deps.onApplication,
       wouldBeRefused: this.#deps.wouldBeRefused,
-      writeRecord: (type, content, sentAt) => outbox.sendWithoutEvent(type, content, sentAt),
+      writeRecord: (type, value, sentAt) => outbox.sendWithoutEvent(type, value, sentAt),
       protocol: this.#deps.protocol,
       onTurnedAway: (admission, name, protocol) => this.turnedAway.track(admission, name, protocol),
     });

@@ -5,7 +5,7 @@
  */
 import type { DeviceOrPersonKey, PeerKey } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
+import { ALIAS_TAG_BYTES } from '../../../shared/record/record-types.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import { indexed } from '../../util/indexed.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';

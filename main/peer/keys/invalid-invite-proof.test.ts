@@ -1,8 +1,12 @@
 /** The evidence that a joining peer accepts as proof that its invite is no longer valid. */
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeAppointment, encodeKey } from '../../../shared/record/membership.ts';
-import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record-types.ts';
+import {
+  APPOINTMENT,
+  encodeValue,
+  REMOVAL,
+  REVOCATION,
+} from '../../../shared/record/record-types.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { createGroup } from './group-id.ts';
 import { createIdentity } from './identity.ts';
@@ -34,12 +38,13 @@ function verifies(
 }
 
 const revocationBy = (author: string) =>
-  act(author, REVOCATION, encodeKey(bearerInvite.invite.key));
-const removalBy = (author: string) => act(author, REMOVAL, encodeKey(maker.publicKey));
+  act(author, REVOCATION, encodeValue(REVOCATION, { inviteKey: bearerInvite.invite.key }));
+const removalBy = (author: string) =>
+  act(author, REMOVAL, encodeValue(REMOVAL, { who: maker.publicKey }));
 const appointment = act(
   founder.publicKey,
   APPOINTMENT,
-  encodeAppointment({ who: admin, isAdmin: true }),
+  encodeValue(APPOINTMENT, { who: admin, isAdmin: true }),
 );
 
 test.each<[string, readonly Message[], boolean]>([
@@ -48,7 +53,11 @@ test.each<[string, readonly Message[], boolean]>([
   ['an admin has removed its maker', [appointment, removalBy(admin)], true],
   ['somebody has removed its maker', [removalBy(admin)], false],
   ['its maker has removed himself', [removalBy(maker.publicKey)], false],
-  ['another one was taken back', [act(maker.publicKey, REVOCATION, encodeKey(keyOf(7)))], false],
+  [
+    'another one was taken back',
+    [act(maker.publicKey, REVOCATION, encodeValue(REVOCATION, { inviteKey: keyOf(7) }))],
+    false,
+  ],
   ['an admin was appointed', [appointment], false],
   ['nothing', [], false],
 ])('%s', (_what, records, isTrue) => {

@@ -20,13 +20,13 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { INVITE_NONCE_BYTES } from '../../../shared/record/layouts/members.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import {
   type Admission,
   admissionSignedBytes,
   countersignedBytes,
   type Invite,
-  INVITE_NONCE_BYTES,
   inviteSignedBytes,
   type RecordedInvite,
 } from '../../../shared/record/membership.ts';

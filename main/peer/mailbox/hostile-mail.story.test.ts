@@ -2,16 +2,14 @@
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { encodeAdmission } from '../../../shared/record/membership.ts';
 import {
   ADMISSION,
   DELETION,
+  encodeValue,
   GROUP_NAME,
   MAILBOX_KEY,
   TEXT,
 } from '../../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromBearerInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
@@ -208,7 +206,7 @@ test.each(['before', 'after'])(
   async (when) => {
     const { author, data, letters, peer, write } = await adaAndEve();
     const [secret] = [say(author, 'my password'), say(author, 'lost on the way')];
-    const deletion = author.write(DELETION, encodeDeletion(secret.id));
+    const deletion = author.write(DELETION, encodeValue(DELETION, { message: secret.id }));
     for (const message of when === 'before' ? [secret, deletion] : [deletion, secret]) {
       write({ messages: [message] });
       await until(async () => expect(await peer.history.find(message.id)).not.toBeNull());
@@ -229,7 +227,7 @@ test('a welcome without the history leaves out an admission that the log has voi
   for (const letter of 'abc')
     valueOf(await peer.messages.sendText({ text: letter.repeat(25_000) }));
   const admission = admissionFromBearerInvite(bearerInvite, createIdentity().publicKey);
-  const voided = author.write(ADMISSION, encodeAdmission(admission));
+  const voided = author.write(ADMISSION, encodeValue(ADMISSION, admission));
   write({ messages: [voided] });
   await finalAt(peer, voided.id);
   (await invite()).request();
@@ -249,11 +247,11 @@ test('an introduction counts only with a member’s valid admission, and brings 
     const keys = mailIdentityOf(createIdentity());
     const member = { id: 7, key: keys.identity.publicKey, name: 'Ben', address: '' };
     const own = new Author(group, keys.identity);
-    const content = encodeAdmission(admissionFromBearerInvite(bearerInvite, member.key));
+    const content = encodeValue(ADMISSION, admissionFromBearerInvite(bearerInvite, member.key));
     const admission = (admitsItself ? own : author).write(ADMISSION, content);
     const messages = [
       isSigned ? admission : { ...admission, body: Uint8Array.from(admission.body).fill(0, 4, 12) },
-      own.write(MAILBOX_KEY, encodeMailKeys(signedMailKeys(keys, member))),
+      own.write(MAILBOX_KEY, encodeValue(MAILBOX_KEY, { keys: signedMailKeys(keys, member) })),
       own.write(GROUP_NAME, Buffer.from('renamed')),
     ];
     write({ messages }, {}, introductionTagOf(group, ada.box));
@@ -332,7 +330,7 @@ test('a replayed join request does not bring a deleted greeting back', async () 
   const hello = say(author, 'regretted');
   request(eve.identity, undefined, [hello]);
   await until(async () => expect(await finalTexts(peer)).toEqual(['regretted']));
-  write({ messages: [author.write(DELETION, encodeDeletion(hello.id))] });
+  write({ messages: [author.write(DELETION, encodeValue(DELETION, { message: hello.id }))] });
   await until(async () => expect(await finalTexts(peer)).toEqual([]));
   request(eve.identity, undefined, [hello]);
   await peer.mailbox.flush();

@@ -1,6 +1,5 @@
 /** Publishes this device's mail keys, introduces members to the replica, and tracks which records the connected peers hold. */
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -109,10 +108,7 @@ export class MailGroupSync {
     else if (!this.#hasPublishedKeys && isCaughtUp && !isOut && !isOptingOut) {
       this.#hasPublishedKeys = true;
       mailStore.machine.onKeysPublished(group.self);
-      void outbox.sendWithoutEvent(
-        MAILBOX_KEY,
-        encodeMailKeys(signedMailKeys(keys, network.member)),
-      );
+      void outbox.sendWithoutEvent(MAILBOX_KEY, { keys: signedMailKeys(keys, network.member) });
     }
   }
 

@@ -114,8 +114,6 @@ const STATE = v.object({
   toldAt: v.optional(v.record(key, count), () => ({})),
   /** The protocol number of the app that has last read the mail. */
   protocol: v.optional(count, UNNAMED_PROTOCOL),
-  /** This device has written the group's UPDATE_NOTICE. */
-  hasAskedToUpdate: v.optional(v.boolean(), false),
   /** The highest protocol number in each device's letters. */
   protocols: v.optional(v.record(key, count), () => ({})),
 });
@@ -180,7 +178,6 @@ function fresh(groupId: string): MailData {
     toldAt: {},
     protocol: 0,
     protocols: {},
-    hasAskedToUpdate: false,
   };
 }
 
@@ -368,10 +365,6 @@ export class MailStore {
     const { protocols } = this.#data;
     if (protocol > (protocols[device] ?? 0))
       this.#update({ protocols: { ...protocols, [device]: protocol } });
-  }
-
-  trackAskedToUpdate(): void {
-    this.#update({ hasAskedToUpdate: true });
   }
 
   /** Call with this app's protocol number. After an update it asks for the letters that the earlier app could not apply. */

@@ -8,7 +8,6 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import { hasTrait, MAILBOX } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { hasPublicRelay } from '../../../shared/mailbox/club-server.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { Situation } from '../../../shared/recovery/stance.ts';
 import { MAIL_FETCH_TIMEOUT_MS } from '../../../shared/status/mailbox.ts';
@@ -19,7 +18,6 @@ import { waitAtMost } from '../../util/wait-at-most.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
 import { consentOf } from '../peer-options.ts';
 import type { MailDebts } from '../services/debts.ts';
-import { writeUpdateNoticeIfFirst } from '../services/update-notice.ts';
 import { guardedRelays } from './guarded-relays.ts';
 import { isReturning } from './joining/returning.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
@@ -199,8 +197,6 @@ export class MailboxLifecycle {
     this.#releaseReplica();
     if (this.#isFetching && this.#mailStore?.hasReadRelay === true) {
       this.#isFetching = false;
-      if (!this.#mailStore.data.hasAskedToUpdate && writeUpdateNoticeIfFirst(this.#deps))
-        this.#mailStore.trackAskedToUpdate();
       this.#context.onChange();
     }
     if (this.#deps.recovery.current.doubt !== null) this.#deps.runner.schedule();
@@ -375,8 +371,7 @@ export class MailboxLifecycle {
       !directories.mail.hasKeys(group.self) &&
       directories.reach.choice(group.roster)?.isAnywhere === true;
     this.#hasWithdrawn = owesAnswer || directories.mail.deviceOf(group.self) !== null;
-    if (this.#hasWithdrawn && !(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null))))
-      return;
+    if (this.#hasWithdrawn && !(await outbox.sendWithoutEvent(MAILBOX_KEY, { keys: null }))) return;
     // An earlier run may have written the record, and not posted it.
     if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }

@@ -8,12 +8,8 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import {
-  decodeMailKeys,
-  encodeMailKeys,
-  mailKeysSignedBytes,
-} from '../../../shared/record/mailbox.ts';
-import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import { mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
+import { decodeValue, encodeValue, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -118,13 +114,15 @@ export class Mailbox implements StatusExtension {
   async ownKeys(): Promise<Uint8Array> {
     const { mailIdentityOf, signedMailKeys } = await import('../sealing/mail-identity.ts');
     const { identity, network } = this.#deps;
-    return encodeMailKeys(signedMailKeys(mailIdentityOf(identity), network.member));
+    return encodeValue(MAILBOX_KEY, {
+      keys: signedMailKeys(mailIdentityOf(identity), network.member),
+    });
   }
 
   /** Whether these are the first mail keys of a member, as that member has signed them. */
   areNewKeys(encoded: Uint8Array): boolean {
     const { directories, group } = this.#deps;
-    const keys = decodeMailKeys(encoded)?.keys ?? null;
+    const keys = decodeValue(MAILBOX_KEY, encoded)?.keys ?? null;
     if (keys === null) return false;
     const { key } = keys.member;
     if (!group.roster.isCurrentMember(key) || directories.mail.hasKeys(key)) return false;
@@ -133,7 +131,8 @@ export class Mailbox implements StatusExtension {
 
   /** Publishes another member's {@link ownKeys}, if they are new. */
   async introduce(encoded: Uint8Array): Promise<void> {
-    if (this.areNewKeys(encoded)) await this.#deps.outbox.sendWithoutEvent(MAILBOX_KEY, encoded);
+    const value = this.areNewKeys(encoded) ? decodeValue(MAILBOX_KEY, encoded) : null;
+    if (value !== null) await this.#deps.outbox.sendWithoutEvent(MAILBOX_KEY, value);
   }
 
   /** Whether every device can get this file of the user from the file servers. False while the mailbox is off. */

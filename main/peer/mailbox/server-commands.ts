@@ -1,17 +1,11 @@
 /** The commands that choose a group's relays and file servers. */
 import type { SendOutcome } from '../../../shared/model.ts';
 import {
-  encodeFileServerChoice,
   FILE_SERVERS_MAX,
   type FileServerChoice,
   isFileServerUrl,
 } from '../../../shared/record/file-servers.ts';
-import {
-  encodeRelayChoice,
-  isRelayUrl,
-  type RelayChoice,
-  RELAYS_MAX,
-} from '../../../shared/record/mailbox.ts';
+import { isRelayUrl, type RelayChoice, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
 import { distinctRelays, findRelay } from '../../../shared/mailbox/relay-url.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
@@ -65,8 +59,8 @@ export class ServerCommands {
       );
     // Switching the mailbox off also clears the file servers, because the group agreed to them only as part of the mailbox.
     if (unique.length === 0 && this.#topology.fileServers.length > 0)
-      void outbox.sendWithoutEvent(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
-    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }));
+      void outbox.sendWithoutEvent(FILE_SERVERS, { servers: [] });
+    return outbox.send(MAILBOX, { relays: unique });
   }
 
   /** Each relay once. One that the group uses keeps its spelling, so that no app takes it for replaced. */
@@ -86,7 +80,7 @@ export class ServerCommands {
         'invalid-argument',
         'a file server’s address is like https://files.example.org, in lower case',
       );
-    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }));
+    return outbox.send(FILE_SERVERS, { servers: unique });
   }
 
   /** Applies the `choose` lists of the options, each only when it has changed. */
@@ -107,11 +101,11 @@ export class ServerCommands {
     ];
     const unique = this.#inGroupSpelling(relays);
     if (storeIfChanged('chosen', relays) && this.#topology.relays.join() !== unique.join())
-      void outbox.sendWithoutEvent(MAILBOX, encodeRelayChoice({ relays: unique }));
+      void outbox.sendWithoutEvent(MAILBOX, { relays: unique });
     if (
       storeIfChanged('chosenServers', servers) &&
       this.#topology.fileServers.join() !== servers.join()
     )
-      void outbox.sendWithoutEvent(FILE_SERVERS, encodeFileServerChoice({ servers }));
+      void outbox.sendWithoutEvent(FILE_SERVERS, { servers });
   }
 }

@@ -2,8 +2,8 @@ import type { Entries } from '../../../shared/protocol/frames.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import { erase } from '../../../shared/record/erasure.ts';
-import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
-import { chainedPart, encodeDeletion } from '../../../shared/record/record.ts';
+import { DELETION, encodeValue, TEXT } from '../../../shared/record/record-types.ts';
+import { chainedPart } from '../../../shared/record/record.ts';
 import { Random } from '../../../shared/util/random.ts';
 import { identityFromPrivateKey, sha256 } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
@@ -75,7 +75,11 @@ function conversation(random: Random, turns: number): Entries {
     if (turn > 0 && random.below(8) === 0) return [null, ...written];
     if (random.below(4) > 0) return written;
     const last = written.pop() as Message;
-    const [deletion] = author.writes([encodeDeletion(last.id)], sentAt, DELETION) as [Message];
+    const [deletion] = author.writes(
+      [encodeValue(DELETION, { message: last.id })],
+      sentAt,
+      DELETION,
+    ) as [Message];
     return [...written, { ...last, body: erase(sha256, last, deletion) as Uint8Array }, deletion];
   });
   return frameOf(messages.flat());

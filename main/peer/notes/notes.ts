@@ -18,6 +18,7 @@ import {
   NOTE_RECIPIENTS_MAX,
   type NoteChannel,
 } from '../note.ts';
+import { recordOf } from '../record/encoded-record.ts';
 
 export interface NoteRecipients {
   /** Devices of this group. The author can open the note only if it is among them. */
@@ -78,7 +79,7 @@ export class Notes implements MessageListener {
     const sealed = sealer.seal({ channel: NOTE_CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {
       const request = { settle, omitsEvent: true } as const;
-      this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
+      this.#deps.outbox.enqueue(recordOf(NOTE, sealed), request);
     });
   }
 

@@ -4,7 +4,7 @@ import type { PushAlert, PushSubscriber } from '../../../shared/push/push-schedu
 import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
 import { ringsWhileOpen } from '../../../shared/push/services.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
-import type { SealedSubscription } from '../../../shared/record/push.ts';
+import type { SealedSubscription } from '../../../shared/push/directory.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Sealer } from '../sealing/envelope.ts';

@@ -5,7 +5,7 @@
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
-import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
+import type { SealedSubscription } from '../../../shared/push/directory.ts';
 import { PUSH } from '../../../shared/record/record-types.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -67,10 +67,7 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isDurable = await this.#deps.outbox.sendWithoutEvent(
-      PUSH,
-      encodeSealedSubscription(sealed),
-    );
+    const isDurable = await this.#deps.outbox.sendWithoutEvent(PUSH, { sealed });
     this.#isWriting = false;
     if (isDurable) this.reconcile();
   }

@@ -5,7 +5,6 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
-  encodeReminder,
   guestsOf,
   type Reminder,
   reminderIn,
@@ -210,7 +209,7 @@ export class Reminders implements MessageListener {
     const isOwn = reminder.device === group.self;
     if (isOwn) lifecycle.emit({ ...reminder, title });
     if (!isOwn || ownSubscription.isPublished)
-      void outbox.sendWithoutEvent(types.REMINDER, encodeReminder(reminder));
+      void outbox.sendWithoutEvent(types.REMINDER, reminder);
   }
 }
 

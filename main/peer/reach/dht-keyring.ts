@@ -7,8 +7,7 @@ import {
   type PeerKey,
 } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { DHT_SECRET_BYTES, encodeDhtSecret } from '../../../shared/record/roster/dht-secret.ts';
-import { DEPARTURE, DHT_SECRET } from '../../../shared/record/record-types.ts';
+import { DEPARTURE, DHT_SECRET, DHT_SECRET_BYTES } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { dhtKeyIn, hasDhtAddress, withDhtKeys } from '../../util/addresses.ts';
@@ -106,7 +105,7 @@ export class DhtKeyring {
     if (!group.roster.isCurrentMember(group.self)) return;
     this.#answeredExit = exit.id;
     const secret = secureRandomBytes(DHT_SECRET_BYTES);
-    void outbox.sendWithoutEvent(DHT_SECRET, encodeDhtSecret({ after: exit.id, secret }));
+    void outbox.sendWithoutEvent(DHT_SECRET, { after: exit.id, secret });
   }
 
   close(): void {

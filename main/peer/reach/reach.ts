@@ -11,7 +11,7 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import type { CoreEvent, Ready } from '../../../shared/protocol/ready.ts';
-import { encodeReach, type ReachChoice } from '../../../shared/record/reach.ts';
+import type { ReachChoice } from '../../../shared/record/reach.ts';
 import { hasTrait, REACH } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { PeerStatus, ReachStatus } from '../../../shared/status/peer.ts';
@@ -52,7 +52,7 @@ export class Reach implements StatusExtension {
     if (options.learner !== true && (isAnywhere || metadata.current.usesNatTraversal === true))
       await metadata.update({ usesNatTraversal: isAnywhere });
     this.refresh();
-    const sent = outbox.send(REACH, encodeReach({ isAnywhere }));
+    const sent = outbox.send(REACH, { isAnywhere });
     if (!isAnywhere && mailbox.isOn) void mailbox.servers.chooseRelays({ relays: [] });
     return sent;
   }

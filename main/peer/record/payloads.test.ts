@@ -1,6 +1,5 @@
 import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
-import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../../shared/record/record.ts';
+import { DELETION, encodeValue, TEXT } from '../../../shared/record/record-types.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { testGroup } from '../keys/testing/groups.ts';
 import { Author } from '../storage/testing/conversation.ts';
@@ -14,7 +13,7 @@ test('a record forged in an author’s name is marked as unsigned, and deletes n
   const mallory = new Author(id, createIdentity(), { name: ada.key, last: text.id });
   const forged = [
     mallory.write(TEXT, Buffer.from('forged')),
-    mallory.write(DELETION, encodeDeletion(text.id)),
+    mallory.write(DELETION, encodeValue(DELETION, { message: text.id })),
   ];
   const signatures = new RecordVerifier(id);
   const said = [text, ...forged].map((message) =>

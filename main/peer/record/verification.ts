@@ -18,8 +18,9 @@ import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
-import { encodeAdmission, verifyAdmission } from '../../../shared/record/membership.ts';
+import { verifyAdmission } from '../../../shared/record/membership.ts';
 import { merkleRootOf } from '../../../shared/record/merkle-proof.ts';
+import { ADMISSION, encodeValue } from '../../../shared/record/record-types.ts';
 import {
   chainedPart,
   decodeRecord,
@@ -192,7 +193,7 @@ export class RecordVerifier {
   isValidDeletion(deletion: Omit<Message, 'id'>): boolean {
     if (!this.isSignedByAuthor(deletion)) return false;
     return (deviceDeletionIn(deletion.body)?.path ?? []).every((admission) =>
-      this.#cached(hexOf(encodeAdmission(admission)), () =>
+      this.#cached(hexOf(encodeValue(ADMISSION, admission)), () =>
         verifyAdmission(admission, verifySignature),
       ),
     );

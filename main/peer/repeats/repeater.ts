@@ -195,7 +195,7 @@ export class Repeater implements MessageListener {
       this.#answered.add(overruling);
       if (written.has(decision.id)) continue;
       written.add(decision.id);
-      void outbox.sendWithoutEvent(type, content, Math.max(wallNow(), decision.sentAt + 1));
+      void outbox.repeat({ type, content }, Math.max(wallNow(), decision.sentAt + 1));
     }
   }
 

@@ -10,6 +10,7 @@ import type {
   SendOutcome,
 } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import type { RecordType } from '../../../shared/record/declaration.ts';
 import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import { hasTrait } from '../../../shared/record/record-types.ts';
@@ -17,6 +18,7 @@ import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
 import type { TapReceipt } from '../storage/log-store.ts';
 
@@ -28,7 +30,7 @@ export interface SendCompletion {
   /** No `durable` event is emitted for the record. */
   readonly omitsEvent?: true;
   /** Records that need this one's id. The same flush submits them, so all are stored in one transaction. */
-  readonly followUps?: (id: MessageId) => readonly Pick<RecordRequest, 'type' | 'content'>[];
+  readonly followUps?: (id: MessageId) => readonly EncodedRecord[];
 }
 
 export interface OutboxOwner {
@@ -95,7 +97,11 @@ export class Outbox {
   }
 
   /** Queues a record for the next {@link flush}. */
-  enqueue(
+  enqueue(record: EncodedRecord & { readonly sentAt?: number }, completion: SendCompletion): void {
+    this.#enqueue(record, completion);
+  }
+
+  #enqueue(
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     completion: SendCompletion,
   ): void {
@@ -111,9 +117,14 @@ export class Outbox {
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
-  send(type: number, content: Uint8Array, tap?: TapId): Promise<SendOutcome> {
+  send<Value>(type: RecordType<Value>, value: NoInfer<Value>, tap?: TapId): Promise<SendOutcome> {
+    return this.sendEncoded(recordOf(type, value), tap);
+  }
+
+  /** Like {@link send}, for a caller that has encoded the record already, as to check its size. */
+  sendEncoded(record: EncodedRecord, tap?: TapId): Promise<SendOutcome> {
     return new Promise((settle) => {
-      this.enqueue({ type, content }, { settle, tap });
+      this.#enqueue(record, { settle, tap });
     });
   }
 
@@ -121,18 +132,34 @@ export class Outbox {
    * For a record whose id no caller needs, such as an invite or what the peer writes by itself. Unlike {@link send} it emits no
    * `durable` event, takes wall-clock time, and resolves only with whether the record became durable.
    */
-  sendWithoutEvent(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  sendWithoutEvent<Value>(
+    type: RecordType<Value>,
+    value: NoInfer<Value>,
+    sentAt = wallNow(),
+  ): Promise<boolean> {
+    return this.#sendWithoutEvent({ ...recordOf(type, value), sentAt });
+  }
+
+  /** Like {@link sendWithoutEvent}, with the very bytes of a record in the log. */
+  repeat(
+    { content, type }: Pick<RecordRequest, 'type' | 'content'>,
+    sentAt: number,
+  ): Promise<boolean> {
+    return this.#sendWithoutEvent({ type, content, sentAt });
+  }
+
+  #sendWithoutEvent(record: RecordRequest): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { settle, omitsEvent: true });
+      this.#enqueue(record, { settle, omitsEvent: true });
     });
   }
 
-  /** Queues records before all others. Resolves once they are durable or rejected. */
+  /** Queues records that were stored or signed before, ahead of all others. Resolves once they are durable or rejected. */
   sendFirst(records: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
     const later = this.#queue.splice(0);
     const sent = records.map(
-      (record) => new Promise<SendOutcome>((settle) => this.enqueue(record, { settle })),
+      (record) => new Promise<SendOutcome>((settle) => this.#enqueue(record, { settle })),
     );
     this.#queue = [...this.#queue, ...later];
     return Promise.all(sent);

@@ -1,6 +1,5 @@
 /** Writes this build's FEATURES record, from which members that are never connected to it learn its protocol number and limitations. */
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -25,7 +24,7 @@ export class FeatureAnnouncer {
     if (this.#hasAnnounced || isDeepEqual(directories.profiles.appOf(group.self), own)) return;
     if (!status.established && !this.#announcesByMail()) return;
     this.#hasAnnounced = true;
-    void outbox.sendWithoutEvent(FEATURES, encodeFeatures(own));
+    void outbox.sendWithoutEvent(FEATURES, own);
   }
 
   /** A phone may never see a quorum. In a direct chat, the letters' protocol number is enough. */

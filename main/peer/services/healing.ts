@@ -2,7 +2,6 @@
 import { isCurrentMember, isLive } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeFeatures } from '../../../shared/record/contents.ts';
 import { erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { idsIn } from '../record/named-ids.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
@@ -42,7 +41,7 @@ export class Healing implements MessageListener, StatusExtension {
     const { checkedOptions, metadata, outbox, recovery } = (this.#deps = deps);
     // A record may apply to its author's next one, as a topic assignment does. If that one is lost, this record takes its place.
     if (metadata.current.stale === 'damaged' && (recovery.current.damage?.lost ?? []).length > 0)
-      void outbox.sendWithoutEvent(FEATURES, encodeFeatures(checkedOptions));
+      void outbox.sendWithoutEvent(FEATURES, checkedOptions);
   }
 
   extend(status: PeerStatus): PeerStatus {

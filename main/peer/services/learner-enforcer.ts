@@ -1,6 +1,5 @@
 /** Acts on the records about learners: tells the replica, corrects this peer's own record, and enforces an admin's ban. */
 import type { Learner } from '../../../shared/protocol/ready.ts';
-import { encodeLearner } from '../../../shared/record/learner.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import type { GroupParts } from '../group/parts.ts';
 
@@ -48,6 +47,6 @@ export class LearnerEnforcer {
     const { isLearner, member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
-    void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member, isLearner }));
+    void outbox.sendWithoutEvent(LEARNER, { member, isLearner });
   }
 }

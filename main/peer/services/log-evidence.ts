@@ -10,13 +10,13 @@ import {
 } from '../../../shared/model.ts';
 import type { CoreEvent } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
 import { UNWRITTEN } from '../../../shared/recovery/recovery.ts';
 import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { recordOf } from '../record/encoded-record.ts';
 
 type LogEvidenceDeps = Pick<
   GroupParts,
@@ -42,9 +42,8 @@ export class LogEvidence {
   challenge(): void {
     const { checkedOptions, outbox, recovery } = this.#deps;
     recovery.dispatch({ kind: 'challenged', challenge: UNWRITTEN });
-    const content = encodeFeatures(checkedOptions);
     outbox.enqueue(
-      { type: FEATURES, content, sentAt: wallNow() },
+      { ...recordOf(FEATURES, checkedOptions), sentAt: wallNow() },
       {
         omitsEvent: true,
         // If it fails, the peer is closing, and the next start writes another.

@@ -1,6 +1,5 @@
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { encodeList } from '../../../shared/record/contents.ts';
-import { LIST, MEMBER_NAME } from '../../../shared/record/record-types.ts';
+import { encodeValue, LIST, MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { DetachedFile } from '../data-folder/detached-file.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
@@ -24,10 +23,10 @@ test('a peer starts with its detached messages: names apply, and a list among th
   });
   const list = author.write(
     LIST,
-    encodeList(
-      { text: 'When?' },
-      { style: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
-    ),
+    encodeValue(LIST, {
+      text: 'When?',
+      list: { style: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
+    }),
   );
   const file = new DetachedFile({
     folder: ada.data,

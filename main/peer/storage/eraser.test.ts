@@ -2,8 +2,7 @@
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../../shared/record/record.ts';
+import { DELETION, encodeValue, TEXT } from '../../../shared/record/record-types.ts';
 import { createIdentity, sha256 } from '../keys/identity.ts';
 import { chainHash, RecordVerifier } from '../record/verification.ts';
 import { LogDatabase } from './database.ts';
@@ -50,7 +49,10 @@ const say = { at: 'back', kind: 'add-pending' } as const;
 
 test('a deleted text is erased from the log, and its tombstone proves the deletion', () => {
   const text = ada.write(TEXT, Buffer.from(SECRET));
-  const log = logOf(group.id, [text, ada.write(DELETION, encodeDeletion(text.id))]);
+  const log = logOf(group.id, [
+    text,
+    ada.write(DELETION, encodeValue(DELETION, { message: text.id })),
+  ]);
   store(db, { kind: 'append', entries: log.slice(0, 1) });
   expect(filesWithSecret()).not.toEqual([]);
   store(db, { kind: 'append', entries: log.slice(1) });
@@ -74,7 +76,7 @@ test('a deleted text is erased from the log, and its tombstone proves the deleti
 
 test('a pending text is erased, and does not come back when it is appended to the log', () => {
   const text = ada.write(TEXT, Buffer.from(SECRET));
-  const deletion = ada.write(DELETION, encodeDeletion(text.id));
+  const deletion = ada.write(DELETION, encodeValue(DELETION, { message: text.id }));
   store(db, { ...say, messages: [text] });
   store(db, { ...say, messages: [deletion] });
   expect(filesWithSecret()).toEqual([]);
@@ -89,15 +91,18 @@ test('a pending text is erased, and does not come back when it is appended to th
 test("a deletion erases neither another author's message nor a control record", () => {
   const mallory = createIdentity();
   const text = ada.write(TEXT, Buffer.from(SECRET));
-  const deletion = ada.write(DELETION, encodeDeletion(text.id));
+  const deletion = ada.write(DELETION, encodeValue(DELETION, { message: text.id }));
   const log = logOf(group.id, [
     text,
-    new Author(group.id, mallory, { last: text.id }).write(DELETION, encodeDeletion(text.id)),
+    new Author(group.id, mallory, { last: text.id }).write(
+      DELETION,
+      encodeValue(DELETION, { message: text.id }),
+    ),
     new Author(group.id, mallory, { name: ada.key, last: text.id }).write(
       DELETION,
-      encodeDeletion(text.id),
+      encodeValue(DELETION, { message: text.id }),
     ),
-    ada.write(DELETION, encodeDeletion(deletion.id)),
+    ada.write(DELETION, encodeValue(DELETION, { message: deletion.id })),
   ]);
   store(db, { kind: 'append', entries: log });
   expect(entries().map(({ body }) => payloadOf(body).kind)).toEqual([

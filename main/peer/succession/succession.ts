@@ -3,8 +3,6 @@ import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { statusQuorumOf } from '../../../shared/quorum-view.ts';
-import { encodeHandover } from '../../../shared/record/handover.ts';
-import { encodeAppointment } from '../../../shared/record/membership.ts';
 import { APPOINTMENT, HANDOVER, hasTrait } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { mayHaveMissedMail } from '../../../shared/status/mailbox.ts';
@@ -121,7 +119,7 @@ export class Succession implements StatusExtension {
     stance.handOver();
     runner.runTurn();
     const terms = { groupId: group.id, seq: history.lastMessageSeq, successor };
-    await outbox.sendWithoutEvent(HANDOVER, encodeHandover(terms));
+    await outbox.sendWithoutEvent(HANDOVER, terms);
   }
 
   afterTurn({ committed, events }: Ready): void {
@@ -147,10 +145,7 @@ export class Succession implements StatusExtension {
     const { group, outbox } = this.#deps;
     if (this.#hasKeptRank || !group.roster.sharesForkRank(group.selfPerson)) return;
     this.#hasKeptRank = true;
-    void outbox.sendWithoutEvent(
-      APPOINTMENT,
-      encodeAppointment({ who: group.selfPerson, isAdmin: true }),
-    );
+    void outbox.sendWithoutEvent(APPOINTMENT, { who: group.selfPerson, isAdmin: true });
   }
 
   /**
@@ -166,7 +161,7 @@ export class Succession implements StatusExtension {
         roster.mayRemoveOrDemote(self, who) && !roster.mayRemoveOrDemote(device, selfPerson);
       if (!isOutranked || this.#dismissed.has(who)) continue;
       this.#dismissed.add(who);
-      void outbox.sendWithoutEvent(APPOINTMENT, encodeAppointment({ who, isAdmin: false }));
+      void outbox.sendWithoutEvent(APPOINTMENT, { who, isAdmin: false });
     }
   }
 }

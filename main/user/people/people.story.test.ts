@@ -14,8 +14,7 @@ import {
   writeTo,
 } from '../direct/testing/chats.ts';
 import { MailServerProvider } from '../../groups/mailbox/mail-server-provider.ts';
-import { decodeDeviceProof } from '../../../shared/record/device-proof.ts';
-import { DEVICE_PROOF } from '../../../shared/record/record-types.ts';
+import { decodeValue, DEVICE_PROOF } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import {
   addable,
@@ -115,7 +114,7 @@ test('people are merged by their devices, never by name, and one group publishes
     );
   expect(
     await peerIn(namesake, 'Go').persons.publishDeviceProof(
-      decodeDeviceProof(decodeRecord(body).content),
+      decodeValue(DEVICE_PROOF, decodeRecord(body).content),
     ),
   ).toBe(true);
   await namesake.say('Go', 'after');

@@ -5,6 +5,7 @@
 
 /** Length of an identity key in bytes (Ed25519). */
 export const KEY_BYTES = 32;
+export const SIGNATURE_BYTES = 64;
 
 const TEXT_LENGTH = 2 * KEY_BYTES;
 

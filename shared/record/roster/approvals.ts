@@ -1,18 +1,16 @@
 /**
  * The records of approval invites. Such an invite admits nobody: its holder, the *applicant*, asks, and a member who hears that writes an
  * application (../../application.ts) and a request. Whoever may answer sees the request, and admits the applicant with an ordinary invite, or declines.
- *
- *     request       invite 32 · applicant 32 · rings 1
- *     answer        invite 32 · applicant 32 · is admitted 1
  */
 import { truncateWithEllipsis } from '../../markup/truncate.ts';
 import type { InviteKey, MessageId, PeerKey } from '../../model.ts';
-import { type ByteReader, decodeWhole } from '../../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../protocol/wire/byte-writer.ts';
+import type { ByteReader } from '../../protocol/wire/byte-reader.ts';
+import type { ByteWriter } from '../../protocol/wire/byte-writer.ts';
 import { readText } from '../../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
+import type { ValueOf } from '../declaration.ts';
 import { APPROVAL_ANSWER, APPROVAL_REQUEST } from '../record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record.ts';
+import { valueIn } from '../record.ts';
 
 /** A first message is cut to this many UTF-16 units. */
 const FIRST_MESSAGE_LENGTH = 300;
@@ -22,15 +20,13 @@ export interface ApprovalSubject {
   readonly applicant: PeerKey;
 }
 
-export interface ApprovalRequest extends ApprovalSubject {
+export type ApprovalRequest = ValueOf<typeof APPROVAL_REQUEST> & {
   readonly kind: 'approval-request';
-  /** The phones of those who may answer are to be notified. */
-  readonly rings: boolean;
-}
+};
 
 export type ApprovalRecord =
   | ApprovalRequest
-  | (ApprovalSubject & { readonly kind: 'approval-answer'; readonly isAdmitted: boolean });
+  | (ValueOf<typeof APPROVAL_ANSWER> & { readonly kind: 'approval-answer' });
 
 /** One applicant's request with one invite. */
 export interface ApprovalState extends ApprovalSubject {
@@ -46,24 +42,12 @@ export function approvalKeyOf({ applicant, invite }: ApprovalSubject): string {
   return invite + applicant;
 }
 
-export function encodeApprovalRecord(record: ApprovalRecord): Uint8Array {
-  const w = new ByteWriter();
-  w.key(record.invite);
-  w.key(record.applicant);
-  w.u8(Number(record.kind === 'approval-request' ? record.rings : record.isAdmitted));
-  return w.take();
-}
-
 /** Null for other records, and if malformed. */
 export function approvalRecordIn(body: Uint8Array): ApprovalRecord | null {
-  const type = recordTypeOf(body);
-  if (type !== APPROVAL_REQUEST && type !== APPROVAL_ANSWER) return null;
-  return decodeWhole(decodeRecord(body)?.content ?? new Uint8Array(0), (r): ApprovalRecord => {
-    const subject = { invite: r.key(), applicant: r.key() };
-    return type === APPROVAL_REQUEST
-      ? { kind: 'approval-request', ...subject, rings: r.flag() }
-      : { kind: 'approval-answer', ...subject, isAdmitted: r.flag() };
-  });
+  const request = valueIn(APPROVAL_REQUEST, body);
+  if (request !== null) return { kind: 'approval-request', ...request };
+  const answer = valueIn(APPROVAL_ANSWER, body);
+  return answer && { kind: 'approval-answer', ...answer };
 }
 
 /** Cuts a long text. */

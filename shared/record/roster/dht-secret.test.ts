@@ -1,9 +1,9 @@
 /** Which secrets count. */
 import { expect, test } from 'vitest';
 import { idOf, keyOf } from '../../protocol/testing/entries.ts';
-import { decodeDhtSecret, DhtSecretDirectory, encodeDhtSecret } from './dht-secret.ts';
-import { DHT_SECRET } from '../record-types.ts';
-import { unsigned } from '../testing/unsigned.ts';
+import { DhtSecretDirectory } from './dht-secret.ts';
+import { decodeValue, DHT_SECRET, encodeValue } from '../record-types.ts';
+import { unsignedWith } from '../testing/unsigned.ts';
 
 const secretAfter = (exit, fill = 1) => ({
   after: idOf(exit),
@@ -11,12 +11,11 @@ const secretAfter = (exit, fill = 1) => ({
 });
 
 test('a secret survives a round trip, and no other length is one', () => {
-  const bytes = encodeDhtSecret(secretAfter(7));
-  expect(decodeDhtSecret(bytes)).toEqual(secretAfter(7));
-  expect([bytes.subarray(1), Uint8Array.of(...bytes, 0)].map(decodeDhtSecret)).toEqual([
-    null,
-    null,
-  ]);
+  const bytes = encodeValue(DHT_SECRET, secretAfter(7));
+  expect(decodeValue(DHT_SECRET, bytes)).toEqual(secretAfter(7));
+  expect(
+    [bytes.subarray(1), Uint8Array.of(...bytes, 0)].map((wrong) => decodeValue(DHT_SECRET, wrong)),
+  ).toEqual([null, null]);
 });
 
 test('only a member’s first signed secret after the last exit counts', () => {
@@ -24,7 +23,7 @@ test('only a member’s first signed secret after the last exit counts', () => {
   const directory = new DhtSecretDirectory(({ author }) => author !== forged);
   const roster = { lastFinalExit: null, isFinalMember: (key) => key !== former };
   const apply = (author, secret) =>
-    directory.applyFinal({ author, body: unsigned(DHT_SECRET, encodeDhtSecret(secret)) }, roster);
+    directory.applyFinal({ author, body: unsignedWith(DHT_SECRET, secret) }, roster);
   apply(member, secretAfter(7));
   roster.lastFinalExit = { id: idOf(8) };
   apply(member, secretAfter(7));

@@ -1,42 +1,16 @@
-/**
- * The record that gives the members new DHT keys once a device is out, and the directory that follows it (main/peer/reach/README.md).
- *
- *     DHT secret   id of the removal, retirement or departure 16 · secret 32
- */
-import type { MessageId, PeerKey, Seq } from '../../model.ts';
+/** The directory of the records that give the members new DHT keys once a device is out (main/peer/reach/README.md). */
+import type { PeerKey, Seq } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
-import { decodeWhole } from '../../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../protocol/wire/byte-writer.ts';
 import { votersIn } from '../../protocol/wire/entry-codec.ts';
 import { UNNAMED_PROTOCOL } from '../../protocol-number.ts';
+import type { ValueOf } from '../declaration.ts';
 import { payloadOf, type SignatureCheck } from '../payload.ts';
 import { DHT_SECRET, FEATURES } from '../record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record.ts';
+import { recordTypeOf, valueIn } from '../record.ts';
 import type { InviteState } from './roster-state.ts';
 import type { Roster } from './roster.ts';
 
-export const DHT_SECRET_BYTES = 32;
-
-export interface DhtSecret {
-  /** The last exit in the author's final log. */
-  readonly after: MessageId;
-  readonly secret: Uint8Array;
-}
-
-export function encodeDhtSecret({ after, secret }: DhtSecret): Uint8Array {
-  const w = new ByteWriter();
-  w.uuid(after);
-  w.bytes(secret);
-  return w.take();
-}
-
-/** Null if malformed. */
-export function decodeDhtSecret(content: Uint8Array): DhtSecret | null {
-  return decodeWhole(content, (r) => ({
-    after: r.uuid(),
-    secret: r.bytes(DHT_SECRET_BYTES).slice(),
-  }));
-}
+export type DhtSecret = ValueOf<typeof DHT_SECRET>;
 
 type Exits = Pick<Roster, 'isFinalMember' | 'lastFinalExit'>;
 
@@ -66,8 +40,7 @@ export class DhtSecretDirectory {
   /** Call in log order. A secret that was written before the last exit is void: the device that is out may have got it. */
   applyFinal(entry: Message & { readonly seq: Seq }, roster: Exits): boolean {
     if (recordTypeOf(entry.body) !== DHT_SECRET) return this.applyPending(entry);
-    const content = decodeRecord(entry.body)?.content;
-    const written = content === undefined ? null : decodeDhtSecret(content);
+    const written = valueIn(DHT_SECRET, entry.body);
     if (written === null || written.after !== this.unansweredExit(roster)?.id) return false;
     if (!roster.isFinalMember(entry.author) || !this.#hasValidSignature(entry)) return false;
     this.#secrets.push(written);

@@ -1,7 +1,6 @@
 /** Ada founds the group and appoints Ben. Cleo invites Dan, and Ben removes him. */
 import { keyOf, messageOf } from '../../protocol/testing/entries.ts';
-import { encodeAdmission, encodeAppointment, encodeKey } from '../membership.ts';
-import { ADMISSION, APPOINTMENT, REMOVAL } from '../record-types.ts';
+import { ADMISSION, APPOINTMENT, encodeValue, REMOVAL } from '../record-types.ts';
 import { unsigned } from '../testing/unsigned.ts';
 import { Roster } from './roster.ts';
 import { expect, test } from 'vitest';
@@ -18,10 +17,11 @@ function act(author, type, content) {
 
 function admits(by, joiner) {
   const invite = { maker: keyOf(by), key: keyOf(100 + joiner), until: 0, uses: 1, signature };
-  return act(by, ADMISSION, encodeAdmission({ invite, joiner: keyOf(joiner), signature }));
+  return act(by, ADMISSION, encodeValue(ADMISSION, { invite, joiner: keyOf(joiner), signature }));
 }
 
-const setsBen = (isAdmin) => act(ADA, APPOINTMENT, encodeAppointment({ who: keyOf(BEN), isAdmin }));
+const setsBen = (isAdmin) =>
+  act(ADA, APPOINTMENT, encodeValue(APPOINTMENT, { who: keyOf(BEN), isAdmin }));
 
 function rosterWith(records) {
   const roster = new Roster(keyOf(ADA), { hasValidSignature: () => true, verify: () => true });
@@ -43,10 +43,10 @@ const LOG = [
   admits(ADA, CLEO),
   admits(CLEO, DAN),
 ];
-const PROOF = rosterWith([...LOG, act(BEN, REMOVAL, encodeKey(keyOf(DAN)))]).exclusionProofFor(
-  keyOf(DAN),
-  32,
-);
+const PROOF = rosterWith([
+  ...LOG,
+  act(BEN, REMOVAL, encodeValue(REMOVAL, { who: keyOf(DAN) })),
+]).exclusionProofFor(keyOf(DAN), 32);
 
 test('the proof of a removal convinces a log of any length', () => {
   for (let length = 0; length <= LOG.length; length++)

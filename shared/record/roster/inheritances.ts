@@ -2,11 +2,10 @@
  * Who has inherited a removed person's name and seats. It takes two: the heir claims to be that person, and an admin confirms it with the
  * removal. Only final records count, and the heir stays a person of their own in the roster.
  */
-import { type MessageId, type PeerKey, type PersonKey, personKeyFrom } from '../../model.ts';
+import type { MessageId, PeerKey, PersonKey } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
-import { decodeKey } from '../membership.ts';
 import { HEIR_CLAIM, INHERITANCE } from '../record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record.ts';
+import { recordTypeOf, valueIn } from '../record.ts';
 import type { RosterState } from './roster-state.ts';
 
 export function isInheritanceRecord(body: Uint8Array): boolean {
@@ -32,10 +31,8 @@ export class Inheritances {
 
   /** Takes an heir claim or a confirmation with a valid signature. */
   apply({ author, body, id }: Message, roster: RosterState): void {
-    const content = decodeRecord(body)?.content;
-    const key = content === undefined ? null : decodeKey(content);
-    if (key === null || !roster.isAuthorised(author)) return;
-    const who = personKeyFrom(key);
+    const who = (valueIn(HEIR_CLAIM, body) ?? valueIn(INHERITANCE, body))?.who;
+    if (who === undefined || !roster.isAuthorised(author)) return;
     if (recordTypeOf(body) === HEIR_CLAIM) this.claims.set(roster.personOf(author), who);
     else this.#confirmations.set(author, { id, heir: who });
   }

@@ -1,9 +1,8 @@
 /** The replacement records of a log, final or pending. Each belongs to the removal that its author has written next. */
-import { type PersonKey, personKeyFrom } from '../../model.ts';
+import type { PersonKey } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
-import { decodeKey } from '../membership.ts';
 import { INHERITANCE, REPLACEMENT } from '../record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record.ts';
+import { valueIn } from '../record.ts';
 import type { Roster } from './roster.ts';
 
 export class ReplacementDirectory {
@@ -26,11 +25,10 @@ export class ReplacementDirectory {
 
   applyPending(message: Message, roster: Roster): boolean {
     const { author, body, id } = message;
-    const isReplacement = recordTypeOf(body) === REPLACEMENT || recordTypeOf(body) === INHERITANCE;
-    const content = isReplacement ? decodeRecord(body)?.content : undefined;
-    const who = content === undefined ? null : decodeKey(content);
-    if (who === null || !roster.permits(message) || !this.#hasValidSignature(message)) return false;
-    this.#persons.set(`${author} ${id}`, personKeyFrom(who));
+    const who = (valueIn(REPLACEMENT, body) ?? valueIn(INHERITANCE, body))?.who;
+    if (who === undefined || !roster.permits(message) || !this.#hasValidSignature(message))
+      return false;
+    this.#persons.set(`${author} ${id}`, who);
     return true;
   }
 }

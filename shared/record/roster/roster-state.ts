@@ -21,11 +21,11 @@ import {
   approvalRecordIn,
   type ApprovalState,
 } from './approvals.ts';
-import { decodeDirectTerms, type DirectTerms } from '../direct.ts';
+import type { DirectTerms } from '../direct.ts';
 import type { Admission, Appointment, Invite, RecordedInvite } from '../membership.ts';
 import { payloadOf } from '../payload.ts';
 import { DIRECT, REMOVAL } from '../record-types.ts';
-import { decodeRecord, recordTypeOf } from '../record.ts';
+import { recordTypeOf, valueIn } from '../record.ts';
 
 /** A device's admission, as recorded in the log. */
 export interface AdmittedDevice {
@@ -198,8 +198,7 @@ export class RosterState {
   }
 
   #becomeDirect({ body }: Message): void {
-    const content = this.mayBecomeDirect ? decodeRecord(body)?.content : undefined;
-    const terms = content === undefined ? null : decodeDirectTerms(content);
+    const terms = this.mayBecomeDirect ? valueIn(DIRECT, body) : null;
     if (terms === null) return;
     this.direct = terms;
     // A direct chat has no admins. The fork history is left empty, because a fork would create an interim admin.

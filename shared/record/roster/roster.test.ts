@@ -2,14 +2,15 @@
 import type { PeerKey } from '../../model.ts';
 import { keyOf, messageOf } from '../../protocol/testing/entries.ts';
 import type { Message } from '../../protocol/types.ts';
+import type { Invite } from '../membership.ts';
 import {
-  encodeAdmission,
-  encodeAppointment,
-  encodeInvite,
-  encodeKey,
-  type Invite,
-} from '../membership.ts';
-import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from '../record-types.ts';
+  ADMISSION,
+  APPOINTMENT,
+  encodeValue,
+  INVITE,
+  REMOVAL,
+  REVOCATION,
+} from '../record-types.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from '../testing/unsigned.ts';
 import { expect, test } from 'vitest';
@@ -41,11 +42,11 @@ function admits(
   joiner: PeerKey,
   invite = inviteBy(keyOf(by)),
 ): Message & { seq: number } {
-  return act(by, ADMISSION, encodeAdmission({ invite, joiner, signature }));
+  return act(by, ADMISSION, encodeValue(ADMISSION, { invite, joiner, signature }));
 }
 
 function removes(by: number, who: PeerKey): Message & { seq: number } {
-  return act(by, REMOVAL, encodeKey(who));
+  return act(by, REMOVAL, encodeValue(REMOVAL, { who }));
 }
 
 /** A group founded by Ada. */
@@ -71,12 +72,16 @@ test('a single-use invite admits one peer, even if two members accept it concurr
 
 test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], Partial<Invite>]>([
   ['that has expired', () => [], { until: NOW - 1 }],
-  ['that was revoked', ({ key }) => [act(1, REVOCATION, encodeKey(key))], {}],
+  [
+    'that was revoked',
+    ({ key }) => [act(1, REVOCATION, encodeValue(REVOCATION, { inviteKey: key }))],
+    {},
+  ],
   ['made by a non-member', () => [], { maker: eve }],
   ['made by a removed member', () => [removes(1, ben)], { maker: ben }],
 ])('rejects an invite %s', (_what, before, terms) => {
   const { maker, ...invite } = inviteBy(ada, terms);
-  const made = act(1, INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) }));
+  const made = act(1, INVITE, encodeValue(INVITE, { ...invite, nonce: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
   roster.applyFinal(admits(1, cleo, { ...invite, maker }));
   expect(roster.isAuthorised(cleo)).toBe(false);
@@ -97,7 +102,7 @@ test('rejects an invite that its maker has not signed, and an admission without 
 test('only admins remove members, and the records of a removed member are ignored', () => {
   const roster = rosterWith(admits(1, ben), admits(1, cleo), removes(2, cleo));
   expect(roster.isAuthorised(cleo)).toBe(true);
-  roster.applyFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
+  roster.applyFinal(act(1, APPOINTMENT, encodeValue(APPOINTMENT, { who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
   // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
   roster.applyPending(byAda);
@@ -135,7 +140,7 @@ test('verifies each of many pending admissions at most twice', () => {
 });
 
 function setsAdmin(by: number, who: PeerKey, isAdmin: boolean): Message & { seq: number } {
-  return act(by, APPOINTMENT, encodeAppointment({ who, isAdmin }));
+  return act(by, APPOINTMENT, encodeValue(APPOINTMENT, { who, isAdmin }));
 }
 
 test('two admins who dismiss each other both count as dismissed, until the log decides', () => {

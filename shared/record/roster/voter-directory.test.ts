@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { chain, epoch, keyOf, messageOf } from '../../protocol/testing/entries.ts';
-import { encodeCheckpointRecord } from '../mailbox.ts';
-import { CHECKPOINT } from '../record-types.ts';
+import { CHECKPOINT, encodeValue } from '../record-types.ts';
 import { unsigned } from '../testing/unsigned.ts';
 import { VoterDirectory } from './voter-directory.ts';
 
@@ -26,7 +25,7 @@ test.each<[string, Given, readonly (number | null)[]]>([
   const directory = new VoterDirectory(() => !isForged);
   for (const set of sets) directory.trackVoters(set);
   if (signed !== undefined) {
-    const content = encodeCheckpointRecord({ seq: signed.seq, hash: new Uint8Array(32) });
+    const content = encodeValue(CHECKPOINT, { seq: signed.seq, hash: new Uint8Array(32) });
     directory.applyPending({ ...messageOf(1, signed.by), body: unsigned(CHECKPOINT, content) });
   }
   const owed = owedSeqs.map((seq) => (seq === null ? null : { seq, hash: sets[seq - 1]?.hash }));

@@ -1,18 +1,12 @@
 /** The actions that the simulated devices intend, and the records that encode them. */
 import { type DeviceInviteKind, type MessageId, type PeerKey, personKeyFrom } from '../../model.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
-import { encodeEdit, encodeList, encodeReaction } from '../../record/contents.ts';
-import { encodePick } from '../../record/list.ts';
+import { INVITE_NONCE_BYTES } from '../../record/layouts/members.ts';
 import {
   admissionSignedBytes,
   admissionTypeOf,
   countersignedBytes,
-  encodeAdmission,
-  encodeAppointment,
-  encodeInvite,
-  encodeKey,
   type Invite,
-  INVITE_NONCE_BYTES,
   inviteSignedBytes,
   type Verify,
 } from '../../record/membership.ts';
@@ -34,8 +28,8 @@ import {
   REVOCATION,
   TEXT,
 } from '../../record/record-types.ts';
-import { encodeDeletion, SIGNATURE_BYTES } from '../../record/record.ts';
-import { unsigned } from '../../record/testing/unsigned.ts';
+import { SIGNATURE_BYTES } from '../../record/record.ts';
+import { unsigned, unsignedWith } from '../../record/testing/unsigned.ts';
 
 /** A forged device admission: without the device's countersignature, or with an ordinary invite passed off as a device invite. */
 export type Forgery = 'no-consent' | 'upgraded';
@@ -93,7 +87,7 @@ function admissionBody(
     countersignedBytes(invite),
   );
   const admission = { invite, joiner: who, signature, countersignature };
-  return unsigned(admissionTypeOf(admission), encodeAdmission(admission));
+  return unsignedWith(admissionTypeOf(admission), admission);
 }
 
 const OPTIONS = [
@@ -105,25 +99,22 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
   switch (intent.kind) {
     case 'invite': {
       const made = { ...intent.invite, nonce: new Uint8Array(INVITE_NONCE_BYTES) };
-      return unsigned(made.device === undefined ? INVITE : DEVICE_INVITE, encodeInvite(made));
+      return unsignedWith(made.device === undefined ? INVITE : DEVICE_INVITE, made);
     }
     case 'revoke':
-      return unsigned(REVOCATION, encodeKey(intent.invite.key));
+      return unsignedWith(REVOCATION, { inviteKey: intent.invite.key });
     case 'admit':
       return admissionBody(author, intent);
     case 'remove':
-      return unsigned(REMOVAL, encodeKey(intent.who));
+      return unsignedWith(REMOVAL, { who: personKeyFrom(intent.who) });
     case 'retire':
-      return unsigned(RETIREMENT, encodeKey(intent.who));
+      return unsignedWith(RETIREMENT, { who: intent.who });
     case 'claim':
-      return unsigned(HEIR_CLAIM, encodeKey(intent.who));
+      return unsignedWith(HEIR_CLAIM, { who: personKeyFrom(intent.who) });
     case 'confirm':
-      return unsigned(INHERITANCE, encodeKey(intent.who));
+      return unsignedWith(INHERITANCE, { who: personKeyFrom(intent.who) });
     case 'appoint':
-      return unsigned(
-        APPOINTMENT,
-        encodeAppointment({ ...intent, who: personKeyFrom(intent.who) }),
-      );
+      return unsignedWith(APPOINTMENT, { ...intent, who: personKeyFrom(intent.who) });
     case 'depart':
       return unsigned(DEPARTURE, new Uint8Array(0));
     case 'name':
@@ -131,20 +122,17 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
     case 'text':
       return unsigned(TEXT, encodeUtf8(intent.text));
     case 'list':
-      return unsigned(
-        LIST,
-        encodeList(
-          { text: 'list' },
-          { style: 'list', isSingle: intent.isSingle, options: OPTIONS },
-        ),
-      );
+      return unsignedWith(LIST, {
+        text: 'list',
+        list: { style: 'list', isSingle: intent.isSingle, options: OPTIONS },
+      });
     case 'edit':
-      return unsigned(EDIT, encodeEdit(intent));
+      return unsignedWith(EDIT, intent);
     case 'delete':
-      return unsigned(DELETION, encodeDeletion(intent.message));
+      return unsignedWith(DELETION, { message: intent.message });
     case 'react':
-      return unsigned(REACTION, encodeReaction({ ...intent, emoji: '👍', isOn: true }));
+      return unsignedWith(REACTION, { ...intent, emoji: '👍', isOn: true });
     case 'pick':
-      return unsigned(LIST_PICK, encodePick(intent));
+      return unsignedWith(LIST_PICK, intent);
   }
 }

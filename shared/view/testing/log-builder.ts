@@ -9,15 +9,12 @@ import {
 } from '../../protocol/testing/entries.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
-import { encodeEdit, encodeHiding, encodeReaction, encodeText } from '../../record/contents.ts';
-import { encodeSeatNotice } from '../../record/list.ts';
-import { encodeMailKeys, encodeRelayChoice } from '../../record/mailbox.ts';
-import { encodeAdmission, encodeAppointment, encodeKey } from '../../record/membership.ts';
 import {
   ADMISSION,
   APPOINTMENT,
   DELETION,
   EDIT,
+  encodeValue,
   GROUP_NAME,
   HIDING,
   MAILBOX,
@@ -29,7 +26,7 @@ import {
   TEXT,
   TEXT_WITH_REFERENCES,
 } from '../../record/record-types.ts';
-import { encodeDeletion, encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../../record/record.ts';
+import { encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../../record/record.ts';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
 
@@ -46,31 +43,41 @@ export function says(n: number, author: number, text: string): Message {
 
 /** A reply to message number `re`. */
 export function answers(n: number, author: number, re: number, text: string): Message {
-  return record(n, author, TEXT_WITH_REFERENCES, encodeText({ replyTo: idOf(re), text }));
+  return record(
+    n,
+    author,
+    TEXT_WITH_REFERENCES,
+    encodeValue(TEXT_WITH_REFERENCES, { replyTo: idOf(re), text }),
+  );
 }
 
 /** An edit of message number `of`. */
 export function edits(n: number, author: number, of: number, text: string): Message {
-  return record(n, author, EDIT, encodeEdit({ message: idOf(of), text }));
+  return record(n, author, EDIT, encodeValue(EDIT, { message: idOf(of), text }));
 }
 
 /** A reaction to message number `of`. */
 export function reacts(n: number, author: number, of: number, emoji: string): Message {
-  return record(n, author, REACTION, encodeReaction({ message: idOf(of), emoji, isOn: true }));
+  return record(
+    n,
+    author,
+    REACTION,
+    encodeValue(REACTION, { message: idOf(of), emoji, isOn: true }),
+  );
 }
 
 /** Hides message number `of`, or shows it again. */
 export function hides(n: number, author: number, of: number, isHidden = true): Message {
-  return record(n, author, HIDING, encodeHiding({ message: idOf(of), isHidden }));
+  return record(n, author, HIDING, encodeValue(HIDING, { message: idOf(of), isHidden }));
 }
 
 /** Deletes message number `of`. */
 export function deletes(n: number, author: number, of: number): Message {
-  return record(n, author, DELETION, encodeDeletion(idOf(of)));
+  return record(n, author, DELETION, encodeValue(DELETION, { message: idOf(of) }));
 }
 
 export function choosesRelays(n: number, author: number, ...relays: string[]): Message {
-  return record(n, author, MAILBOX, encodeRelayChoice({ relays }));
+  return record(n, author, MAILBOX, encodeValue(MAILBOX, { relays }));
 }
 
 /** The author publishes the mail keys of `who`, which carry that device's name. */
@@ -82,7 +89,7 @@ export function publishesKeys(n: number, author: number, who: number, name: stri
     box: key,
     signature: new Uint8Array(64),
   };
-  return record(n, author, MAILBOX_KEY, encodeMailKeys(keys));
+  return record(n, author, MAILBOX_KEY, encodeValue(MAILBOX_KEY, { keys }));
 }
 
 export function namesGroup(n: number, author: number, name: string): Message {
@@ -97,23 +104,43 @@ export function namesSelf(n: number, author: number, name: string): Message {
 export function lets(n: number, author: number, who: number): Message {
   const signature = new Uint8Array(SIGNATURE_BYTES);
   const invite = { maker: keyOf(author), key: keyOf(100 + n), until: 0, uses: 0, signature };
-  return record(n, author, ADMISSION, encodeAdmission({ invite, joiner: keyOf(who), signature }));
+  return record(
+    n,
+    author,
+    ADMISSION,
+    encodeValue(ADMISSION, { invite, joiner: keyOf(who), signature }),
+  );
 }
 
 export function removes(n: number, author: number, who: number): Message {
-  return record(n, author, REMOVAL, encodeKey(keyOf(who)));
+  return record(n, author, REMOVAL, encodeValue(REMOVAL, { who: keyOf(who) }));
 }
 
 export function appoints(n: number, author: number, who: number): Message {
-  return record(n, author, APPOINTMENT, encodeAppointment({ who: keyOf(who), isAdmin: true }));
+  return record(
+    n,
+    author,
+    APPOINTMENT,
+    encodeValue(APPOINTMENT, { who: keyOf(who), isAdmin: true }),
+  );
 }
 
 export function dismisses(n: number, author: number, who: number): Message {
-  return record(n, author, APPOINTMENT, encodeAppointment({ who: keyOf(who), isAdmin: false }));
+  return record(
+    n,
+    author,
+    APPOINTMENT,
+    encodeValue(APPOINTMENT, { who: keyOf(who), isAdmin: false }),
+  );
 }
 
 export function tellsOfSeat(n: number, author: number, who: number): Message {
-  return record(n, author, SEAT_NOTICE, encodeSeatNotice({ message: idOf(0), who: keyOf(who) }));
+  return record(
+    n,
+    author,
+    SEAT_NOTICE,
+    encodeValue(SEAT_NOTICE, { message: idOf(0), who: keyOf(who) }),
+  );
 }
 
 function record(n: number, author: number, type: number, content: Uint8Array): Message {

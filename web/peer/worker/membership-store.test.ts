@@ -7,9 +7,14 @@ import { temporaryFolder } from '../../../main/peer/testing/peers.ts';
 import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { encodeAdminDeletion } from '../../../shared/record/erasure.ts';
-import { ADMIN_DELETION, DELETION, FILE, TEXT } from '../../../shared/record/record-types.ts';
-import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
+import {
+  ADMIN_DELETION,
+  DELETION,
+  encodeValue,
+  FILE,
+  TEXT,
+} from '../../../shared/record/record-types.ts';
+import { isErased } from '../../../shared/record/record.ts';
 import { HEALTHY } from '../../../shared/recovery/recovery.ts';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { crypto } from '../platform/crypto.ts';
@@ -97,9 +102,13 @@ test('keeps only the tombstones of own messages that the user or an admin has de
     (identity) => new Author(GROUP.id, identity),
   );
   const texts = ['one', 'two', 'kept'].map((text) => self.write(TEXT, Buffer.from(text)));
-  const deletion = self.write(DELETION, encodeDeletion(texts[0].id));
+  const deletion = self.write(DELETION, encodeValue(DELETION, { message: texts[0].id }));
   write({ kind: 'add-pending', messages: [...texts, deletion], at: 'back' });
-  const content = encodeAdminDeletion({ message: texts[1].id, by: admin.key, additions: [] });
+  const content = encodeValue(ADMIN_DELETION, {
+    message: texts[1].id,
+    by: admin.key,
+    additions: [],
+  });
   store.erase(admin.write(ADMIN_DELETION, content));
   await store.findIds([]);
   const { pending } = (await load()).stored.durable;

@@ -3,7 +3,6 @@
  * earlier voter at its start and before it leaves.
  */
 import type { Seq } from '../../../../shared/model.ts';
-import { encodeCheckpointRecord } from '../../../../shared/record/mailbox.ts';
 import { CHECKPOINT } from '../../../../shared/record/record-types.ts';
 import type { GroupParts } from '../../group/parts.ts';
 
@@ -24,6 +23,6 @@ export class VoterCheckpoints {
     const owed = directories.voters.owedBy(group.self, forkSeqs);
     if (owed === null || owed.seq <= this.#writtenTo) return;
     this.#writtenTo = owed.seq;
-    void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(owed));
+    void outbox.sendWithoutEvent(CHECKPOINT, owed);
   }
 }

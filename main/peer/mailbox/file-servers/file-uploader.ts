@@ -6,10 +6,7 @@ import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../../shared/files/chunk
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
-import {
-  encodeBlobPointer,
-  MAILED_FILE_BYTES_MAX,
-} from '../../../../shared/record/file-servers.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { BLOB_POINTER, FILE } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { FileServerState } from '../../../../shared/status/mailbox.ts';
@@ -277,10 +274,10 @@ export class FileUploader {
         // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
-          pointerWrite ??= outbox.sendWithoutEvent(
-            BLOB_POINTER,
-            encodeBlobPointer({ target: message, parts: upload.parts }),
-          );
+          pointerWrite ??= outbox.sendWithoutEvent(BLOB_POINTER, {
+            target: message,
+            parts: upload.parts,
+          });
       },
     });
     if (upload.checkedAt !== checkedAt) {

@@ -22,18 +22,9 @@ import {
   writeSubscriptions,
 } from '../../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
-import {
-  type MailKeys,
-  mailKeysSignedBytes,
-  readMailKeys,
-  writeMailKeys,
-} from '../../../../shared/record/mailbox.ts';
-import {
-  type Admission,
-  readAdmission,
-  verifyHolder,
-  writeAdmission,
-} from '../../../../shared/record/membership.ts';
+import { admissionLayout, mailKeysLayout } from '../../../../shared/record/layouts/members.ts';
+import { type MailKeys, mailKeysSignedBytes } from '../../../../shared/record/mailbox.ts';
+import { type Admission, verifyHolder } from '../../../../shared/record/membership.ts';
 import { TEXT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
@@ -138,8 +129,8 @@ export function sealJoinRequest(
   sealer: Pick<Sealer, 'seal'>,
 ): Uint8Array {
   const w = new ByteWriter();
-  writeAdmission(w, admission);
-  writeMailKeys(w, keys);
+  admissionLayout.write(w, admission);
+  mailKeysLayout.write(w, keys);
   w.u8(isLearner ? 1 : 0);
   // No unsigned subscription.
   w.u16(0);
@@ -170,8 +161,8 @@ export function openJoinRequest(
   const opened = inner?.ok === true ? inner.value.content : approval === undefined ? outer : null;
   if (opened === null || opened.length > REQUEST_BYTES) return null;
   const r = new ByteReader(opened);
-  const admission = readAdmission(r);
-  const keys = readMailKeys(r);
+  const admission = admissionLayout.read(r);
+  const keys = mailKeysLayout.read(r);
   const isLearner = r.flag();
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.joiner) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];

@@ -4,9 +4,7 @@ import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { encodeLearner } from '../../../../shared/record/learner.ts';
-import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
-import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
+import { admissionTypeOf } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import type { Application } from '../../../../shared/application.ts';
@@ -230,11 +228,7 @@ export class MailAdmitter {
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
-        void outbox.sendWithoutEvent(
-          admissionTypeOf(admission),
-          encodeAdmission(admission),
-          verdict.sentAt,
-        );
+        void outbox.sendWithoutEvent(admissionTypeOf(admission), admission, verdict.sentAt);
       const needsKeys = !isAdmitted || this.#lacksKeys(admission.joiner);
       if (!needsKeys || (await this.#publishKeys(request)))
         admitted.push({ ...request, member: request.keys.member });
@@ -300,9 +294,8 @@ export class MailAdmitter {
 
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
     const { outbox } = this.#deps;
-    if (isLearner)
-      void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-    return outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(keys));
+    if (isLearner) void outbox.sendWithoutEvent(LEARNER, { member: keys.member, isLearner });
+    return outbox.sendWithoutEvent(MAILBOX_KEY, { keys });
   }
 
   /**

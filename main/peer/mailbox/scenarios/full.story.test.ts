@@ -1,6 +1,5 @@
 /** A mailbox without room for another device. */
 import { DEVICES_MAX } from '../../../../shared/mailbox/directory.ts';
-import { encodeAdmission } from '../../../../shared/record/membership.ts';
 import { ADMISSION } from '../../../../shared/record/record-types.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { admissionFor, parseInvite } from '../../keys/invite.ts';
@@ -22,7 +21,7 @@ async function groupOf(devices: number) {
   const others = Array.from({ length: devices - 1 }, () =>
     admissionFor(bearerInvite, createIdentity()),
   );
-  await Promise.all(others.map((one) => outbox.sendWithoutEvent(ADMISSION, encodeAdmission(one))));
+  await Promise.all(others.map((one) => outbox.sendWithoutEvent(ADMISSION, one)));
   return { ada, inviteLink: await invite(), others, peer, world };
 }
 

@@ -1,5 +1,4 @@
 /** Who gets into a group by mail, and whose mail counts. */
-import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { ok } from '../../../../shared/util/result.ts';
 import { exportClosedFolder } from '../../../export/closed-folder.ts';
@@ -165,7 +164,7 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
     { ...keys, box: '00'.repeat(32) },
     { id: 1, key, name: 'Cleo', address: '' },
   );
-  valueOf(await outbox.send(MAILBOX_KEY, encodeMailKeys(weak)));
+  valueOf(await outbox.send(MAILBOX_KEY, { keys: weak }));
   valueOf(await peers[2].messages.sendText({ text: 'published' }));
   for (const one of peers)
     await until(async () => expect(await finalTexts(one)).toEqual(['published']));

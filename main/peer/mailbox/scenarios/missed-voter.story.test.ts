@@ -4,8 +4,7 @@ import { checkpointSignedBytes, encodeSegment } from '../../../../shared/mailbox
 import { APP_FOUNDER_ID } from '../../../../shared/model.ts';
 import { PROTOCOL } from '../../../../shared/protocol-number.ts';
 import { createForkEntry } from '../../../../shared/protocol/membership/membership.ts';
-import { encodeCheckpointRecord } from '../../../../shared/record/mailbox.ts';
-import { CHECKPOINT, TEXT } from '../../../../shared/record/record-types.ts';
+import { CHECKPOINT, encodeValue, TEXT } from '../../../../shared/record/record-types.ts';
 import { recordId } from '../../../../shared/record/record.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { hexOf } from '../../../util/bytes.ts';
@@ -116,7 +115,7 @@ async function adopts(
     seq: first.seq + 1,
     number: prev.epoch.number + 1,
   });
-  const record = new Author(groupId, identity).write(CHECKPOINT, encodeCheckpointRecord(voters));
+  const record = new Author(groupId, identity).write(CHECKPOINT, encodeValue(CHECKPOINT, voters));
   const last = entryAfter(voters, record);
   const segment = { prev, prevHash: prev.hash, entries: [first, voters, last] };
   const by = proof === 'checkpoint' ? identity : from.identity;

@@ -1,6 +1,5 @@
 /** Apps with different protocol numbers in one group, over connections and by mail. */
 import { newerMembersOf, olderMembersOf, PROTOCOL } from '../../../../shared/protocol-number.ts';
-import { UPDATE_NOTICE } from '../../../../shared/record/record-types.ts';
 import {
   finalAt,
   joinPeer,
@@ -147,24 +146,5 @@ describe('by mail', () => {
     expect(mismatchIn(otto.events)).toBeUndefined();
     peer = await ada.startAndRead();
     await until(async () => expect(await finalTexts(peer)).toEqual(['Hello']));
-  });
-
-  test('only the first app that names its number writes the notice for those that read none', async () => {
-    const world = await World.create();
-    const people = [world.person(3, 'Ada'), world.person(2, 'Ben'), world.person(1, 'Cleo')];
-    const peers = [await people[0].start({ protocol: 4 })];
-    for (const guest of people.slice(1))
-      peers.push(await guest.start({ inviteLink: await linkOf(peers[0]), protocol: 4 }));
-    await until(() => expect(peers[0].status().voterSets).toEqual([[1, 2, 3]]));
-    for (const peer of peers) await finalAt(peers[0], peer.messages.sendText({ text: 'Hello' }));
-    for (const peer of peers) await quit(peer);
-
-    await quit(await people[0].startAndRead());
-    const ben = await people[1].startAndRead();
-    const ada = await people[0].startAndRead();
-    await finalAt(ada, ben.messages.sendText({ text: 'Updated' }));
-    const entries = await ada.history.entries(1, 1_000);
-    expect(entries.filter(({ body }) => body?.[0] === UPDATE_NOTICE)).toHaveLength(1);
-    expect(idsOf(olderMembersOf(ada.status()))).toEqual([1]);
   });
 });

@@ -6,8 +6,6 @@ import { DEVICES_MAX } from '../../../../shared/mailbox/directory.ts';
 import { decodeLetter, encodeLetter, recordsIn } from '../../../../shared/mailbox/letter.ts';
 import { MailMachine } from '../../../../shared/mailbox/machine.ts';
 import { APP_FOUNDER_ID } from '../../../../shared/model.ts';
-import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
-import { encodeAdmission } from '../../../../shared/record/membership.ts';
 import { ADMISSION, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { err } from '../../../../shared/util/result.ts';
@@ -243,8 +241,8 @@ async function founderOf(world: World, devices: number) {
     const member = { id, key: identity.publicKey, name: `Member ${id}`, address: '' };
     const keys = signedMailKeys(mailIdentityOf(identity), member);
     machine.onHeartbeat(member.key, 1, now());
-    void outbox.sendWithoutEvent(ADMISSION, encodeAdmission(admissionFor(bearerInvite, identity)));
-    void outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(keys));
+    void outbox.sendWithoutEvent(ADMISSION, admissionFor(bearerInvite, identity));
+    void outbox.sendWithoutEvent(MAILBOX_KEY, { keys });
   }
   await sleep(60_000);
   expect(machine.group.absent).toHaveLength(devices - 1);

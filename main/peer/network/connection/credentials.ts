@@ -8,12 +8,8 @@ import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import {
-  type Admission,
-  readAdmission,
-  verifyAdmission,
-  writeAdmission,
-} from '../../../../shared/record/membership.ts';
+import { admissionLayout } from '../../../../shared/record/layouts/members.ts';
+import { type Admission, verifyAdmission } from '../../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { readFirstMessage, writeFirstMessage } from '../../../../shared/record/roster/approvals.ts';
 import { err, ok, type Result } from '../../../../shared/util/result.ts';
@@ -60,11 +56,11 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       w.u53(credentials.seq);
       w.u8(Math.min(INVITE_CHAIN_MAX, credentials.inviteChain.length));
       for (const admission of credentials.inviteChain.slice(-INVITE_CHAIN_MAX))
-        writeAdmission(w, admission);
+        admissionLayout.write(w, admission);
       if (credentials.voucher !== undefined) writeMessages(w, [credentials.voucher]);
       return;
     case 'invited':
-      writeAdmission(w, credentials.admission);
+      admissionLayout.write(w, credentials.admission);
       if (credentials.person !== undefined) w.key(credentials.person);
       if (credentials.firstMessage !== undefined) writeFirstMessage(w, credentials.firstMessage);
       return;
@@ -98,12 +94,13 @@ function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials 
       const seq = r.u53();
       const length = r.u8();
       const inviteChain: Admission[] = [];
-      while (inviteChain.length < length && r.error === null) inviteChain.push(readAdmission(r));
+      while (inviteChain.length < length && r.error === null)
+        inviteChain.push(admissionLayout.read(r));
       const [voucher] = r.remaining === 0 ? [] : readMessages(r);
       return { kind, roots, seq, inviteChain, ...(voucher && { voucher }) };
     }
     case 'invited': {
-      const admission = readAdmission(r);
+      const admission = admissionLayout.read(r);
       if (admission.invite.approvalBox !== undefined && r.remaining > 0)
         return { kind, admission, firstMessage: readFirstMessage(r) };
       const hasPerson = admission.invite.device !== undefined && r.remaining > 0;
