@@ -36,17 +36,29 @@ test.each(
   const ben = ada.status().members.find(({ name }) => name === 'Ben');
   await ada.close();
   const { app } = phone;
-  await restoreStorage(app.page, origin, readFileSync(join(frozen, 'storage.json'), 'utf8'));
+  const dump = readFileSync(join(frozen, 'storage.json'), 'utf8');
+  // The key of the journal names the page's address.
+  const moved = dump.replace(/(?<="lockstep taps )http:\/\/[^/]+/, origin);
+  await restoreStorage(app.page, origin, moved);
+  const hasTaps = releasesSince('2a780de3d').includes(row.release);
+  const tapped = hasTaps ? ['And olives.'] : [];
 
   // Ada is away, so all of this comes from the storage. Without OPFS that has no history.
   await app.page.goto(origin);
   const kept = row.kind === 'opfs' ? HISTORY : [];
-  await expect.poll(() => shownTexts(phone)).toEqual([...kept, 'And cheese.']);
+  await expect.poll(() => shownTexts(phone)).toEqual([...kept, 'And cheese.', ...tapped]);
   await expect.poll(() => pictureSizes(app)).toEqual(['1200 × 800']);
+  if (hasTaps) {
+    await expect.poll(() => app.composer.inputValue()).toBe('And perhaps');
+    expect(await app.page.evaluate(() => lockstep.getApp({}))).toMatchObject({
+      groups: [{ isPinned: true }],
+      settings: { theme: 'dark' },
+    });
+  }
 
   const back = await restart();
   await phone.say('And wine.');
-  const all = [...HISTORY, 'And cheese.', 'And wine.'];
+  const all = [...HISTORY, 'And cheese.', ...tapped, 'And wine.'];
   await expect.poll(() => finalTexts(back)).toEqual(all);
   await expect.poll(() => app.messages('final')).toEqual(all.toSpliced(3, 0, ''));
   const { commit, members } = back.status();

@@ -121,9 +121,31 @@ test.each(STORAGE_KINDS)('the storage of a browser on $kind', async ({ host, kin
   await pastePicture(phone.app, { type: 'image/jpeg' });
   await phone.say('');
   await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+  await phone.app.page.evaluate(async () => {
+    const { groups, settings } = await lockstep.getApp({});
+    await lockstep.saveSettings({ ...settings, theme: 'dark' });
+    await lockstep.pinGroup({ group: groups[0].ref, isOn: true });
+  });
+  // The page's storage is written late, and a restart shows that it has these.
+  await expect
+    .poll(async () => {
+      await phone.app.page.reload();
+      await phone.app.composer.waitFor();
+      return phone.app.page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.isPinned);
+    })
+    .toBe(true);
+  await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+  // From now on nothing reaches the worker, so the tap and the draft stay in the journal.
+  await phone.app.page.evaluate(() => {
+    for (const { prototype } of [Worker, MessagePort]) prototype.postMessage = () => undefined;
+  });
+  await phone.say('And olives.');
+  await phone.app.composer.fill('And perhaps');
 
   const folder = temporaryFolder();
-  writeFileSync(join(folder, 'storage.json'), await dumpStorage(phone.app.page, origin));
+  const dump = await dumpStorage(phone.app.page, origin);
+  expect(dump).toMatch(/And olives.*And perhaps/);
+  writeFileSync(join(folder, 'storage.json'), dump);
   cpSync(data, join(folder, 'ada'), { recursive: true });
   pack(folder, new URL(`../app/testdata/${release}-${kind}.tar.gz`, import.meta.url));
 });

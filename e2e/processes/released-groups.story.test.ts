@@ -1,7 +1,7 @@
 /** The logs, exports, open links, waiting letters and choices that releases have stored hold, and go on. See testdata/README.md. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { verifyFile } from '../../main/cli/commands/verify.ts';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
@@ -9,36 +9,19 @@ import { peerIn } from '../../main/user/direct/testing/chats.ts';
 import { hmac, identityFromPrivateKey } from '../../main/peer/keys/identity.ts';
 import { openLocalStore } from '../../main/peer/storage/testing/local-store.ts';
 import { SILENT, until, valueOf } from '../../main/peer/testing/peers.ts';
-import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
-import { checksum } from '../host/curves.ts';
 import { dhtUseOf, lookUp } from '../host/dht.ts';
 import { memoryTransport } from '../host/transport.ts';
 import { HeadlessGroup } from '../stories/headless-group.ts';
 import { setClockAfter } from './fixtures/frozen-mailbox.ts';
-import { frozenData, RELEASES, releasesSince } from './releases.ts';
+import { frozenRelay } from './fixtures/frozen-relay.ts';
+import { frozenData, RELEASES, releasesSince, toldIn } from './releases.ts';
 
 const [ADA, CLEO, DAN, EVE] = [9, 3, 2, 1];
 
-function toldIn(frozen: string) {
-  return JSON.parse(readFileSync(join(frozen, 'told.json'), 'utf8'));
-}
-
 function without(object: object, ...fields: readonly string[]): object {
   return Object.fromEntries(Object.entries(object).filter(([field]) => !fields.includes(field)));
-}
-
-/** Starts the fixture's relay with its letters. */
-async function frozenRelay(frozen: string) {
-  const { events, relay: url } = toldIn(frozen);
-  const relay = await startTestRelay({ port: Number(new URL(url).port) });
-  onTestFinished(relay.close);
-  for (const event of events) {
-    const sig = checksum(Buffer.from(event.id, 'hex'), Buffer.from(event.pubkey, 'hex'));
-    relay.events.push({ ...event, sig: sig.toString('hex') });
-  }
-  return relay;
 }
 
 /** A member has these only where they apply, so a later build must not add one either. */
@@ -199,28 +182,31 @@ describe.each(releasesSince('d2b2d5906'))('of %s', (release) => {
     expect(relay.counters.connections).toBe(0);
     expect(dhtUseOf('192.0.2.2')).toMatchObject({ announcements: 0, lookups: 0 });
 
-    // Present use counts as the yes to public servers.
+    // Present use counts as the yes to public servers. Later releases have asked for it.
+    const hasBenAgreed = release !== 'd2b2d5906';
     const ada = await open('ada', '192.0.2.1');
-    expect([ada, ben].map(({ store }) => store.allowsPublicServers)).toEqual([true, false]);
+    expect([ada, ben].map(({ store }) => store.allowsPublicServers)).toEqual([true, hasBenAgreed]);
     await until(() => {
       expect(relay.counters.connections).toBeGreaterThan(0);
       expect(dhtUseOf('192.0.2.1').announcements).toBeGreaterThan(0);
     });
   });
 
-  test('the DHT key that an open link names is announced until that link has ended, and for no later one', async () => {
-    const { open, opened, relay } = await frozenClub();
-    relay.events.length = 0;
-    const ada = await open('ada', '192.0.2.1');
-    await until(() => expect(ada.status('Club').natTraversal).toBe('on'));
-    const key = identityFromPrivateKey(hmac(opened.privateKey, Buffer.from('lockstep place')));
-    expect(lookUp(key.publicKey)).toBe('192.0.2.1');
-    const { membership } = peerIn(ada, 'Club');
-    const earlier = membership.invites().at(-1);
-    valueOf(await membership.makeInvite({ uses: 1, until: 0 }));
-    valueOf(await membership.revokeInvite({ inviteKey: earlier.key }));
-    await until(() => expect(lookUp(key.publicKey)).toBeNull());
-  });
+  // The links of later releases have keys of their own.
+  if (release === 'd2b2d5906')
+    test('the DHT key that an open link names is announced until that link has ended, and for no later one', async () => {
+      const { open, opened, relay } = await frozenClub();
+      relay.events.length = 0;
+      const ada = await open('ada', '192.0.2.1');
+      await until(() => expect(ada.status('Club').natTraversal).toBe('on'));
+      const key = identityFromPrivateKey(hmac(opened.privateKey, Buffer.from('lockstep place')));
+      expect(lookUp(key.publicKey)).toBe('192.0.2.1');
+      const { membership } = peerIn(ada, 'Club');
+      const earlier = membership.invites().at(-1);
+      valueOf(await membership.makeInvite({ uses: 1, until: 0 }));
+      valueOf(await membership.revokeInvite({ inviteKey: earlier.key }));
+      await until(() => expect(lookUp(key.publicKey)).toBeNull());
+    });
 
   test('a member who had tapped “leave” leaves', async () => {
     const { open } = await frozenClub();

@@ -1,4 +1,6 @@
 /** The releases whose stored data is frozen in testdata/. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 
 /** By commit, oldest first. */
@@ -11,6 +13,7 @@ export const RELEASES = [
   '36bebdaa5',
   'cff1efbd2',
   'd2b2d5906',
+  '2a780de3d',
 ] as const;
 
 export type Release = (typeof RELEASES)[number];
@@ -23,4 +26,9 @@ export function releasesSince(first: Release): readonly Release[] {
 /** The folder with what that version has stored (testdata/README.md). All tests share it, so one that writes makes a copy. */
 export function frozenData(release: Release, kind: string): string {
   return unpacked(new URL(`testdata/${release}-${kind}.tar.gz`, import.meta.url));
+}
+
+/** What the release has reported while it wrote the fixture in this folder. */
+export function toldIn(frozen: string): object {
+  return JSON.parse(readFileSync(join(frozen, 'told.json'), 'utf8')) as object;
 }

@@ -42,7 +42,15 @@ test('an archive opens under any title', () => {
   }
 });
 
-const RELEASES = ['74bf3fa6', '93946768', '28ed89e6', '36bebdaa5', 'cff1efbd2', 'd2b2d5906'];
+const RELEASES = [
+  '74bf3fa6',
+  '93946768',
+  '28ed89e6',
+  '36bebdaa5',
+  'cff1efbd2',
+  'd2b2d5906',
+  '2a780de3d',
+];
 
 test.each(RELEASES)('an archive of %s opens whole', async (release) => {
   const file = readFileSync(new URL(`testdata/${release}.chat-archive.txt`, import.meta.url));

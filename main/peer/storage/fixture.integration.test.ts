@@ -93,6 +93,8 @@ test.each([
   ['cff1efbd2-killed', 2, PACKED],
   ['d2b2d5906', 1, ['Until Friday, then.']],
   ['d2b2d5906-killed', 2, PACKED],
+  ['2a780de3d', 1, ['Until Friday, then.']],
+  ['2a780de3d-killed', 2, PACKED],
 ])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
   const { names, history, waiting } = await contentsOf(name);
   const told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')) as Record<

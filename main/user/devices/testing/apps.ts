@@ -3,6 +3,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, PairingMedium } from '../../../../shared/ipc/devices.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
+import type { Args, RequestName, ResponseTo } from '../../../../shared/ipc/requests.ts';
 import { isFormerMember } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { PeerStatus } from '../../../../shared/status/peer.ts';
@@ -25,7 +26,9 @@ import type { GroupSession } from '../../../groups/session/group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../../groups/settings/settings-store.ts';
 import { openSession } from '../../../groups/testing/group-fixture.ts';
 import { localViews } from '../../../groups/testing/local-views.ts';
+import type { HomeServer } from '../../recovery/recovery-file-store.ts';
 import type { UserServices } from '../../user-services.ts';
+import { answerRequest, type RequestHandlers } from '../../window/request-router.ts';
 import type { WindowController } from '../../window/window-controller.ts';
 import type { LazyDeviceService } from '../lazy-device-service.ts';
 import { cpSync } from 'node:fs';
@@ -49,6 +52,8 @@ export class TestApp {
   recovery!: UserServices['recovery'] & { view: () => RecoveryView | null };
   /** Applied to each peer that opens from now on. */
   given: Partial<PeerOptions>;
+  /** The club server whose page this app is, from the next start on. */
+  homeServer: HomeServer | undefined;
   /** Whether the user has agreed to public servers earlier, as a test that passes a mailbox assumes. */
   #hasAgreed = false;
   #kill: () => Promise<void> = () => Promise.resolve();
@@ -74,6 +79,19 @@ export class TestApp {
   /** An app whose user has yet to be asked about public servers. */
   static async openUnasked(name: string, given: Partial<PeerOptions>): Promise<TestApp> {
     const app = new TestApp(name, given);
+    await app.start();
+    return app;
+  }
+
+  /** The page of a club server. */
+  static async openAt(
+    homeServer: HomeServer,
+    name: string,
+    given: Partial<PeerOptions>,
+    stored?: string,
+  ): Promise<TestApp> {
+    const app = Object.assign(new TestApp(name, given), { homeServer });
+    if (stored !== undefined) cpSync(stored, app.root, { recursive: true });
     await app.start();
     return app;
   }
@@ -112,6 +130,7 @@ export class TestApp {
       host: HOST,
       capabilities: DESKTOP_CAPABILITIES,
       pages: null,
+      homeServer: this.homeServer,
       ...(this.given.mailbox instanceof MailServerProvider && {
         mailServerProvider: this.given.mailbox,
       }),
@@ -149,6 +168,13 @@ export class TestApp {
     const kill = this.#kill;
     this.#kill = () => Promise.resolve();
     await kill();
+  }
+
+  /** Sends a request as the window does. It knows no system request. */
+  request<Name extends RequestName>(name: Name, args: Args<Name>): Promise<ResponseTo<Name>> {
+    const { manager: groups, session: controller, user } = this;
+    const handlers = { groups, controller, user } as unknown as RequestHandlers;
+    return answerRequest({ name, args }, handlers, SILENT) as Promise<ResponseTo<Name>>;
   }
 
   get view(): DevicesView {
