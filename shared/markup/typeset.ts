@@ -1,6 +1,5 @@
 /** Typesets untrusted TeX as MathML, with Temml. Loaded on demand. */
 import temml, { type Options } from 'temml';
-import 'temml/dist/Temml-Local.css';
 
 /** A few macro definitions can expand to billions of tokens within `maxExpand`. Labels and references put ids and links into the page. */
 const REFUSED =
@@ -23,15 +22,16 @@ const OPTIONS: Options = { trust: false, throwOnError: true, maxExpand: 500, max
 const NODES_MAX = 5_000;
 
 /** A node of Temml's tree. */
-interface MathNode {
+export interface MathNode {
   readonly attributes?: { style?: string };
   readonly children?: readonly MathNode[];
   style?: Readonly<Record<string, string>>;
-  readonly toNode: () => Element;
+  /** Creates the DOM element, so it needs a DOM. */
+  readonly toNode: () => unknown;
 }
 
 /** Null for TeX that is invalid or beyond the limits. */
-export function typeset(tex: string, displayMode: boolean): Element | null {
+export function typeset(tex: string, displayMode: boolean): MathNode | null {
   const work = tex.length * 4 ** (tex.match(REPEATING)?.length ?? 0);
   if (REFUSED.test(tex) || UNBOUNDED_ENVIRONMENT.test(tex) || work > WORK_MAX) return null;
   try {
@@ -42,7 +42,7 @@ export function typeset(tex: string, displayMode: boolean): Element | null {
       if (nodes.push(...(node.children ?? [])) > NODES_MAX) return null;
       moveStyleAttribute(node);
     }
-    return root.toNode();
+    return root;
   } catch {
     // Not only `ParseError`: deep nesting overflows the stack.
     return null;

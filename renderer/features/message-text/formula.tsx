@@ -5,17 +5,20 @@ import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import './formula.css';
 
 /** Set once loaded, so that a row that scrolls into view has its final height at once. */
-let typesetter: typeof import('./typeset.ts') | null = null;
+let typesetter: typeof import('./math-element.ts') | null = null;
 
 async function loadTypesetter(): Promise<typeof typesetter> {
-  typesetter ??= await import('./typeset.ts').catch(() => null);
+  typesetter ??= await import('./math-element.ts').catch(() => null);
   return typesetter;
 }
 
 export function Formula({ source }: { readonly source: string }) {
   const loaded = useAsyncValue(loadTypesetter) ?? typesetter;
   const { isDisplay, tex } = texOf(source);
-  const math = useMemo(() => loaded?.typeset(tex, isDisplay) ?? null, [isDisplay, loaded, tex]);
+  const math = useMemo(
+    () => loaded?.mathElementOf(tex, isDisplay) ?? null,
+    [isDisplay, loaded, tex],
+  );
   const box = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     if (math !== null) box.current?.replaceChildren(math);

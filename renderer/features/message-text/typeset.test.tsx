@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { typeset } from './typeset.ts';
+import { mathElementOf as typeset } from './math-element.ts';
 
 // The MathML elements of happy-dom have no `style`.
 beforeEach(() => {
