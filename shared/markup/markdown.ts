@@ -4,13 +4,14 @@
  * delimiters count only at word boundaries, and a link's label cannot pose as a URL.
  */
 import { TEXT_BYTES_MAX } from '../model.ts';
-import { BLOCK_FORMULA, INLINE_FORMULA } from './formulas.ts';
+import { BLOCK_CANDIDATE, formulaEndAt, isBlockFormula, keepsSingleMarks } from './formulas.ts';
 import {
   cellCountOf,
-  ESCAPABLE,
+  CELL_ESCAPE,
   TABLE_CELLS_MAX,
   TABLE_COLUMNS_MAX,
   TABLE_ROWS_MAX,
+  withFormulaBarsEscaped,
 } from './tables.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 import MarkdownIt from 'markdown-it';
@@ -22,8 +23,7 @@ const QUOTES_MAX = 6;
 /** Formulas per message; further ones are shown as typed. */
 const FORMULAS_MAX = 100;
 
-const FORMULA_IN_LINE = new RegExp(INLINE_FORMULA, 'uy');
-const FORMULA_ON_LINES = new RegExp(BLOCK_FORMULA, 'u');
+const FORMULA_ON_LINES = new RegExp(BLOCK_CANDIDATE, 'u');
 
 /** markdown-it's `env`, which all parts of one message share. */
 export type ParseEnv = {
@@ -132,10 +132,9 @@ inline.ruler.before('link', 'bracket', (state, silent) => {
 
 inline.ruler.before('backticks', 'cell-escape', (state, silent) => {
   const { pos, src } = state;
-  const next = src[pos + 1];
-  const isEscape = src[pos] === '\\' && next !== undefined && ESCAPABLE.includes(next);
-  if (!isEscape || (state.env as ParseEnv).isInCell !== true) return false;
-  if (!silent) state.pending += next;
+  if (src[pos] !== '\\' || (state.env as ParseEnv).isInCell !== true) return false;
+  if (!matchesAt(CELL_ESCAPE, src, pos)) return false;
+  if (!silent) state.pending += src.charAt(pos + 1);
   state.pos += 2;
   return true;
 });
@@ -143,22 +142,27 @@ inline.ruler.before('backticks', 'cell-escape', (state, silent) => {
 inline.ruler.before('backticks', 'formula', (state, silent) => {
   const { budget } = state.env as ParseEnv;
   const { pos, src } = state;
-  if (src[pos] !== '$' || budget.formulas === 0 || !matchesAt(FORMULA_IN_LINE, src, pos))
-    return false;
-  state.pos = FORMULA_IN_LINE.lastIndex;
+  const end = src[pos] === '$' || src[pos] === '\\' ? formulaEndAt(src, pos) : null;
+  if (end === null) return false;
+  state.pos = end;
   if (silent) return true;
-  budget.formulas -= 1;
-  state.push('formula', '', 0).content = src.slice(pos, state.pos);
+  state.push(budget.formulas > 0 ? 'formula' : 'text', '', 0).content = src.slice(pos, end);
+  budget.formulas = Math.max(0, budget.formulas - 1);
   return true;
 });
 
 inline.State = class extends inline.State {
+  #keepsSingleMarks: boolean | undefined;
+
   /** 2*3*4, __init__.py and *.ts stay as typed. */
   override scanDelims(start: number) {
+    const { length } = super.scanDelims(start, false);
+    if (length === 1 && (this.#keepsSingleMarks ??= keepsSingleMarks(this.src)))
+      return { can_open: false, can_close: false, length };
     return {
       can_open: [OPENING, OPENING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),
       can_close: [CLOSING, CLOSING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),
-      length: super.scanDelims(start, false).length,
+      length,
     };
   }
 };
@@ -214,25 +218,37 @@ function kindOf(state: StateBlock, line: number, end: number): BlockKind {
 
 /** A table needs a header and a row, and room for both. */
 function startsTable(state: StateBlock, start: number, end: number): boolean {
-  if (start + 2 >= end || table?.(state, start, end, true) !== true) return false;
-  const columns = cellCountOf(lineOf(state, start));
+  if (start + 2 >= end || !/^[ \t]*[|:-][ \t|:-]+$/.test(lineOf(state, start + 1))) return false;
+  if (table?.(tableStateOf(state, start, start + 2), 0, 2, true) !== true) return false;
+  const columns = cellCountOf(lineOf(state, start + 1));
   const fits = columns <= TABLE_COLUMNS_MAX && 2 * columns <= (state.env as ParseEnv).budget.cells;
   return fits && isRow(lineOf(state, start + 2), columns);
 }
 
 /** markdown-it would take any line for a row, and drop its surplus cells. */
 function isRow(line: string, columns: number): boolean {
-  return line.includes('|') && cellCountOf(line) <= columns;
+  return line.includes('|') && cellCountOf(withFormulaBarsEscaped(line, columns)) <= columns;
+}
+
+/** A state with only a table's lines, in the form that markdown-it splits rightly. It writes to the same tokens. */
+function tableStateOf(state: StateBlock, start: number, end: number): StateBlock {
+  const columns = cellCountOf(lineOf(state, start + 1));
+  const lines = Array.from({ length: end - start }, (_, at) =>
+    withFormulaBarsEscaped(lineOf(state, start + at), columns),
+  );
+  return new block.State(lines.join('\n'), markdown, state.env, state.tokens);
 }
 
 function pushTable(state: StateBlock, start: number, end: number): true {
   const { budget } = state.env as ParseEnv;
-  const columns = cellCountOf(lineOf(state, start));
+  const columns = cellCountOf(lineOf(state, start + 1));
   let until = start + 2;
   while (until < end && isRow(lineOf(state, until), columns)) until += 1;
   const limit = start + 2 + Math.min(TABLE_ROWS_MAX, Math.floor(budget.cells / columns) - 1);
   const first = state.tokens.length;
-  table?.(state, start, Math.min(until, limit), false);
+  const rows = tableStateOf(state, start, Math.min(until, limit));
+  table?.(rows, 0, Math.min(until, limit) - start, false);
+  state.line = start + rows.line;
   budget.cells -= (state.line - start - 1) * columns;
   const isCutOff = state.line === limit && limit < until;
   if (isCutOff) {
@@ -252,15 +268,19 @@ function pushTable(state: StateBlock, start: number, end: number): true {
 /** The lines of the block formula that starts here; null if none does. */
 function formulaLinesAt(state: StateBlock, start: number, end: number): readonly string[] | null {
   const first = lineOf(state, start);
-  if (!/^ *\$\$/.test(first) || (state.env as ParseEnv).budget.formulas === 0) return null;
+  const opening = /^ *(\$\$|\\\[)/.exec(first)?.[1];
+  if (opening === undefined || (state.env as ParseEnv).budget.formulas === 0) return null;
+  // A further opening ends the search too, which keeps it linear.
+  const delimiter = opening === '$$' ? /\$\$/ : /(?<!\\)\\[[\]]/;
   const lines = [first];
-  let isClosed = first.trim().includes('$$', 2);
+  let isClosed = delimiter.test(first.trim().slice(2));
   while (!isClosed && start + lines.length < end) {
     const line = lineOf(state, start + lines.length);
     lines.push(line);
-    isClosed = line.includes('$$');
+    isClosed = delimiter.test(line);
   }
-  return FORMULA_ON_LINES.test(lines.join('\n')) ? lines : null;
+  const source = lines.join('\n');
+  return FORMULA_ON_LINES.test(source) && isBlockFormula(source) ? lines : null;
 }
 
 function pushFormula(state: StateBlock, start: number, end: number): true {

@@ -14,7 +14,7 @@ const MARKS_MAX = 6;
 /**
  * Fast path that skips markdown-it for most messages: one line that starts with a letter and has no delimiter or URL.
  */
-const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:|$]*$/i;
+const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:|$\\]*$/i;
 
 /** Holds a spoiler's place while the text around it is parsed. */
 const PLACEHOLDER = '\u2063';

@@ -37,6 +37,16 @@ test.each([
   ['**$x$** $$y$$.', 'p(strong(formula($x$)) formula($$y$$).)'],
   ['a\n$$\n- x \\\\\n> y\n$$\nb', 'p(a)p(formula($$\n- x \\\\\n> y\n$$))p(b)'],
   ['$$ x $$', 'p(formula($$ x $$))'],
+  ['a\n\\[\nA = r^2\n\\]\nb', 'p(a)p(formula(\\[\nA = r^2\n\\]))p(b)'],
+  [
+    `${HEAD}$\\ln|x|$ | $P(A|B)$`,
+    `table(${SHOWN_HEAD}tbody(tr(td(formula($\\ln|x|$))td(formula($P(A|B)$)))))`,
+  ],
+  ['$|x|$ | b\n--|--\n$x|y$', 'table(thead(tr(th(formula($|x|$))th(b)))tbody(tr(td($x)td(y$))))'],
+  ['*Only* $5, _or_ $10', 'p(em(Only) $5, em(or) $10)'],
+  ['_so_ $x$, `$y`', 'p(em(so) formula($x$), code($y))'],
+  ['**Set** $HOME', 'p(strong(Set) $HOME)'],
+  ['$5, or CO$_2$', 'p($5, or COformula($_2$))'],
   ['$5 or `a$`', 'p($5 or code(a$))'],
 ])('%j', (text, shown) => {
   expect(show(parseText(text))).toBe(shown);
@@ -59,6 +69,59 @@ test.each([
   `${'|a'.repeat(51)}\n${'|-'.repeat(51)}\n|b`,
 ])('%j stays as typed', (text) => {
   expect(show(parseText(text))).toBe(`p(${text})`);
+});
+
+const linesOf = ({ raw }: TemplateStringsArray): string[] =>
+  raw.join('').replaceAll('＄', '$').trim().split('\n');
+
+test.each(linesOf`
+$10 for kids, 15$ for adults
+Budget ($): 400, spent ($): 250
+$20-30$ each
+$5k-10k$ a year
+$10/day-15$
+de $5 a 10$
+$5/h, 7$/h
+$1 = 1.35$
+$5元，10$
+$1 = 1.35 CAD$
+$2 *3* 4$ each
+cp "$src" "$@"
+echo "$name"; echo "$?"
+echo '$a' '$@'
+echo $a$b $a/$? $a,$# $a_$b $x＄{y} $a$(b)
+find . -name "*$ext*" -o -name "_＄{a}_"
+$ ls *a* ~b~
+printf "$a\t$b\n$"
+grep '^a$' | grep 'b$'
+kill $$; echo $$
+=SUM($A$1:$B$2)
+Dear $name$,
+$$ big money $$
+find . \( -name a -o -name b \)
+sed 's/\(a\)/\1/'
+grep '\(a\)' x
+see \[1\] and \[ERROR\]
+\[ERROR\]
+`)('%s is stored and shown as typed', (text) => {
+  expect(storedText(withDoubledMarks(text))).toBe(text);
+  expect(show(parseText(text))).toBe(`p(${text})`);
+});
+
+test.each(linesOf`
+⟦$5$⟧ ⟦$-1$⟧ ⟦$2x+1$⟧ ⟦$2k-1$⟧ ⟦$2 + 2 = 4$⟧ ⟦$F = m a$⟧ ⟦$PV = nRT$⟧ ⟦$ABC$⟧
+⟦$f'(x)$⟧, ⟦$[0, 1)$⟧, ⟦$x^*$⟧, ⟦$Na^+$⟧, ⟦$n!$⟧, ⟦$α ≤ 1$⟧, ⟦$\{a, b\}$⟧, "⟦$x$⟧", ⟦$k$⟧-means
+⟦$p = 80 - 25% = 60$⟧ ⟦$25\%$⟧ ⟦$x \text{ for all the rest}$⟧
+5 ⟦$\mu$⟧m, CO⟦$_2$⟧, H⟦$_2$⟧O, 25⟦$^\circ$⟧C, the ⟦$n$⟧th, 3⟦$\times$⟧4, ⟦$^{14}$⟧C, mg/⟦$\mu$⟧L
+radius ⟦\( r \)⟧, so ⟦\(2\pi r\)⟧. Or ⟦\[a^2\]⟧ (⟦\(x\)⟧)
+设⟦$x$⟧为
+`)('%s has these formulas', (marked) => {
+  const shown = marked.replaceAll('⟦', 'formula(').replaceAll('⟧', ')');
+  expect(show(parseText(marked.replaceAll(/[⟦⟧]/g, '')))).toBe(`p(${shown})`);
+});
+
+test('a spoiler between two prices is hidden', () => {
+  expect(all(parseText(storedText('$5 ||secret|| 10$')), 'spoiler')).toEqual(['secret']);
 });
 
 test('a formula holds no spoiler, list, doubled mark or reference', () => {
@@ -103,6 +166,8 @@ test('any text stays text in a generated table', () => {
     '`',
     '$',
     '[',
+    '\\(x\\)',
+    '\\[x=1\\]',
     '-',
     '>',
     '<b>',

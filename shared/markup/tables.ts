@@ -1,4 +1,5 @@
 /** Limits and source format of markdown tables. Pure. */
+import { replaceFormulas } from './formulas.ts';
 
 /** A wider table is shown as typed. */
 export const TABLE_COLUMNS_MAX = 50;
@@ -10,7 +11,10 @@ export const TABLE_ROWS_MAX = 200;
 export const TABLE_CELLS_MAX = 2_000;
 
 /** In a cell, and only there, a backslash makes one of these characters literal. The table rule itself unescapes `\|`. */
-export const ESCAPABLE = '*_~`[$';
+const ESCAPABLE = '*_~`[$';
+
+/** Matches at a backslash that escapes. Since `\(` opens a formula, a literal one is written `\\(`. */
+export const CELL_ESCAPE = new RegExp(String.raw`\\[${ESCAPABLE}]|(?<=\\)\\\(`, 'y');
 
 /** The number of cells in a table's line. */
 export function cellCountOf(line: string): number {
@@ -19,6 +23,12 @@ export function cellCountOf(line: string): number {
     .replace(/^\|/, '')
     .replace(/(?<!\\)\|$/, '')
     .split(/(?<!\\)\|/).length;
+}
+
+/** The bars in `$|x|$` divide no cells, unless the line has just the table's number of cells with them. */
+export function withFormulaBarsEscaped(line: string, columns: number): string {
+  if (cellCountOf(line) === columns) return line;
+  return replaceFormulas(line, (source) => source.replaceAll(/(?<!\\)\|/g, String.raw`\|`));
 }
 
 /** The source of a table whose cells show these texts literally, each on one line. The first row is the header. */
@@ -31,5 +41,5 @@ export function tableSourceOf(rows: readonly (readonly string[])[]): string {
 
 function escapeCell(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return line.replaceAll(new RegExp(`[${ESCAPABLE}|]`, 'g'), String.raw`\$&`);
+  return line.replaceAll(new RegExp(String.raw`[${ESCAPABLE}|]|(?<=\\)\(`, 'g'), String.raw`\$&`);
 }

@@ -5,7 +5,7 @@ import type { PersonKey, Seq } from '../model.ts';
 export type TextTag =
   | ('p' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
   | ('table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td')
-  /** Holds its source, dollar signs included. */
+  /** Holds its source, delimiters included. */
   | 'formula'
   /** Follows a table, and holds the source of the rows beyond its limits. */
   | 'omitted'

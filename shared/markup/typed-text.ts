@@ -2,17 +2,25 @@
  * Converts the text that a user typed into its stored form. Spoilers and bullet lists are detected here, once, and not by the
  * parser. So a stored message renders the same in every version, and one with a literal `||` or `- ` stays as it is. Pure.
  */
-import { BLOCK_FORMULA, INLINE_FORMULA } from './formulas.ts';
+import {
+  BLOCK_CANDIDATE,
+  INLINE_CANDIDATE,
+  isBlockFormula,
+  isInlineFormula,
+  keepsSingleMarks,
+} from './formulas.ts';
 import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
 
 /** A code block, closed or not. */
 const FENCED = String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`;
 
+const BLOCK_FORMULA = `(?<block>${BLOCK_CANDIDATE})`;
+
 /** Code, formulas and URLs, which the patterns below match in order to skip them. */
 const LITERAL = [
   FENCED,
   BLOCK_FORMULA,
-  INLINE_FORMULA,
+  `(?<inline>${INLINE_CANDIDATE})`,
   String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
   String.raw`https?://\S+`,
 ].join('|');
@@ -57,9 +65,10 @@ export function storedText(typed: string, before = ''): string {
  */
 export function withDoubledMarks(typed: string, before = ''): string {
   return SINGLE_MARKS.reduce((text, { mark, pattern }) => {
-    const unchangedSpans = new Set([...before.matchAll(pattern)].map(([match]) => match));
-    return replaceGroup(text, pattern, 'span', (span) =>
-      unchangedSpans.has(span) ? span : mark + span + mark,
+    const unchangedSpans = new Set([...matchesIn(before, pattern)].map(([match]) => match));
+    const isKeptAt = byLine(text, keepsSingleMarks);
+    return replaceGroup(text, pattern, 'span', (span, index) =>
+      unchangedSpans.has(span) || isKeptAt(index) ? span : mark + span + mark,
     );
   }, typed);
 }
@@ -82,15 +91,44 @@ function asMultilineSpoiler(words: string): string {
     .join('\n');
 }
 
+/** Judges the line around an index, once for each line. The indexes must ascend. */
+function byLine(text: string, judge: (line: string) => boolean): (index: number) => boolean {
+  let [end, verdict] = [-1, false];
+  return (index) => {
+    if (index < end) return verdict;
+    const lineFeed = text.indexOf('\n', index);
+    end = lineFeed === -1 ? text.length : lineFeed;
+    verdict = judge(text.slice(text.lastIndexOf('\n', index) + 1, end));
+    return verdict;
+  };
+}
+
+/** Like `matchAll`, but it searches on within a candidate that is no formula. */
+function* matchesIn(text: string, pattern: RegExp): Generator<RegExpExecArray> {
+  pattern.lastIndex = 0;
+  for (let match; (match = pattern.exec(text)) !== null;) {
+    const { block, inline } = match.groups ?? {};
+    const isText =
+      (block !== undefined && !isBlockFormula(block)) ||
+      (inline !== undefined && !isInlineFormula(text, match.index, pattern.lastIndex));
+    if (isText) pattern.lastIndex = match.index + 1;
+    else yield match;
+  }
+}
+
 /** Replaces the matches in which the group `name` took part. */
 function replaceGroup(
   text: string,
   pattern: RegExp,
   name: string,
-  replace: (group: string) => string,
+  replace: (group: string, index: number) => string,
 ): string {
-  return text.replaceAll(pattern, (match: string, ...rest: readonly unknown[]) => {
-    const group = (rest.at(-1) as Readonly<Record<string, string | undefined>>)[name];
-    return group === undefined ? match : replace(group);
-  });
+  let [replaced, at] = ['', 0];
+  for (const { 0: match, groups, index } of matchesIn(text, pattern)) {
+    const group = groups?.[name];
+    if (group === undefined) continue;
+    replaced += text.slice(at, index) + replace(group, index);
+    at = index + match.length;
+  }
+  return replaced + text.slice(at);
 }

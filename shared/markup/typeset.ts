@@ -1,5 +1,6 @@
 /** Typesets untrusted TeX as MathML, with Temml. Loaded on demand. */
 import temml, { type Options } from 'temml';
+import { showsWholeSource } from './typeset-check.ts';
 
 /** A few macro definitions can expand to billions of tokens within `maxExpand`. Labels and references put ids and links into the page. */
 const REFUSED =
@@ -30,19 +31,20 @@ export interface MathNode {
   readonly toNode: () => unknown;
 }
 
-/** Null for TeX that is invalid or beyond the limits. */
+/** Null for TeX that is invalid or beyond the limits, or of which a typed character would not be shown. `%` is a percent sign. */
 export function typeset(tex: string, displayMode: boolean): MathNode | null {
   const work = tex.length * 4 ** (tex.match(REPEATING)?.length ?? 0);
   if (REFUSED.test(tex) || UNBOUNDED_ENVIRONMENT.test(tex) || work > WORK_MAX) return null;
+  const uncommented = tex.replaceAll(/\\[^]|%/g, (token) => (token === '%' ? '\\%' : token));
   try {
     // oxlint-disable-next-line no-underscore-dangle -- Temml's name for its tree, which `render` would attach with `style` attributes.
-    const root = temml.__renderToMathMLTree(tex, { ...OPTIONS, displayMode }) as MathNode;
+    const root = temml.__renderToMathMLTree(uncommented, { ...OPTIONS, displayMode }) as MathNode;
     const nodes = [root];
     for (const node of nodes) {
       if (nodes.push(...(node.children ?? [])) > NODES_MAX) return null;
       moveStyleAttribute(node);
     }
-    return root;
+    return showsWholeSource(tex, root) ? root : null;
   } catch {
     // Not only `ParseError`: deep nesting overflows the stack.
     return null;

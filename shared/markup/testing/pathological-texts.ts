@@ -20,6 +20,10 @@ export function pathologicalTexts(length: number): readonly (readonly [string, s
     ['Punycode labels', `http://${'xn--a.'.repeat(11)}-`.repeat(length / 74)],
     ['open formulas', ' $a \\$'.repeat(length / 6)],
     ['open block formulas', '$$ a\n\n'.repeat(length / 6)],
+    ['open bracket formulas', '\\( a \\[ '.repeat(length / 8)],
+    ['open block formulas in brackets', '\\[ a\n'.repeat(length / 5)],
+    ['long spans that are no formulas', ` $${'1,'.repeat(990)}x y z;$ *a*`.repeat(length / 2_000)],
+    ['prices with marks', '$1 *a* 2$ '.repeat(length / 10)],
     ['formulas', '$a$ '.repeat(length / 4)],
     [
       'a table without cells',
