@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { copiedCellsIn, csvPreviewOf } from './delimited.ts';
+import { csvPreviewOf } from './delimited.ts';
 
 const ROWS = [
   ['Größe', 'b'],
@@ -22,23 +22,31 @@ test('the row in which the bytes end is left out', () => {
 });
 
 test('a binary file has no preview', () => {
-  expect(csvPreviewOf(Uint8Array.of(80, 75, 3, 4, 0, 0), true)).toBeNull();
+  expect(csvPreviewOf(Uint8Array.of(80, 75, 3, 4, 0, 0), true)).toBe('not-utf-8');
 });
 
-test('copied cells may be empty, or quoted with line breaks', () => {
-  expect(copiedCellsIn('\tb\n"x\n""y"""\t')).toEqual([
-    ['', 'b'],
-    ['x\n"y"', ''],
-  ]);
-});
-
-test.each(['a\tb', 'a\nb', 'if (a) {\n\tb();\n}', '\ta();\n\tb();', '"a\tb\nc\td'])(
-  '%j is no range of cells',
-  (text) => {
-    expect(copiedCellsIn(text)).toBeNull();
+test.for(['latin1', 'utf16le'])(
+  'a file in %s gets the cause, and no garbled preview',
+  (encoding) => {
+    expect(csvPreviewOf(Buffer.from('Größe;b\n1;2', encoding), true)).toBe('not-utf-8');
   },
 );
 
-test.for(['latin1', 'utf16le'])('a file in %s gets no garbled preview', (encoding) => {
-  expect(csvPreviewOf(Buffer.from('Größe;b\n1;2', encoding), true)).toBeNull();
+test.each([
+  ['Cash book, May\nName;Day;Amount, EUR\nAda;03.05.;12,50\nBen;09.05.;3,00', 'Ben|09.05.|3,00'],
+  ['Members, 2027\nName, first;Town\nKim, Ada;Bonn', 'Kim, Ada|Bonn'],
+  ['name,tags\nAda,a;b\nBen,c;d', 'Ben|c;d'],
+  ['a;b,c\n1,2\n3,4', '3|4'],
+  ['"a;b",c\n"d;e",f', 'd;e|f'],
+  ['a, b\n1, 2', '1| 2'],
+  ['a|b\n1,5|2', '1,5|2'],
+  ['a;b\n1;"x\ny"', '1|x\ny'],
+  ['Day;Place\nMon;"Hall\nTue;Gym', 'Tue|Gym'],
+  ['Day;Place\nMon;"Old" hall\nTue;"New" gym', 'Tue|"New" gym'],
+])('the last row of %j is %j', (text, row) => {
+  expect(csvPreviewOf(Buffer.from(text), true).rows.at(-1)).toEqual(row.split('|'));
+});
+
+test('a quoted cell in which the bytes end leaves the earlier quotes their meaning', () => {
+  expect(csvPreviewOf(Buffer.from('Größe,b\n"1,5","2,5"\n3,"x\ny'), false).rows).toEqual(ROWS);
 });

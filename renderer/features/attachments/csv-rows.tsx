@@ -29,6 +29,7 @@ export function CsvRows({
   }, [messageId, readFilePart, size]);
   const preview = useAsyncValue(load);
   if (preview === null) return null;
+  if (preview === 'not-utf-8') return <TableNote>{t.table.notUtf8}</TableNote>;
   const [header = [], ...body] = preview.rows;
   return (
     <>

@@ -123,6 +123,14 @@ test('pasted spreadsheet cells become a table', async () => {
   await expect.poll(() => composer.value).toBe('| Ada | 12 |\n| --- | --- |\n| Ben | 7 |\n');
 });
 
+test('a paste with tabs is left to the browser if its HTML has no table', async () => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  const clipboardData = new DataTransfer();
+  clipboardData.setData('text/plain', 'Ada\t12\nBen\t7');
+  clipboardData.setData('text/html', '<p>Ada 12</p><p>Ben 7</p>');
+  expect(fireEvent.paste(await field(), { clipboardData })).toBe(true);
+});
+
 test('a leading slash suggests commands, and other text with one is sent unchanged', async () => {
   const fake = createFakeBridge({ snapshot: conversation });
   renderApp(fake);

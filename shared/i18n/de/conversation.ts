@@ -190,6 +190,8 @@ export const conversation = {
     omitted: (rows) =>
       `${rows === 1 ? '1 weitere Zeile wird' : `${rows} weitere Zeilen werden`} nicht gezeigt. Kopiere den Text, um alle zu bekommen.`,
     partOfFile: 'Die Datei enthält mehr, als hier zu sehen ist.',
+    notUtf8:
+      'Keine Vorschau: Die Datei ist kein reiner Text in der Kodierung UTF-8. Speichere sie in Excel als „CSV UTF-8“.',
   },
   messageDetails: {
     title: 'Über diese Nachricht',

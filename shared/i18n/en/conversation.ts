@@ -195,6 +195,8 @@ export const conversation = {
     omitted: (rows: number) =>
       `${rows === 1 ? '1 more row is' : `${rows} more rows are`} not shown. Copy the text to get all.`,
     partOfFile: 'The file has more than is shown here.',
+    notUtf8:
+      'No preview: this is not plain text in the UTF-8 encoding. In Excel, save it as “CSV UTF-8”.',
   },
   messageDetails: {
     title: 'About this message',
