@@ -5,7 +5,7 @@ import { TABLE_COLUMNS_MAX } from '../../shared/markup/tables.ts';
 type Rows = readonly (readonly string[])[];
 
 /** A spreadsheet quotes only a cell that has a line break. Any other quotation mark is content. */
-const CELL = /(?:"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"|([^\t\n]*))(\t|\n|$)/y;
+const CELL = /(?:"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"|([^\t\n]*))(\t|\n|$)/gy;
 
 /** A word processor puts a tab behind each of these. */
 const LIST_MARKER = /^(?:(?:\d{1,3}|[a-z]|[ivx]+)[.)]|[-–*•◦▪·\uf0b7])$/i;
