@@ -141,6 +141,8 @@ export function describeFilesContract(
     expect(await documents.whenDurable()).toBe(true);
     documents.rename(first, second);
     expect([documents.read(first), documents.read(second)]).toEqual([null, '"ä"']);
+    for (const path of [first, second]) documents.remove(path);
+    expect(documents.read(second)).toBeNull();
   });
 
   test('a temporary copy is created once, and removed by its digest', async ({ skip }) => {

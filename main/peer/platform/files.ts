@@ -39,7 +39,7 @@ export interface FolderEntry {
 }
 
 /**
- * Small text documents with synchronous access, such as the settings. A platform without synchronous files may store them
+ * Small text documents with synchronous access. A platform without synchronous files may store them
  * elsewhere, so the other methods of {@link Files} need not see them.
  */
 export interface JsonDocuments {
@@ -50,6 +50,8 @@ export interface JsonDocuments {
   /** Atomic: a crash or power cut leaves the old text or the new one. If it throws, the old one stays. */
   readonly write: (path: string, text: string) => void;
   readonly rename: (from: string, to: string) => void;
+  /** A missing document is no error. */
+  readonly remove: (path: string) => void;
   /** Removes the partial text that an interrupted `write` to `path` may have left. */
   readonly removeLeftover: (path: string) => void;
   /** Resolves once all writes so far last, or with false if they have failed. Only in a browser do they last later than `write` returns. */

@@ -105,30 +105,16 @@ export class PageReader {
   /** The rows of a page that can be decoded. */
   async rowsIn(number: number): Promise<readonly RawRow[]> {
     const page = await this.#page(number);
-    const listed = await this.#listedRows(page);
+    const listed = await this.#decode(listedRows(page));
     if (!mayHaveTableRows(page)) return listed;
     const rowids = new Set(listed.map(({ rowid }) => rowid));
     return [...listed, ...(await this.#carvedRows(page)).filter(({ rowid }) => !rowids.has(rowid))];
   }
 
-  async #listedRows(page: Uint8Array): Promise<readonly RawRow[]> {
-    const [type] = page;
-    if (type !== TABLE_LEAF && type !== INDEX_LEAF && type !== INDEX_INTERIOR) return [];
-    const view = viewOf(page);
-    const pointersAt = type === INDEX_INTERIOR ? 12 : 8;
-    const end = Math.min(page.length, pointersAt + 2 * view.getUint16(3));
-    const offsets = new Set<number>();
-    for (let at = pointersAt; at < end; at += 2) offsets.add(view.getUint16(at));
-    const rows: RawRow[] = [];
-    for (const offset of offsets) {
-      const cell = new Cursor(page, offset + (type === INDEX_INTERIOR ? 4 : 0));
-      const length = cell.varint();
-      const rowid = type === TABLE_LEAF ? cell.varint() : null;
-      const payload = await this.#payload(cell, length, type === TABLE_LEAF);
-      const values = payload && valuesOf(payload);
-      if (values !== null) rows.push({ rowid, values, isCarved: false });
-    }
-    return rows;
+  async #decode<Value>(decoding: Decoding<Value>): Promise<Value> {
+    let step = decoding.next();
+    while (step.done !== true) step = decoding.next(await this.#page(step.value));
+    return step.value;
   }
 
   /** Finds a table's cells without the page's header, as bytes whose record header adds up to their length. */
@@ -139,7 +125,7 @@ export class PageReader {
       const cell = new Cursor(page, at);
       const [length, rowid] = [cell.varint(), cell.varint()];
       if (length < CARVED_BYTES_MIN || recordLengthAt(page, cell.at) !== length) continue;
-      const payload = await this.#payload(cell, length, true);
+      const payload = await this.#decode(decodePayload(cell, length, true, page.length));
       const values = payload && valuesOf(payload);
       if (values === null || values.length < CARVED_COLUMNS_MIN) continue;
       rows.push({ rowid, values, isCarved: true });
@@ -147,26 +133,68 @@ export class PageReader {
     }
     return rows;
   }
+}
 
-  /** The payload of a cell, with its overflow pages (section 1.6 of the format). */
-  async #payload(cell: Cursor, length: number, isTable: boolean): Promise<Uint8Array | null> {
-    if (length < 0 || length > ROW_BYTES_MAX) return null;
-    const size = this.#pageBytes;
-    const localMax = isTable ? size - 35 : Math.floor(((size - 12) * 64) / 255) - 23;
-    if (length <= localMax) return cell.bytes(length);
-    const localMin = Math.floor(((size - 12) * 32) / 255) - 23;
-    const fitting = localMin + ((length - localMin) % (size - 4));
-    const local = cell.bytes(fitting <= localMax ? fitting : localMin);
-    let link = cell.bytes(4);
-    if (local === null || link === null) return null;
-    const payload = new Uint8Array(length);
-    payload.set(local);
-    for (let at = local.length; at < length; at += size - 4) {
-      link = await this.#page(viewOf(link).getUint32(0));
-      payload.set(link.subarray(4, 4 + length - at), at);
-    }
-    return payload;
+/** The rows that cell pointers lead to, in the bytes of a whole database without a WAL. */
+export function rowsInFile(bytes: Uint8Array, pageBytes: number): readonly RawRow[] {
+  const pageOf = (number: number): Uint8Array => {
+    const page = new Uint8Array(pageBytes);
+    page.set(bytes.subarray(Math.max(0, number - 1) * pageBytes, number * pageBytes));
+    return page;
+  };
+  return Array.from({ length: Math.ceil(bytes.length / pageBytes) - 1 }, (_, i) => {
+    const decoding = listedRows(pageOf(i + 2));
+    let step = decoding.next();
+    while (step.done !== true) step = decoding.next(pageOf(step.value));
+    return step.value;
+  }).flat();
+}
+
+/** Yields the number of each page that it needs, and is given that page. */
+type Decoding<Value> = Generator<number, Value, Uint8Array>;
+
+function* listedRows(page: Uint8Array): Decoding<RawRow[]> {
+  const [type] = page;
+  if (type !== TABLE_LEAF && type !== INDEX_LEAF && type !== INDEX_INTERIOR) return [];
+  const view = viewOf(page);
+  const pointersAt = type === INDEX_INTERIOR ? 12 : 8;
+  const end = Math.min(page.length, pointersAt + 2 * view.getUint16(3));
+  const offsets = new Set<number>();
+  for (let at = pointersAt; at < end; at += 2) offsets.add(view.getUint16(at));
+  const rows: RawRow[] = [];
+  for (const offset of offsets) {
+    const cell = new Cursor(page, offset + (type === INDEX_INTERIOR ? 4 : 0));
+    const length = cell.varint();
+    const rowid = type === TABLE_LEAF ? cell.varint() : null;
+    const payload = yield* decodePayload(cell, length, type === TABLE_LEAF, page.length);
+    const values = payload && valuesOf(payload);
+    if (values !== null) rows.push({ rowid, values, isCarved: false });
   }
+  return rows;
+}
+
+/** The payload of a cell, with its overflow pages (section 1.6 of the format). */
+function* decodePayload(
+  cell: Cursor,
+  length: number,
+  isTable: boolean,
+  size: number,
+): Decoding<Uint8Array | null> {
+  if (length < 0 || length > ROW_BYTES_MAX) return null;
+  const localMax = isTable ? size - 35 : Math.floor(((size - 12) * 64) / 255) - 23;
+  if (length <= localMax) return cell.bytes(length);
+  const localMin = Math.floor(((size - 12) * 32) / 255) - 23;
+  const fitting = localMin + ((length - localMin) % (size - 4));
+  const local = cell.bytes(fitting <= localMax ? fitting : localMin);
+  let link = cell.bytes(4);
+  if (local === null || link === null) return null;
+  const payload = new Uint8Array(length);
+  payload.set(local);
+  for (let at = local.length; at < length; at += size - 4) {
+    link = yield viewOf(link).getUint32(0);
+    payload.set(link.subarray(4, 4 + length - at), at);
+  }
+  return payload;
 }
 
 class Cursor {

@@ -36,6 +36,7 @@ export const documents: JsonDocuments = {
     }
   },
   rename: (from, to) => retryWhileBusySync(() => renameSync(from, to)),
+  remove: (path) => retryWhileBusySync(() => rmSync(path, { force: true })),
   removeLeftover: (path) => retryWhileBusySync(() => rmSync(path + TEMPORARY, { force: true })),
   whenDurable: () => Promise.resolve(true),
 };

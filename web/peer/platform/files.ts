@@ -122,6 +122,7 @@ const documents: JsonDocuments = {
   },
   write: (path, value) => mounted().tree.set(path, { kind: 'document', value }),
   rename: (from, to) => mounted().tree.rename(from, to),
+  remove: (path) => mounted().tree.remove(path),
   removeLeftover: () => undefined,
   whenDurable: () =>
     mounted()

@@ -1,11 +1,13 @@
 /** Runs the platform's acceptance suites in a browser's worker, and posts the result. */
 import { describeCryptoContract } from '../../../main/peer/platform/crypto.acceptance.ts';
 import { describeFilesContract } from '../../../main/peer/platform/files.acceptance.ts';
+import { describeRowsContract } from '../../../main/peer/platform/rows.acceptance.ts';
 import { describeRuntimeContract } from '../../../main/peer/platform/runtime.acceptance.ts';
 import { describeSqlContract } from '../../../main/peer/platform/sql.acceptance.ts';
 import { describeWorkersContract } from '../../../main/peer/platform/workers.acceptance.ts';
 import { crypto } from '../platform/crypto.ts';
 import { files } from '../platform/files.ts';
+import { rows } from '../platform/rows.ts';
 import { runtime } from '../platform/runtime.ts';
 import { sql } from '../platform/sql.ts';
 import { mount } from '../platform/storage/mount.ts';
@@ -25,6 +27,7 @@ function newFolder(): string {
 describe('crypto', () => describeCryptoContract(crypto));
 describe('runtime', () => describeRuntimeContract(runtime));
 describe('files', () => describeFilesContract(files, newFolder));
+describe('rows', () => describeRowsContract(rows, newFolder));
 describe('sql', () => describeSqlContract(sql, newFolder));
 describe('workers', () => describeWorkersContract(workers, newFolder));
 

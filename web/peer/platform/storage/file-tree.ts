@@ -180,6 +180,8 @@ export class FileTree {
 
   /** Parents come before their children. */
   #subtree(root: string): [string, TreeNode][] {
+    const node = this.get(root);
+    if (node !== null && node.kind !== 'folder') return [[root, node]];
     return [...this.#nodes]
       .filter(([path]) => path === root || path.startsWith(`${root}/`))
       .sort(([a], [b]) => a.length - b.length);
