@@ -83,7 +83,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['assembly/'],
   ],
   'main/groups/': [
-    ['invitation-throttle.ts'],
+    ['invitation-throttle.ts', 'store/'],
     ['error-text.ts', 'group-folders.ts', 'group-title.ts', 'notifier.ts', 'discovery.ts'],
     ['conversation/', 'peer-handle/', 'settings/'],
     ['open-group/'],

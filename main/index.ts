@@ -87,7 +87,7 @@ import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';
 import { AppDiscovery } from './groups/discovery.ts';
 import type { GroupManager } from './groups/group-manager.ts';
 import { Notifier } from './groups/notifier.ts';
-import { NewerSettingsError } from './groups/settings/settings-file.ts';
+import { NewerDataError } from './groups/store/user-store.ts';
 import { openSettingsStore, type SettingsStore } from './groups/settings/settings-store.ts';
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
 import { WindowController } from './user/window/window-controller.ts';
@@ -169,9 +169,7 @@ function start(line: AppCommandLine): void {
   } catch (error) {
     const { makeWritable, newer, title, update } = t.failures.data;
     const [reason, remedy] =
-      error instanceof NewerSettingsError
-        ? [newer, update]
-        : [(error as Error).message, makeWritable];
+      error instanceof NewerDataError ? [newer, update] : [(error as Error).message, makeWritable];
     dialog.showErrorBox(title, `${root}\n\n${reason}\n\n${remedy}`);
     void exitBeforeReady(1);
     return;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { meet } from '../../main/user/direct/testing/chats.ts';
-import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import { storedSettings } from '../../main/groups/settings/testing/stored.ts';
 import { valueOf } from '../../main/peer/testing/peers.ts';
 import { pinRunningDatabase } from '../../main/platform/control-socket.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -25,7 +25,7 @@ async function check(screen: string): Promise<void> {
   await app.saveScreenshots(screen);
 }
 
-const choir = () => peekSettings(app.data)?.groups.find(({ title }) => title === 'Choir')?.ref;
+const choir = () => storedSettings(app.data).groups.find(({ title }) => title === 'Choir')?.ref;
 
 test('a recovery file brings the founder back on a new laptop, which goes on without the drowned one', async () => {
   const [old, ben] = await Promise.all([TestApp.open('Ada'), TestApp.open('Ben')]);

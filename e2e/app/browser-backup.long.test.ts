@@ -5,7 +5,7 @@ import { afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { completeRestore } from '../../main/backup/complete-restore.ts';
 import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
 import { writeBackupFile } from '../../main/backup/write-backup.ts';
-import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import { storedSettings } from '../../main/groups/settings/testing/stored.ts';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { BLOB_FOLDER } from '../../main/peer/files/file-sharing.ts';
 import { SILENT, startPeer, valueOf } from '../../main/peer/testing/peers.ts';
@@ -139,7 +139,7 @@ test('a page’s copy gets a vote on a computer, and gives it back in a page, wh
   const root = join(launcher.folder, 'app');
   valueOf(await restoreBackupFile({ ...backup, root }));
   completeRestore(root, SILENT);
-  const [{ id, ref }] = peekSettings(root).groups;
+  const [{ id, ref }] = storedSettings(root).groups;
   const { peer: ben } = await startPeer(id, { data: join(root, 'groups', ref) });
   await expect.poll(() => ada.status().voters).toHaveLength(2);
   await ben.messages.sendText({ text: 'on a computer' });

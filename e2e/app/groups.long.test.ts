@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import { storedSettings } from '../../main/groups/settings/testing/stored.ts';
 import { FOUNDER_ID } from '../../main/peer/data-folder/ids.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
@@ -43,7 +43,7 @@ function says(...parts: readonly string[]): unknown {
 }
 
 function folderOf(title: string): string {
-  const group = peekSettings(app.data)?.groups.find((one) => one.title === title);
+  const group = storedSettings(app.data).groups.find((one) => one.title === title);
   return join(app.data, 'groups', group?.ref ?? '');
 }
 

@@ -1,6 +1,4 @@
 /** Inviting and managing members, between Ada's window and a guest's. Each test continues from the previous one. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 import { has } from '../../main/platform/testing/needs.ts';
@@ -13,6 +11,7 @@ import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
 import { settled } from './settled.ts';
 import { button, expectSameConversation, shownLink } from './window-steps.ts';
+import { storedSettings } from '../../main/groups/settings/testing/stored.ts';
 
 const [cluster, dht, port] = [new Cluster(), await openLocalDht(), await freePort()];
 const common = ['--port', '0', ...dht.bootstrap.flatMap((node) => ['--bootstrap', node])];
@@ -188,8 +187,9 @@ test('a group is reachable only from this computer until the user opens it', asy
   await dialog.getByText(t.invite.local).waitFor();
   await ada.saveScreenshots('invite-local');
   await dialog.getByRole('button', { name: t.invite.letIn }).click();
-  const remembered = (): string => readFileSync(join(ada.data, 'lockstep.json'), 'utf8');
-  await expect.poll(remembered).toMatch(new RegExp(`"host": "0.0.0.0",\\s*"port": ${port}`));
+  await expect
+    .poll(() => storedSettings(ada.data).groups)
+    .toMatchObject([{ host: '0.0.0.0', port }]);
   await dialog.getByText(t.reach.standing.local).waitFor();
   await ada.saveScreenshots('invite-open');
   await ada.page.keyboard.press('Escape');

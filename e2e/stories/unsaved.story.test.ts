@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { err } from '../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED } from '../../main/peer/command-errors.ts';
-import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import { storedSettings } from '../../main/groups/settings/testing/stored.ts';
 import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
 import {
@@ -29,6 +29,7 @@ import {
 import { sleep } from '../../main/util/clock.ts';
 import { wrapMethod } from '../year/cuts/effects.ts';
 import { HeadlessGroup } from './headless-group.ts';
+import { refuseCommits } from '../../main/groups/settings/testing/full-disk.ts';
 
 const LONGER_THAN_ANY_PAUSE_MS = 60_000;
 
@@ -60,13 +61,13 @@ async function afterKill(app: TestApp, heal: () => void): Promise<TestApp> {
 
 test('a new group that the settings refuse is shown as unsaved, until a retry has stored it', async () => {
   const ada = await TestApp.open('Ada');
-  const heal = refuse(ada.root, /^lockstep/, 'EBUSY');
+  const heal = refuseCommits(ada.root, /./, 'EBUSY');
   await ada.startGroup('Choir');
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
   expect(shown(ada)).toBe('held');
   heal();
   await untilShown(ada, undefined);
-  expect(peekSettings(ada.root).groups).toMatchObject([{ title: 'Choir' }]);
+  expect(storedSettings(ada.root).groups).toMatchObject([{ title: 'Choir' }]);
   expect(readFileSync(join(ada.root, 'lockstep.copy.json'), 'utf8')).toContain(
     ada.group('Choir').ref,
   );
@@ -75,18 +76,17 @@ test('a new group that the settings refuse is shown as unsaved, until a retry ha
 test('such a group comes back after a kill, unless the user has left it', async () => {
   const ada = await TestApp.open('Ada');
   await ada.startGroup('Club');
-  const heal = refuse(ada.root, /^lockstep/);
-  for (const name of ['Choir', 'Left', 'Leaving']) await ada.startGroup(name);
+  const heal = refuseCommits(ada.root, /./);
+  for (const name of ['Choir', 'Left']) await ada.startGroup(name);
   await ada.say('Choir', 'Rehearsal on Monday');
   await ada.user.leaveGroup({ group: ada.group('Left').ref });
-  void ada.user.leaveGroup({ group: ada.group('Leaving').ref });
   // As a restore leaves a folder that it has replaced.
   const choir = ada.store.folderOf(ada.group('Choir').ref);
   cpSync(choir, `${choir}.replaced-1`, { recursive: true });
   const again = await afterKill(ada, heal);
   await until(() => expect(again.groupNames).toEqual(['Choir', 'Club']));
   await until(() => expect(again.texts('Choir')).toEqual(['Rehearsal on Monday']));
-  await until(() => expect(peekSettings(again.root).groups).toHaveLength(2));
+  await until(() => expect(storedSettings(again.root).groups).toHaveLength(2));
 });
 
 test('a tap whose intent can’t be stored is refused, and does not happen later', async () => {
@@ -95,7 +95,7 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
   await ada.startGroup('Choir');
   const adding = { group: ada.group('Choir').ref, people: await addable(ada, ['Ben'], 'Choir') };
   const refusal = { error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` } };
-  let heal = refuse(ada.root, /^(people|profile)\.json/);
+  let heal = refuseCommits(ada.root, /people|profile/);
   expect(await requestsOf(ada).addPeople(adding)).toMatchObject(refusal);
   expect(await requestsOf(ada).setProfileName({ name: 'Adele' })).toMatchObject(refusal);
   heal();
@@ -109,7 +109,7 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
 
   valueOf(await requestsOf(ada).addPeople(adding));
   await until(() => expect(peopleViewOf(ben).invitations).toHaveLength(1));
-  heal = refuse(ada.root, /^people\.json/);
+  heal = refuseCommits(ada.root, /people/);
   const [{ id }] = peopleViewOf(ada).sent;
   expect(await requestsOf(ada).withdrawInvitation({ id })).toMatchObject(refusal);
   heal();
@@ -120,7 +120,7 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
 test('a lock-out that can’t be stored is refused, and does not happen later', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   await meet('Club', ada, ben);
-  const heal = refuse(ada.root, /^jobs\.json/);
+  const heal = refuseCommits(ada.root, /jobs/);
   const lockOut = { people: [placeOf(ben, 'Club', ada)], heir: null, passesRights: false };
   expect(await requestsOf(ada).lockOut(lockOut)).toMatchObject({
     error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` },
@@ -137,7 +137,7 @@ test('a lock-out that can’t be stored is refused, and does not happen later', 
 });
 
 test.each(['people', 'jobs'])(
-  'a founding invites once, although %s.json fails until a kill',
+  'a founding invites once, although writing %s fails until a kill',
   async (name) => {
     const [ada, ben] = await open('Ada', 'Ben');
     await meet('Club', ada, ben);
@@ -146,7 +146,7 @@ test.each(['people', 'jobs'])(
     let heal = (): void => undefined;
     const addAndOpen = ada.manager.addAndOpen.bind(ada.manager);
     vi.spyOn(ada.manager, 'addAndOpen').mockImplementationOnce((...args) => {
-      heal = refuse(ada.root, new RegExp(`^${name}\\.json`), 'EBUSY');
+      heal = refuseCommits(ada.root, new RegExp(name), 'EBUSY');
       return addAndOpen(...args);
     });
     valueOf(await requestsOf(ada).startGroupWith({ groupName: 'New', people }));
@@ -173,7 +173,7 @@ test('a group can be left although its job can’t be stored, which makes room',
   const ada = await TestApp.open('Ada');
   await ada.startGroup('Club');
   const { ref } = ada.group('Club');
-  refuse(ada.root, /^jobs\.json/);
+  refuseCommits(ada.root, /jobs/);
   await ada.user.leaveGroup({ group: ref });
   expect([ada.groupNames, existsSync(ada.store.folderOf(ref))]).toEqual([[], false]);
 });

@@ -10,7 +10,7 @@ import { userFolder } from '../platform/fs/user-folder.ts';
 export const APP_ID = 'chat.lockstep.app';
 
 /** Entries that a data folder has once the app has run in it. */
-const DATA_ENTRIES = ['lockstep.json', 'groups'];
+const DATA_ENTRIES = ['user.db', 'lockstep.json', 'groups'];
 
 /**
  * The default data folder. `usual` is Electron's default. On Windows that folder may roam with the user's account to

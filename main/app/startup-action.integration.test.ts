@@ -1,5 +1,5 @@
 /** The startup action for various command lines, with and without stored groups. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -15,6 +15,7 @@ import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../groups/testing/group-fixture.ts';
 import { FakePeer, ready } from '../groups/testing/fake-peer.ts';
 import type { WindowController } from '../user/window/window-controller.ts';
+import { filesWith } from '../groups/settings/testing/stored.ts';
 
 const logger = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';
@@ -197,8 +198,7 @@ describe('an invite on the clipboard', () => {
     await startAgain();
     expect(controller.view().start).toMatchObject({ inviteLink: '', isFromClipboard: false });
     expect(timesRead).toBe(1);
-    const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
-    expect(kept).not.toMatch(/lockstep:|PIN/);
+    expect([filesWith(root, 'lockstep:'), filesWith(root, 'PIN')]).toEqual([[], []]);
   });
 
   test('is not read if the app has a group or the command line gives an action', async () => {

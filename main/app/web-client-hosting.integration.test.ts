@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../shared/util/result.ts';
-import { DamageWarnings } from '../groups/settings/damage-warnings.ts';
+import { DamageWarnings } from '../groups/store/damage-warnings.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { WebClientHosting } from './web-client-hosting.ts';

@@ -7,7 +7,7 @@ import {
   parseRecoveryWords,
   type WordsProblem,
 } from '../user/recovery/recovery-file.ts';
-import { NewerSettingsError } from '../groups/settings/settings-file.ts';
+import { NewerDataError } from '../groups/store/user-store.ts';
 import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { fileErrorCode } from '../util/file-error.ts';
 import { BackupFormatError, type FormatProblem, type KeyFor } from './backup-format.ts';
@@ -75,7 +75,7 @@ export function leftOutOf(
 function problemOf(error: unknown): BackupProblem {
   if (error instanceof BackupFormatError) return { kind: error.problem };
   const { cause, message, name } = error as Error;
-  if (error instanceof NewerSettingsError || (cause as PeerError | undefined)?.code === 'VERSION')
+  if (error instanceof NewerDataError || (cause as PeerError | undefined)?.code === 'VERSION')
     return { kind: 'newer' };
   if (name === 'QuotaExceededError' || /\b(?:ENOSPC|EDQUOT|SQLITE_FULL)\b/.test(message))
     return { kind: 'disk-full' };

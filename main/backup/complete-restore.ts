@@ -14,15 +14,11 @@ export function completeRestore(root: string, logger: Logger): readonly PeerErro
       logger.warn('folder-not-removed', { folder, reason: (error as Error).message });
     }
   };
-  return placeRestore(
-    root,
-    {
-      exists: existsSync,
-      list: (folder) => readdirSync(folder),
-      remove,
-      rename: renameNewSync,
-      sync: fsyncPath,
-    },
-    logger,
-  );
+  return placeRestore(root, {
+    exists: existsSync,
+    list: (folder) => readdirSync(folder),
+    remove,
+    rename: renameNewSync,
+    sync: fsyncPath,
+  });
 }

@@ -1,19 +1,13 @@
 /**
- * The second half of a restore, which every start runs before it reads the settings: moves a committed backup into place. Each step can be
+ * The second half of a restore, which every start runs before it reads the settings: moves a committed backup into place, from where its files enter the store. Each step can be
  * repeated after a crash. A group that is already here may have newer messages, so it is replaced only if it is damaged.
  */
 import { files } from '#platform/files';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PeerError } from '../../shared/model.ts';
-import {
-  commitSettings,
-  readSettings,
-  writeSettingsBackup,
-} from '../groups/settings/settings-file.ts';
+import { readSettings, stageSettings } from '../groups/settings/data-root.ts';
 import type { GroupSettings, SettingsContent } from '../groups/settings/settings-schema.ts';
-import type { Logger } from '../util/logger.ts';
 import { committedFolderOf, groupsFolderOf, scratchFolderOf } from './backup-folders.ts';
-import { StateWriter } from '../util/state-writer.ts';
 
 const { documents, join } = files;
 
@@ -48,13 +42,13 @@ export function groupsToAdd(
   });
 }
 
-/** Returns the warnings about settings files that it has repaired. Throws what `readSettings` throws, and if a write fails. */
-export function placeRestore(root: string, folders: Folders, logger: Logger): readonly PeerError[] {
+/** Returns the warnings about damage to the settings that it replaces. Throws what `readSettings` throws, and if a write fails. */
+export function placeRestore(root: string, folders: Folders): readonly PeerError[] {
   folders.remove(scratchFolderOf(root));
   const committed = committedFolderOf(root);
   if (!folders.exists(committed)) return [];
-  const backup = readSettings(committed, logger).content;
-  const { content: current, warnings } = readSettings(root, logger);
+  const backup = readSettings(committed).content;
+  const { content: current, warnings } = readSettings(root);
   const [from, to] = [groupsFolderOf(committed), groupsFolderOf(root)];
   // An app with groups keeps its linked devices and recovery file: those of a stranger's backup would be handed these groups.
   const isUnused = current.groups.length === 0;
@@ -71,8 +65,7 @@ export function placeRestore(root: string, folders: Folders, logger: Logger): re
   }
   folders.sync(to);
   const content = isUnused ? replacedBy(backup, current) : withGroups(current, added, backup);
-  commitSettings(root, content);
-  writeSettingsBackup(root, content, StateWriter.withoutRetries(logger));
+  stageSettings(root, content);
   folders.sync(root);
   folders.rename(committed, scratchFolderOf(root));
   folders.remove(scratchFolderOf(root));

@@ -1,17 +1,15 @@
 /** Readies a backup that a host has unpacked into the scratch folder. The host then commits it with one rename. */
 import { files } from '#platform/files';
 import { err, ok, type Result } from '../../shared/util/result.ts';
-import { commitSettings, peekSettings, readSettings } from '../groups/settings/settings-file.ts';
+import { readSettings, stageSettings } from '../groups/settings/data-root.ts';
 import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
-import type { Logger } from '../util/logger.ts';
 import { groupsFolderOf, scratchFolderOf } from './backup-folders.ts';
 import { type BackupProblem, type BackupTask, throwIfCancelled } from './backup-task.ts';
 import { markAsBackup } from './mark-as-backup.ts';
 import { DAMAGED_FILE, type Folders, groupsToAdd } from './place-restore.ts';
 
 interface RestoreHost extends Pick<Folders, 'exists'> {
-  readonly logger: Logger;
   /** Yields to the event loop. */
   readonly pause: () => Promise<void>;
 }
@@ -19,12 +17,12 @@ interface RestoreHost extends Pick<Folders, 'exists'> {
 /** Resolves with the groups to add, whose logs it has checked and marked. Throws if one of those is unusable. */
 export async function prepareRestore(
   task: BackupTask,
-  { exists, logger, pause }: RestoreHost,
+  { exists, pause }: RestoreHost,
 ): Promise<Result<readonly GroupSettings[], BackupProblem>> {
   const { damaged = [], root } = task;
   const unpacked = scratchFolderOf(root);
-  const backup = readSettings(unpacked, logger).content;
-  const current = peekSettings(root) ?? { groups: [], joins: [] };
+  const backup = readSettings(unpacked).content;
+  const current = readSettings(root).content;
   const groups: GroupSettings[] = [];
   for (const group of groupsToAdd(backup, current, damaged)) {
     const folder = files.join(groupsFolderOf(unpacked), group.ref);
@@ -39,7 +37,7 @@ export async function prepareRestore(
     throwIfCancelled(task);
   }
   if (groups.length === 0) return err({ kind: 'nothing-new' });
-  commitSettings(unpacked, { ...backup, groups });
+  stageSettings(unpacked, { ...backup, groups });
   files.documents.write(files.join(unpacked, DAMAGED_FILE), damaged.join('\n'));
   return ok(groups);
 }

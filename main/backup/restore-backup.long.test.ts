@@ -9,7 +9,7 @@ import { has } from '../platform/testing/needs.ts';
 import { err, ok } from '../../shared/util/result.ts';
 import { joinTargetOf, storedTargetOf } from '../groups/opener/join-target.ts';
 import { deriveKey } from '../user/recovery/recovery-file.ts';
-import { peekSettings } from '../groups/settings/settings-file.ts';
+import { stageText, storedSettings, storedText } from '../groups/settings/testing/stored.ts';
 import { openSettingsStore } from '../groups/settings/settings-store.ts';
 import { LogDatabase } from '../peer/storage/database.ts';
 import { sealBackup } from './backup-format.ts';
@@ -18,6 +18,7 @@ import { restoreBackupFile } from './restore-backup.ts';
 import { addGroup, logger, WORDS } from './testing/roots.ts';
 import { bytesOf, encoded, type Entries } from './testing/streams.ts';
 import { writeBackupFile } from './write-backup.ts';
+import { backupFilesOf } from '../groups/settings/data-root.ts';
 
 const fs = process.getBuiltinModule('node:fs');
 const { beforeStep, watched } = vi.hoisted(() => {
@@ -44,7 +45,8 @@ const task = { file: join(home, 'backup'), words: WORDS };
 beforeAll(async () => {
   addGroup(source, 'choir', 'aa', [randomBytes(1_200_000), Buffer.of()]);
   addGroup(source, 'club', 'bb', [Buffer.from('minutes')]);
-  fs.writeFileSync(join(source, 'groups', 'devices.json'), 'of the backup');
+  stageText(source, 'devices', '{"of":"the backup"}');
+  openSettingsStore(source, logger);
   expect(await writeBackupFile({ ...task, root: source })).toEqual(ok([]));
 });
 afterAll(() => fs.rmSync(home, { recursive: true }));
@@ -90,8 +92,9 @@ test('an unused app gets all groups, files and settings, marked as a backup', as
   expect(onProgress).toHaveBeenLastCalledWith(1);
   expect(await restoreBackupFile({ ...task, root })).toEqual(err({ kind: 'awaits-restart' }));
   completeRestore(root, logger);
-  expect(filesIn(root, /noindex|devices/)).toEqual(filesIn(source, /noindex|devices/));
-  expect(peekSettings(root)).toEqual(peekSettings(source));
+  expect(filesIn(root, /noindex/)).toEqual(filesIn(source, /noindex/));
+  expect(storedText(root, 'devices')).toContain('the backup');
+  expect(storedSettings(root)).toEqual(storedSettings(source));
   const { value: log } = LogDatabase.open(join(root, 'groups', 'choir'));
   log.close();
   expect(log.stale).toBe('backup');
@@ -105,8 +108,8 @@ test('an app with only an unfinished join gets the linked devices too, and keeps
   openSettingsStore(root, logger).saveJoin({ ref: 'waiting', ...profile, ...target });
   await restoreBackupFile({ ...task, root });
   completeRestore(root, logger);
-  expect(filesIn(root, /devices/)).toEqual(filesIn(source, /devices/));
-  expect(peekSettings(root)?.joins).toMatchObject([{ ref: 'waiting' }]);
+  expect(storedText(root, 'devices')).toContain('the backup');
+  expect(storedSettings(root).joins).toMatchObject([{ ref: 'waiting' }]);
 });
 
 test('groups that are here stay, also if joined after the commit, and get no linked devices', async () => {
@@ -116,8 +119,8 @@ test('groups that are here stay, also if joined after the commit, and get no lin
   completeRestore(root, logger);
   expect(filesIn(root, /my-club/)).toEqual(before);
   expect(fs.readdirSync(join(root, 'groups')).sort()).toEqual(['choir', 'my-club']);
-  expect(peekSettings(root)?.groups.map(({ ref }) => ref)).toEqual(['my-club', 'choir']);
-  expect(peekSettings(root)?.drafts).toEqual({
+  expect(storedSettings(root).groups.map(({ ref }) => ref)).toEqual(['my-club', 'choir']);
+  expect(storedSettings(root).drafts).toEqual({
     choir: 'draft in choir',
     'my-club': 'draft in my-club',
   });
@@ -133,7 +136,11 @@ test.each(['club', 'my-club'])('the damaged group %s is replaced, and kept aside
   expect(filesIn(root, /club.files/)).toEqual(filesIn(source, /club.files/));
   expect(Object.values(filesIn(root, /replaced/))).toEqual(Object.values(club));
   expect(filesIn(root, /choir/)).toEqual(choir);
-  expect(peekSettings(root)?.groups.map(({ ref }) => ref)).toEqual(['choir', 'club']);
+  expect(
+    storedSettings(root)
+      .groups.map(({ ref }) => ref)
+      .sort(),
+  ).toEqual(['choir', 'club']);
 });
 
 test('a backup leaves out damaged and missing groups, and fails if no other is left', async () => {
@@ -168,7 +175,7 @@ test.each([
     await restoreBackupFile({ ...task, root, damaged, onProgress: beforeStep });
     completeRestore(root, logger);
     beforeStep.mockReset();
-    const stateOf = (folder: string) => [filesIn(folder, /groups/), peekSettings(folder)];
+    const stateOf = (folder: string) => [filesIn(folder, /groups/), storedSettings(folder)];
     const outcomes = images.map((image) => {
       completeRestore(image, logger);
       if (isDeepStrictEqual(filesIn(image), old)) return 'old ';
@@ -184,7 +191,7 @@ function withNewerDatabase(): Promise<{ file: string }> {
   const bytes = db.serialize();
   db.close();
   return fileWith([
-    ['lockstep.json', fs.readFileSync(join(source, 'lockstep.json'))],
+    ['lockstep.json', Buffer.from(backupFilesOf(source).get('lockstep.json'))],
     ['groups/choir/lockstep.db', bytes],
   ]);
 }
@@ -208,7 +215,7 @@ test.each([
 
 test.each([
   ['cancelled', cancelledMidway],
-  ['inside-data', () => ({ file: join(source, 'lockstep.json') })],
+  ['inside-data', () => ({ file: join(source, 'user.db') })],
 ])('a backup that ends as %s keeps the earlier file', async (kind, change) => {
   const { file } = await fileWith(Buffer.from('earlier'));
   const state = () => [filesIn(source), filesIn(join(file, '..'))];

@@ -7,7 +7,6 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
 import { makePrivateFolder } from '../platform/fs/private-folder.ts';
 import { renameNew } from '../platform/fs/retry-busy.ts';
-import { createLogger } from '../platform/logger.ts';
 import { committedFolderOf } from './backup-folders.ts';
 import { decodeEntries, type KeyFor, openBackup } from './backup-format.ts';
 import type { BackupProblem } from './backup-task.ts';
@@ -24,8 +23,7 @@ export function restoreBackupFile(
   return runInScratch<readonly string[]>(task, async (unpacked, keyFor) => {
     if (existsSync(committed)) return err({ kind: 'awaits-restart' });
     await unpack(task, unpacked, keyFor);
-    const logger = createLogger({ level: 'silent' });
-    const groups = await prepareRestore(task, { exists: existsSync, logger, pause });
+    const groups = await prepareRestore(task, { exists: existsSync, pause });
     if (!groups.ok) return groups;
     fsyncPath(unpacked);
     await renameNew(unpacked, committed, signal);

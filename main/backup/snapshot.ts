@@ -3,9 +3,10 @@
  * has its `PeerError` as `cause`. Run it outside the peers' process: closing the copied file would end their POSIX lock on it.
  */
 import { type Dirent, existsSync, realpathSync } from 'node:fs';
-import { constants, copyFile, readdir, rm, stat } from 'node:fs/promises';
+import { constants, copyFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import type { PeerError } from '../../shared/model.ts';
+import { backupFilesOf } from '../groups/settings/data-root.ts';
 import { describeStale } from '../peer/data-folder/stale-folder.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { DatabasePin } from '../peer/storage/sqlite-log-store.ts';
@@ -20,9 +21,6 @@ import {
 } from '../platform/sqlite/backup.ts';
 import { openLogDatabaseFile } from '../platform/sqlite/log-file.ts';
 import { markAsBackup } from './mark-as-backup.ts';
-
-/** The app's settings store (groups, settings, drafts) and its redundant copy. */
-export const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
 
 /** Skipped in a group's folder: the database, which is copied separately, and files that a peer recreates. */
 const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex)/;
@@ -42,8 +40,12 @@ export async function copyApp(
   options: CopyOptions = {},
 ): Promise<readonly string[]> {
   const warnings: string[] = [];
-  // Copy the group list first: the app creates a group's folder before it lists the group.
-  for (const name of APP_FILES) await copyIfExists(join(root, name), join(to, name));
+  // Copy the store first: the app creates a group's folder before it lists the group.
+  for (const [name, text] of backupFilesOf(root)) {
+    makePrivateFolder(dirname(join(to, name)));
+    await writeFile(join(to, name), text, { mode: 0o600 });
+    fsyncPath(join(to, name));
+  }
   for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
     // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
@@ -59,11 +61,6 @@ export async function copyApp(
       warnings.push(`A group is left out. ${message}`);
     }
     fsyncPath(join(to, GROUPS_FOLDER));
-  }
-  // The JSON files beside the groups' folders: the state of the user's other devices, direct chats, people and recovery file.
-  for (const { name } of await entriesIn(join(root, GROUPS_FOLDER))) {
-    const path = join(GROUPS_FOLDER, name);
-    if (name.endsWith('.json')) await copyIfExists(join(root, path), join(to, path));
   }
   return warnings;
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { open, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { err, type Result } from '../../shared/util/result.ts';
-import { peekSettings } from '../groups/settings/settings-file.ts';
+import { readSettings } from '../groups/settings/data-root.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 import { secureRandomBytes } from '../peer/keys/identity.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
@@ -43,7 +43,7 @@ export function writeBackupFile(task: FileTask): Promise<Result<LeftOutGroups, B
     if (isInside(file, root)) return err({ kind: 'inside-data' });
     // Blobs are content-addressed, so they are read in place, and need no room for a copy.
     await copyApp(root, snapshot, { except: BLOB_FOLDER, damaged, signal });
-    const leftOut = leftOutOf(peekSettings(snapshot)?.groups ?? [], (ref) =>
+    const leftOut = leftOutOf(readSettings(snapshot).content.groups, (ref) =>
       existsSync(join(snapshot, GROUPS_FOLDER, ref, DATABASE_FILE)),
     );
     if (!leftOut.ok) return leftOut;

@@ -67,7 +67,7 @@ async function leftAlone(writer: 'Ada' | 'Ben' = 'Ada') {
   const exported = async (): Promise<string> =>
     text(plainTextOf(valueOf(await ada.queries.exportSource('Lab', () => undefined))));
   const folder = store.folderOf(ref);
-  const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
+  const settings = (): string => readFileSync(join(root, 'user.db'), 'utf8');
   return {
     benData,
     store,

@@ -34,8 +34,10 @@ export class Leaving {
     for (const { leaving: mode, ref } of settingsStore.groups()) {
       if (mode === undefined) continue;
       const stage = mode === 'depart' ? 'departing' : 'announcing';
-      if (this.#jobFor(ref) === undefined) jobs.adopt([{ kind: 'leaving', ref, mode, stage }]);
-      settingsStore.updateGroupNow(ref, { leaving: undefined });
+      settingsStore.inOneWrite(() => {
+        if (this.#jobFor(ref) === undefined) jobs.adopt([{ kind: 'leaving', ref, mode, stage }]);
+        settingsStore.updateGroupNow(ref, { leaving: undefined });
+      });
     }
     for (const { ref, stage } of jobs.of('leaving')) {
       const session = manager.get(ref);
@@ -76,7 +78,9 @@ export class Leaving {
       ...terms,
     } as const;
     // Leaving is how a user makes room, so a full disk doesn't refuse it.
-    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one), 'go-on');
+    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one), {
+      ifUnsaved: 'go-on',
+    });
     await waitAtMost(begun, 2 * ANSWER_MS);
     if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
     this.#onGone.delete(ref);
@@ -112,7 +116,8 @@ export class Leaving {
       if (job.stage === 'announcing') {
         if (!(await this.#announce(session))) return LATER;
         // The user may have given up meanwhile.
-        if (job.stage === 'announcing') await jobs.update(job, { stage: 'departing' });
+        if (jobs.current(job).stage === 'announcing')
+          await jobs.update(job, { stage: 'departing' });
       }
       manager.unlist(session);
       if (!(await this.#depart(session, job)) || manager.isShutDown) return LATER;

@@ -23,7 +23,7 @@ import { sleep, wallNow } from '../util/clock.ts';
 import type { CallServerFinderDeps } from './call-servers.ts';
 import type { CallServiceDeps } from './calls/call-service.ts';
 import { LazyCallService } from './calls/lazy-call-service.ts';
-import { documentExists } from './common/document-exists.ts';
+import { isInUse } from '../groups/store/losses.ts';
 import { forward, type LazyHandlers, LazyService } from './common/lazy-service.ts';
 import { OpenWindows } from './common/windows.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
@@ -32,7 +32,7 @@ import { holdChats } from './direct/held-chats.ts';
 import { forwardFile } from './forward-file.ts';
 import { JobList } from './jobs/job-list.ts';
 import { Leaving } from './leaving.ts';
-import { PROFILE_FILE } from './people/people-files.ts';
+import { PROFILE_TABLE } from './people/profile-table.ts';
 import type { Services, ServicesDeps } from './services.ts';
 
 /** Delay from the first open group to loading the services, so that the first screen renders first; milliseconds. */
@@ -133,7 +133,7 @@ export class UserServices implements GroupListener, DraftListener {
   /** Undefined if the user has set none, and no two groups could differ. */
   async profileName(): Promise<string | undefined> {
     const { settingsStore } = this.#deps;
-    if (settingsStore.groups().length < 2 && !documentExists(settingsStore, PROFILE_FILE))
+    if (settingsStore.groups().length < 2 && !isInUse(settingsStore.store, PROFILE_TABLE))
       return undefined;
     return (await this.#services.tryLoad())?.people.ownName;
   }

@@ -48,7 +48,7 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
     const json = parseJson(text) ?? null;
     const parsed = v.safeParse(schema, json);
     if (parsed.success) return { kind: 'read', data: parsed.output };
-    files.documents.rename(path, setAsidePath(path, setAsidePaths(path).length + 1));
+    files.documents.rename(path, nextSetAsidePath(path));
     // The parser's own message is not logged, since it may quote a secret.
     return damaged(options, 'invalid content', true, json);
   } catch (error) {
@@ -110,6 +110,10 @@ export function setAsidePaths(path: string): readonly string[] {
     if (files.documents.read(next) === null) return paths;
     paths.push(next);
   }
+}
+
+export function nextSetAsidePath(path: string): string {
+  return setAsidePath(path, setAsidePaths(path).length + 1);
 }
 
 function setAsidePath(path: string, number: number): string {

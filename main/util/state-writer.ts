@@ -159,11 +159,11 @@ export class StateWriter {
 }
 
 /** Windows reports a file that another program has open as EPERM, too, and that is the likelier cause in the app's own folder. */
-function causeOf(error: unknown): UnsavedCause {
+export function causeOf(error: unknown): UnsavedCause {
   if (error instanceof UnreadFileError) return 'unread';
   if ((error as Error).name === 'QuotaExceededError') return 'full';
   const code = String(fileErrorCode(error));
   if (/^(ENOSPC|EDQUOT|EFBIG|SQLITE_FULL)$/.test(code)) return 'full';
   if (/^(EACCES|EROFS)$/.test(code)) return 'forbidden';
-  return /^(EBUSY|EPERM|ETXTBSY)$/.test(code) ? 'held' : 'other';
+  return /^(EBUSY|EPERM|ETXTBSY|SQLITE_BUSY)$/.test(code) ? 'held' : 'other';
 }

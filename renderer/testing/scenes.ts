@@ -968,7 +968,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   },
   'reported-device': () => lostDeviceScene('Chiara'),
   'returned-device': () => lostDeviceScene(null),
-  damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
+  damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices')] }) }),
   unsaved: () => ({ ...talk(14), app: appView({ unsaved: 'held' }) }),
   'wrong-clock': () => {
     const warning = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;

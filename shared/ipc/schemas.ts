@@ -1,5 +1,5 @@
 /**
- * The bounded schemas that request arguments are built from. Some also validate the settings file. Unknown fields are
+ * The bounded schemas that request arguments are built from. Some also validate stored settings. Unknown fields are
  * errors.
  */
 import { MEDIA, PIXELS_MAX, THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';

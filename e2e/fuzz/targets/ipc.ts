@@ -10,7 +10,8 @@ import type {
   GroupSettings,
   SettingsContent,
 } from '../../../main/groups/settings/settings-schema.ts';
-import { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
+import { stageSettings } from '../../../main/groups/settings/data-root.ts';
+import { openSettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import {
   fakeListsAndTopics,
   fakeMembership,
@@ -51,7 +52,6 @@ import {
 } from '../fuzz-target.ts';
 import { scratchFolder } from '../scratch.ts';
 import { validLinks } from './invites.ts';
-import { StateWriter } from '../../../main/util/state-writer.ts';
 
 // From here on, imports of `electron` and of the port probe resolve to the stubs. Real probes would collide with
 // programs that listen.
@@ -93,7 +93,6 @@ const known: GroupSettings = {
 };
 
 const remembered: SettingsContent = {
-  version: 1,
   groups: [known],
   settings: DEFAULT_SETTINGS,
   joins: [],
@@ -208,7 +207,8 @@ function changedArguments(random: Random, args: unknown): unknown {
 async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const logger = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const settingsStore = new SettingsStore(root, remembered, new StateWriter(logger));
+  stageSettings(root, remembered);
+  const settingsStore = openSettingsStore(root, logger);
   const { manager, user, controller } = createGroupFixture(openPeer, settingsStore, { logger });
   const applySettings = (): void => undefined;
   const askExportPath = async (): Promise<null> => null;

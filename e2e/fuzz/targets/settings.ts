@@ -1,16 +1,16 @@
 /**
- * Fuzzes the settings file (groups, settings and drafts). The app must start, preserve every intact part, and still be
- * able to write the file.
+ * Fuzzes the migration of `lockstep.json` (groups, settings and drafts). The app must start, preserve every intact part, and still be
+ * able to write its store.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
-import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
+import { NewerDataError } from '../../../main/groups/store/user-store.ts';
 import {
   settingsFromJson,
   type SettingsJson,
-} from '../../../main/groups/settings/settings-schema.ts';
+} from '../../../main/groups/settings/migrations/settings-json.ts';
 import {
   openSettingsStore,
   type SettingsStore,
@@ -106,14 +106,14 @@ export function settings(): FuzzTarget {
 }
 
 function checkFile(input: FuzzInput): void {
-  for (const name of readdirSync(root)) if (name.includes('.damaged')) rmSync(join(root, name));
+  for (const name of readdirSync(root)) rmSync(join(root, name));
   writeFileSync(file, input[0] ?? '');
   writeFileSync(copy, input[1] ?? '');
   let groups: SettingsStore;
   try {
     groups = openSettingsStore(root, logger);
   } catch (error) {
-    if (!(error instanceof NewerSettingsError)) throw error;
+    if (!(error instanceof NewerDataError)) throw error;
     assertInvariant(
       readFileSync(file).equals(input[0] ?? Buffer.of()),
       'the file of a newer version changed',

@@ -5,8 +5,10 @@ import { files } from '../../../main/platform/files.ts';
 import type { Device } from '../club.ts';
 import { blobs, relayAt } from '../services.ts';
 import { ALL_RELAYS } from './snapshot.ts';
+import { rows, ROWS_FILE } from '../../../main/platform/rows.ts';
 
-export const DOCUMENT_WRITES = ['write', 'rename'] as const;
+export const DOCUMENT_WRITES = ['write', 'rename', 'remove'] as const;
+export const ROW_WRITES = ['commit', 'rewrite'] as const;
 export const FILE_WRITES = [
   'write',
   'writeAtomically',
@@ -64,6 +66,8 @@ export function watchEffects(device: Device, onEffect: (name: string) => void): 
     path.startsWith(`${device.folder}/`) && `${verb} ${fileNameOf(path)}`;
   after(LogDatabase.prototype, 'transaction', () => 'log');
   for (const method of DOCUMENT_WRITES) after(files.documents, method, onOwnFile(method));
+  for (const method of ROW_WRITES)
+    after(rows, method, (root: string) => onOwnFile(method)(`${root}/${ROWS_FILE}`));
   for (const method of FILE_WRITES) after(files, method, onOwnFile(method));
   for (const url of ALL_RELAYS) after(relayAt(url).events, 'push', () => 'post');
   after(blobs, 'set', () => 'upload');

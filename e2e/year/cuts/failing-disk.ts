@@ -1,7 +1,8 @@
 /** The fault `failed-write`: one write of a device fails, and so does each further write of that file or log for a while. */
 import { LogDatabase } from '../../../main/peer/storage/database.ts';
 import { files } from '../../../main/platform/files.ts';
-import { DOCUMENT_WRITES, FILE_WRITES, fileNameOf, wrapMethod } from './effects.ts';
+import { DOCUMENT_WRITES, FILE_WRITES, fileNameOf, ROW_WRITES, wrapMethod } from './effects.ts';
+import { rows, ROWS_FILE } from '../../../main/platform/rows.ts';
 
 /** Outlasts the first retry. */
 const REFUSAL_MS = 2_500;
@@ -43,6 +44,9 @@ export class FailingDisk {
       this.#refuses(path) ? Promise.reject(noSpace('ENOSPC')) : call();
     this.#undo.unshift(
       ...DOCUMENT_WRITES.map((method) => wrapMethod(files.documents, method, write)),
+      ...ROW_WRITES.map((method) =>
+        wrapMethod(rows, method, (call, root: string) => write(call, `${root}/${ROWS_FILE}`)),
+      ),
       ...FILE_WRITES.map((method) => wrapMethod(files, method, writeAsync)),
     );
   }

@@ -1,5 +1,5 @@
 /**
- * The file tree of a browser (web/peer/platform/storage/file-tree.ts). A document can be read at once, and lasts only when its
+ * The file tree of a browser (web/peer/platform/storage/file-tree.ts). A document or a row can be read at once, and lasts only when its
  * transaction has ended. One transaction runs at a time, and takes all changes that wait. Other file operations and the membership
  * wait for the documents before them; posts, pushes and the log's other writes don't. With the fault `slow-disk`, the log is later still.
  */
@@ -11,8 +11,9 @@ import { files } from '../../../main/platform/files.ts';
 import { workers } from '../../../main/platform/workers.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { withMembershipBackup } from '../../../web/peer/worker/membership-store.ts';
-import { FILE_WRITES, fileNameOf, wrapMethod } from './effects.ts';
+import { FILE_WRITES, fileNameOf, ROW_WRITES, wrapMethod } from './effects.ts';
 import { copyFolder, type FolderCopy } from './snapshot.ts';
+import { rows, ROWS_FILE } from '../../../main/platform/rows.ts';
 
 /** Longer than a letter takes to a relay and back, so that a post overtakes the write before it. */
 const TRANSACTION_MS = 50;
@@ -75,7 +76,13 @@ export class LateWrites {
       wrapMethod(workers, 'startStorage', startStorage),
       wrapMethod(files.documents, 'write', (call, path: string) => changing(call, path)),
       wrapMethod(files.documents, 'rename', changing),
-      wrapMethod(files.documents, 'whenDurable', () => this.saved().then(() => true)),
+      wrapMethod(files.documents, 'remove', changing),
+      ...ROW_WRITES.map((method) =>
+        wrapMethod(rows, method, (call, root: string) => changing(call, `${root}/${ROWS_FILE}`)),
+      ),
+      ...[files.documents, rows].map((owner) =>
+        wrapMethod(owner, 'whenDurable', () => this.saved().then(() => true)),
+      ),
       ...([...FILE_WRITES, 'makeFolder', 'makeSecretFolder'] as const).map((method) =>
         wrapMethod(files, method, whenSaved),
       ),

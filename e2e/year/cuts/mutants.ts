@@ -1,5 +1,5 @@
 /** For each rule of main/user/README.md, a bug that the checker of cuts must find, and a tap that shows it. */
-import { JsonDocument } from '../../../main/util/json-document.ts';
+import { rows } from '../../../main/platform/rows.ts';
 import { Announcements } from '../../../main/peer/push/announcements.ts';
 import { Outbox } from '../../../main/peer/runtime/outbox.ts';
 import { Debts } from '../../../main/peer/services/debts.ts';
@@ -53,7 +53,12 @@ export const CUT_MUTANTS: Readonly<Record<string, CutMutant>> = {
   'unstored-intent': {
     tap: 'found@browser',
     apply() {
-      JsonDocument.prototype.saveDurably = () => Promise.resolve({ ok: true, value: null });
+      const { commit } = rows;
+      rows.commit = (root, changes) =>
+        commit(
+          root,
+          changes.filter(([table]) => table !== 'jobs'),
+        );
     },
   },
   /** A push counts as sent once it is decided on, so the next start owes nothing. It is held until that is stored. */

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../../shared/util/result.ts';
-import { DamageWarnings } from '../../groups/settings/damage-warnings.ts';
+import { DamageWarnings } from '../../groups/store/damage-warnings.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { WeeklyBackups } from './weekly-backups.ts';
 import { StateWriter } from '../../util/state-writer.ts';

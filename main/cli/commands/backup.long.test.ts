@@ -25,6 +25,9 @@ import { drive, metadata, group, makeLog, wideTail } from '../../peer/storage/st
 import { backUp } from './backup.ts';
 import { exportAs } from './export.ts';
 import { serveControlSocket, pinRunningDatabase } from '../../platform/control-socket.ts';
+import { stageText } from '../../groups/settings/testing/stored.ts';
+import { openSettingsStore } from '../../groups/settings/settings-store.ts';
+import { SILENT } from '../../peer/testing/peers.ts';
 
 const log = makeLog(200);
 let root = '';
@@ -147,7 +150,9 @@ test('a backup of the app has its group list and every group, open or not', asyn
     'lockstep.copy.json',
     'lockstep.json',
   ];
-  for (const path of [...kept, 'browser/cache', 'logs/lockstep.log', 'groups/3.left/lockstep.db'])
+  stageText(data, 'devices', '{}');
+  openSettingsStore(data, SILENT);
+  for (const path of [kept[1], 'browser/cache', 'logs/lockstep.log', 'groups/3.left/lockstep.db'])
     put(path);
   answer(data);
   expect(await backUp(['--data', data, copy])).toMatchObject({ code: 0 });

@@ -5,7 +5,9 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { APP_FILES, copyApp, copyGroup, isInside } from '../../backup/snapshot.ts';
+import { copyApp, copyGroup, isInside } from '../../backup/snapshot.ts';
+import { SETTINGS_FILE } from '../../groups/settings/migrations/old-files.ts';
+import { ROWS_FILE } from '../../platform/rows.ts';
 import { fsyncPath } from '../../platform/fs/fsync.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { renameNew } from '../../platform/fs/retry-busy.ts';
@@ -37,7 +39,7 @@ export async function backUp(argv: readonly string[]): Promise<SubcommandResult>
 /** Resolves with a warning for each group whose data is stale. On failure it cleans up and throws an error that names the cause. */
 async function writeBackup(data: string, target: string): Promise<readonly string[]> {
   const names = existsSync(data) ? await readdir(data) : [];
-  const isApp = names.includes(APP_FILES[0]);
+  const isApp = names.includes(ROWS_FILE) || names.includes(SETTINGS_FILE);
   if (!isApp && !names.includes(DATABASE_FILE)) throw new Error(`${data} has no data of Lockstep.`);
   if (isInside(target, data)) throw new Error(`${target} lies inside the data folder.`);
   const isNew = !existsSync(target);
@@ -65,7 +67,7 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
 /** Moves the backup out of the staging folder. The file that identifies a data folder moves last. */
 async function moveOutOfStaging(staging: string): Promise<void> {
   const target = dirname(staging);
-  const isLast = (name: string): number => Number(name === DATABASE_FILE || name === APP_FILES[0]);
+  const isLast = (name: string): number => Number(name === DATABASE_FILE || name === SETTINGS_FILE);
   for (const name of (await readdir(staging)).sort((a, b) => isLast(a) - isLast(b))) {
     await renameNew(join(staging, name), join(target, name));
   }

@@ -2,12 +2,13 @@
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { emptySettingsJson } from '../settings/settings-schema.ts';
+import { emptySettingsJson } from '../settings/migrations/settings-json.ts';
 import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 import type { WindowController } from '../../user/window/window-controller.ts';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { filesWith } from '../settings/testing/stored.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -102,7 +103,7 @@ test('each topic keeps its own text and target across a restart, until the group
   expect(await draftIn(null)).toEqual(['for everybody', null]);
   expect(await draftIn(TRIP)).toEqual(['the tent', reply]);
   await user.leaveGroup({ group });
-  expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toMatch(/tent|everybody|reply/);
+  expect(['tent', 'everybody', 'reply'].flatMap((text) => filesWith(root, text))).toEqual([]);
 });
 
 test.each([

@@ -16,10 +16,11 @@ import {
 import type { GroupUpdate } from '../notifier.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
-import { emptySettingsJson } from '../settings/settings-schema.ts';
+import { emptySettingsJson } from '../settings/migrations/settings-json.ts';
 import { openSettingsStore } from '../settings/settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { filesWith } from '../settings/testing/stored.ts';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -241,7 +242,7 @@ test('pending messages, edits and deletions count in both lists, and no text is 
   await until(async () => expect(await saved()).toEqual(all));
   expect(await found('quince')).toEqual([all[1], all[2], all[0]]);
   expect(await found('quince from:Ben')).toEqual([]);
-  expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toContain('quince');
+  expect(filesWith(root, 'quince')).toEqual([]);
 
   const version = session.listings.version;
   await lake.peer.messages.editMessage({ message: boat, text: 'a quince boat' });
@@ -283,6 +284,7 @@ test('one bookmark beyond the limit is refused, and bookmarks survive damage to 
   const save = (n: number) =>
     manager.get('lake')?.bookmarks.bookmarkMessage({ message: idOf(n), isOn: true });
   expect([save(BOOKMARKS_MAX), save(0), save(BOOKMARKS_MAX + 1)]).toEqual([true, true, false]);
-  writeFileSync(join(root, 'lockstep.json'), '{"version"');
+  store.flush();
+  writeFileSync(join(root, 'user.db'), 'damaged');
   expect(openSettingsStore(root, SILENT).bookmarks()).toHaveLength(BOOKMARKS_MAX);
 });

@@ -1,4 +1,4 @@
-/** The keys of drafts in the settings file: `GROUP/TOPIC`, or `GROUP` for the view of all topics. */
+/** The keys of drafts in the store: `GROUP/TOPIC`, or `GROUP` for the view of all topics. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
 

@@ -1,6 +1,7 @@
 import { createLogger } from '../../platform/logger.ts';
 import { openSettingsStore } from './settings-store.ts';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { backupFilesOf } from './data-root.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -22,7 +23,9 @@ test.each([
   before.saveEarlyMessages('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
   before.flush();
   const file = join(root, 'lockstep.json');
-  writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
+  const text = backupFilesOf(root).get('lockstep.json');
+  rmSync(join(root, 'user.db'));
+  writeFileSync(file, save(text.replaceAll('\n', '\r\n')));
   const after = openSettingsStore(root, logger);
   expect(after.settings().readReceipts).toBe(false);
   expect(after.earlyMessages('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);

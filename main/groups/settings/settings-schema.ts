@@ -1,45 +1,19 @@
-/**
- * The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. The
- * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES}.
- */
-import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
-import {
-  draftTarget,
-  notificationLevel,
-  group,
-  key,
-  message,
-  tap,
-  settings,
-  topic,
-} from '../../../shared/ipc/schemas.ts';
+/** What the settings' tables hold. A new field must be optional, since earlier versions did not write it. */
+import type { DraftTarget, Settings } from '../../../shared/ipc/contract.ts';
+import { notificationLevel, group, key, message, tap, topic } from '../../../shared/ipc/schemas.ts';
 import { TURNED_AWAY_REASONS, TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import * as v from 'valibot';
-import { fromFormat, type InCode, toFormat } from '../../../shared/util/rename-keys.ts';
 
-/** The file's keys, at its top level, in a group, a join and the user's settings, where they differ from the names in the code. */
-const NAMES = {
-  draftTargets: 'aims',
-  windowBounds: 'place',
-  origin: 'group',
-  notificationLevel: 'announced',
-  verifiedKeys: 'compared',
-  lastSentElsewhere: 'answer',
-  hasSeenQuitWarning: 'doorExplained',
-  showsProtocol: 'protocol',
-  notificationPreviews: 'previews',
-  typingIndicators: 'showWriting',
-  readReceipts: 'showReading',
-  diskQuotaGb: 'fileRoom',
-  inviteLink: 'invite',
-} as const;
+export type Membership = Inferred<typeof membershipSchema>;
+export type GroupPreferences = Inferred<typeof preferencesSchema>;
+export type GroupCaches = Inferred<typeof cachesSchema>;
 
-/** A stored group: enough to reopen it, and to list it before it is open. */
-export type GroupSettings = InCode<Inferred<typeof groupSchema>, typeof NAMES>;
+/** A stored group, whose three parts are rows of their own. */
+export type GroupSettings = GroupCaches & GroupPreferences & Membership;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
-export type StoredJoin = InCode<Inferred<typeof joinSchema>, typeof NAMES>;
+export type StoredJoin = Inferred<typeof joinSchema>;
 
 /** Another member's state when last online. `LastSeen` describes the fields that the renderer gets. */
 export type LastKnownMember = GroupSettings['people'][string];
@@ -51,20 +25,23 @@ export type Bookmark = Inferred<typeof bookmarkSchema>;
 export type ClosingChoice = Inferred<typeof closingSchema>;
 
 /** The window's bounds, in screen coordinates. */
-export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
+export type WindowBounds = Inferred<typeof windowBoundsSchema>;
 
-/** The content of the settings file, with the file's keys. */
-export type SettingsJson = Inferred<typeof settingsContentSchema>;
-
-/** The content of the settings file, with the code's names. */
-export type SettingsContent = InCode<
-  Omit<SettingsJson, 'groups' | 'joins' | 'settings'>,
-  typeof NAMES
-> & {
-  readonly settings: Settings;
-  readonly joins: readonly StoredJoin[];
+/** All settings at once, as a backup takes and brings them. */
+export interface SettingsContent {
   readonly groups: readonly GroupSettings[];
-};
+  readonly joins: readonly StoredJoin[];
+  readonly settings: Settings;
+  readonly drafts: Readonly<Record<string, string>>;
+  readonly draftTargets: Readonly<Record<string, DraftTarget>>;
+  readonly early: Readonly<Record<string, Inferred<typeof earlySchema>>>;
+  readonly windowBounds: WindowBounds | null;
+  readonly closingExplained: boolean;
+  readonly allowsPublicServers?: true | undefined;
+  /** In the order of saving. */
+  readonly bookmarks?: readonly Bookmark[] | undefined;
+  readonly taps?: readonly string[] | undefined;
+}
 
 const number = v.pipe(v.number(), v.finite());
 
@@ -77,11 +54,12 @@ export const closingSchema = v.variant('kind', [
   v.object({ kind: v.literal('succession'), isOn: v.boolean(), at: number, successor: origin }),
 ]);
 
-export const groupSchema = v.object({
-  // `ref` and `group` become path segments, so they must be safe as such.
+/** Who this device is in a group, and on which terms: enough to list and reopen it. */
+export const membershipSchema = v.object({
+  // `ref` and `origin` become path segments, so they must be safe as such.
   ref: group,
   /** The origin (the group id before any fork), hex. */
-  group: origin,
+  origin,
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** The name of this peer's user in the group. */
   name: v.string(),
@@ -90,37 +68,6 @@ export const groupSchema = v.object({
   port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
   /** The group's title in the group list. */
   title: v.string(),
-  /** When the user last switched to it, milliseconds since 1970. */
-  openedAt: number,
-  /** The time of its latest message, milliseconds since 1970. */
-  activeAt: number,
-  /** The last seq that the user has read; null before the first view. */
-  readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
-  /** The topic shown last; missing for the view of all topics. */
-  topic: v.optional(topic),
-  /** Read marks of topics that the user has read separately, beyond `readTo`. */
-  readIn: v.optional(v.record(topic, number)),
-  /** Topics that this user has muted. */
-  muted: v.optional(v.array(topic)),
-  /** For each author, the newest message that the user has read while it was not final. */
-  readPending: v.optional(v.record(v.string(), v.string())),
-  /** For each author, the newest message that the user had read before the log was cut; until they have read to the end again. */
-  readBeforeCut: v.optional(v.record(v.string(), v.string())),
-  /** The user's places on lists before the log was cut; until they are final again. */
-  placesBeforeCut: v.optional(
-    v.array(
-      v.object({
-        message: v.string(),
-        occurrence: v.optional(number),
-        option: number,
-        isSeated: v.boolean(),
-      }),
-    ),
-  ),
-  /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
-  answer: v.optional(v.object({ seq: number, sentAt: number })),
-  /** The keys of the newest reminders of events, so that a restart repeats none. */
-  reminded: v.optional(v.array(v.string())),
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
   /** See `GroupCard.replacement`. Stored because the chat may open before the group whose log says so. */
@@ -133,29 +80,13 @@ export const groupSchema = v.object({
       isOwn: v.optional(v.literal(true)),
     }),
   ),
-  /** The user has opened this direct chat again, although these members of other groups are locked out. */
-  openDespite: v.optional(v.array(key)),
   /** This device's notes of calls from this time on may still hold addresses. */
   inCallSince: v.optional(number),
-  /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
-  blocked: v.optional(v.array(key)),
   closing: v.optional(closingSchema),
   /** The partner in a blocked chat has been told that the user has left it. */
   hasToldPartner: v.optional(v.boolean()),
   /** Nothing has to travel through this succeeded group any more. */
   isDrained: v.optional(v.boolean()),
-  /** A newer chat with the same person has put this one into the archive. */
-  isSuperseded: v.optional(v.boolean()),
-  /** What the label of a direct chat's partner has after their name: “ (2)”. */
-  titleSuffix: v.optional(v.string()),
-  /** Which messages cause a notification; null follows the global setting. */
-  announced: v.nullable(notificationLevel),
-  /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
-  mutedUntil: v.optional(number),
-  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
-  pinnedAt: v.optional(number),
-  isArchived: v.optional(v.boolean()),
-  isMarkedUnread: v.optional(v.boolean()),
   /** Only in an old file, in place of a job: the user is leaving. */
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** Missing until a group of an old file has opened: public servers that it uses by then count as the user's yes. */
@@ -166,55 +97,10 @@ export const groupSchema = v.object({
   stayedOutAt: v.optional(number),
   /** An invite link with relays, by which this member asks for the mail that it has missed. Dropped once it has the mailbox. */
   returnLink: v.optional(v.string()),
-  /** See `GroupCard.knownUninformed`. */
-  knownUninformed: v.optional(v.array(v.string())),
   /** For a direct chat: this device's mail keys have been sent through a group that both people share. */
   hasSentMailKeys: v.optional(v.boolean()),
   /** When this app first opened it, milliseconds since 1970. */
   joinedAt: number,
-  /** The last known state of the other members, shown while they are offline. */
-  people: v.record(
-    v.string(),
-    v.object({
-      at: number,
-      storedTo: number,
-      /** The person's read receipt; 0 if they send none. */
-      readTo: number,
-      /** See `PresenceView.readIn`. */
-      readIn: v.optional(v.record(topic, number)),
-      /** See `PresenceView.readOwnTo`. */
-      readOwnTo: v.optional(v.string()),
-      aliveAt: v.optional(number),
-      activeAt: v.optional(number),
-      /** See `LastSeen.confirmedTo`. An old settings file has only `storedTo`. */
-      confirmedTo: v.optional(number),
-      holds: v.optional(v.array(v.string())),
-    }),
-  ),
-  /** Members whose safety numbers the user has verified. */
-  compared: v.array(v.string()),
-  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
-  clocks: v.optional(v.record(v.string(), number)),
-  /** The app has already warned about closing while invites are outstanding. */
-  doorExplained: v.optional(v.boolean()),
-  /** The people whom one of the user's invites has turned away. */
-  turnedAway: v.optional(
-    v.array(
-      v.object({
-        invite: v.string(),
-        why: v.picklist(TURNED_AWAY_REASONS),
-        who: v.string(),
-        name: v.string(),
-        state: v.picklist(TURNED_AWAY_STATES),
-      }),
-    ),
-  ),
-  /** The mailbox has been on, or the user has put off the question where the group works. */
-  isMailboxDecided: v.optional(v.boolean()),
-  /** Those of the group's relays that are club servers. */
-  clubRelays: v.optional(v.array(v.string())),
-  /** The club relays that it has had before. Direct chats on one of them follow the group. */
-  formerClubRelays: v.optional(v.array(v.string())),
   /** See `PeerOptions.linkRelays`. They are dropped once one of the group's own relays answers. */
   linkRelays: v.optional(v.array(v.string())),
   /** The last move to a new club server that the user has begun here. */
@@ -234,42 +120,142 @@ export const groupSchema = v.object({
       hasAppointedServer: v.optional(v.boolean()),
     }),
   ),
-  /** When this app last tried to replace failing relays, milliseconds since 1970. */
-  relaysCheckedAt: v.optional(number),
   /** The user has switched the mailbox on with the default servers, and the group has neither got file servers nor decided against them. */
   seeksFileServers: v.optional(v.literal(true)),
   /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),
   /** See `GroupCard.readAsGuestUntil`. */
   readAsGuestUntil: v.optional(number),
-  /** See `GroupCard.sentAhead`. */
-  sentAhead: v.optional(v.array(v.string())),
   /** This peer's log has diverged from the other peers'. The group has stopped until it is repaired. */
   diverged: v.boolean(),
 });
 
+/** What the user has chosen for a group. */
+export const preferencesSchema = v.object({
+  /** Topics that this user has muted. */
+  muted: v.optional(v.array(topic)),
+  /** The user has opened this direct chat again, although these members of other groups are locked out. */
+  openDespite: v.optional(v.array(key)),
+  /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
+  blocked: v.optional(v.array(key)),
+  /** A newer chat with the same person has put this one into the archive. */
+  isSuperseded: v.optional(v.boolean()),
+  /** Which messages cause a notification; null follows the global setting. */
+  notificationLevel: v.nullable(notificationLevel),
+  /** The end of a timed mute, which overrides `notificationLevel`; milliseconds since 1970. */
+  mutedUntil: v.optional(number),
+  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
+  pinnedAt: v.optional(number),
+  isArchived: v.optional(v.boolean()),
+  isMarkedUnread: v.optional(v.boolean()),
+  /** Members whose safety numbers the user has verified. */
+  verifiedKeys: v.array(v.string()),
+  /** The app has already warned about closing while invites are outstanding. */
+  hasSeenQuitWarning: v.optional(v.boolean()),
+  /** The mailbox has been on, or the user has put off the question where the group works. */
+  isMailboxDecided: v.optional(v.boolean()),
+});
+
+/** What the app has noted of a group while it ran, such as read marks. It changes often, and its loss grants nothing. */
+export const cachesSchema = v.object({
+  /** When the user last switched to it, milliseconds since 1970. */
+  openedAt: number,
+  /** The time of its latest message, milliseconds since 1970. */
+  activeAt: number,
+  /** The last seq that the user has read; null before the first view. */
+  readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  /** The topic shown last; missing for the view of all topics. */
+  topic: v.optional(topic),
+  /** Read marks of topics that the user has read separately, beyond `readTo`. */
+  readIn: v.optional(v.record(topic, number)),
+  /** For each author, the newest message that the user has read while it was not final. */
+  readPending: v.optional(v.record(v.string(), v.string())),
+  /** For each author, the newest message that the user had read before the log was cut; until they have read to the end again. */
+  readBeforeCut: v.optional(v.record(v.string(), v.string())),
+  /** The user's places on lists before the log was cut; until they are final again. */
+  placesBeforeCut: v.optional(
+    v.array(
+      v.object({
+        message: v.string(),
+        occurrence: v.optional(number),
+        option: number,
+        isSeated: v.boolean(),
+      }),
+    ),
+  ),
+  /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
+  lastSentElsewhere: v.optional(v.object({ seq: number, sentAt: number })),
+  /** The keys of the newest reminders of events, so that a restart repeats none. */
+  reminded: v.optional(v.array(v.string())),
+  /** What the label of a direct chat's partner has after their name: “ (2)”. */
+  titleSuffix: v.optional(v.string()),
+  /** See `GroupCard.knownUninformed`. */
+  knownUninformed: v.optional(v.array(v.string())),
+  /** The last known state of the other members, shown while they are offline. */
+  people: v.record(
+    v.string(),
+    v.object({
+      at: number,
+      storedTo: number,
+      /** The person's read receipt; 0 if they send none. */
+      readTo: number,
+      /** See `PresenceView.readIn`. */
+      readIn: v.optional(v.record(topic, number)),
+      /** See `PresenceView.readOwnTo`. */
+      readOwnTo: v.optional(v.string()),
+      aliveAt: v.optional(number),
+      activeAt: v.optional(number),
+      /** See `LastSeen.confirmedTo`. An old settings file has only `storedTo`. */
+      confirmedTo: v.optional(number),
+      holds: v.optional(v.array(v.string())),
+    }),
+  ),
+  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
+  clocks: v.optional(v.record(v.string(), number)),
+  /** The people whom one of the user's invites has turned away. */
+  turnedAway: v.optional(
+    v.array(
+      v.object({
+        invite: v.string(),
+        why: v.picklist(TURNED_AWAY_REASONS),
+        who: v.string(),
+        name: v.string(),
+        state: v.picklist(TURNED_AWAY_STATES),
+      }),
+    ),
+  ),
+  /** Those of the group's relays that are club servers. */
+  clubRelays: v.optional(v.array(v.string())),
+  /** The club relays that it has had before. Direct chats on one of them follow the group. */
+  formerClubRelays: v.optional(v.array(v.string())),
+  /** When this app last tried to replace failing relays, milliseconds since 1970. */
+  relaysCheckedAt: v.optional(number),
+  /** See `GroupCard.sentAhead`. */
+  sentAhead: v.optional(v.array(v.string())),
+});
+
 export const joinSchema = v.object({
-  ref: groupSchema.entries.ref,
-  id: v.nullable(groupSchema.entries.id),
+  ref: membershipSchema.entries.ref,
+  id: v.nullable(membershipSchema.entries.id),
   name: v.string(),
   host: v.string(),
   port: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_535)),
   /** `[ID:]HOST:PORT` of members. */
   seeds: v.array(v.string()),
-  invite: v.nullable(v.string()),
-  /** `invite` is a device link: see `JoinTarget`. */
+  inviteLink: v.nullable(v.string()),
+  /** `inviteLink` is a device link: see `JoinTarget`. */
   isDevice: v.optional(v.boolean()),
   /** A join code; null without one. */
   code: v.nullable(v.string()),
   /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
-  pickedId: v.optional(groupSchema.entries.id),
+  pickedId: v.optional(membershipSchema.entries.id),
   /** Only for a direct chat. */
-  colours: groupSchema.entries.colours,
-  replacement: groupSchema.entries.replacement,
-  readAsGuestUntil: groupSchema.entries.readAsGuestUntil,
+  colours: membershipSchema.entries.colours,
+  replacement: membershipSchema.entries.replacement,
+  readAsGuestUntil: membershipSchema.entries.readAsGuestUntil,
   /** See `OpenParams.stayedOutAt`. */
-  stayedOutAt: groupSchema.entries.stayedOutAt,
-  asksForServers: groupSchema.entries.asksForServers,
+  stayedOutAt: membershipSchema.entries.stayedOutAt,
+  asksForServers: membershipSchema.entries.asksForServers,
 });
 
 export const earlySchema = v.array(
@@ -292,61 +278,10 @@ export const earlySchema = v.array(
 
 export const bookmarkSchema = v.object({ group, message });
 
-export const settingsContentSchema = v.object({
-  version: v.literal(1),
-  groups: v.array(groupSchema),
-  /** Pending joins. */
-  joins: v.optional(v.array(joinSchema), []),
-  settings: v.strictObject(toFormat(settings.entries, NAMES)),
-  /** Missing in files that have one draft for a whole group. */
-  hasTopicDrafts: v.optional(v.boolean()),
-  /** Unsent text, by `draftKey`. */
-  drafts: v.record(v.string(), v.string()),
-  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
-  aims: v.record(v.string(), draftTarget),
-  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
-  early: v.optional(v.record(v.string(), earlySchema), {}),
-  place: v.nullable(
-    v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
-  ),
-  /** The app has explained what closing the window means. */
-  closingExplained: v.boolean(),
-  /** The user has agreed to public servers, for all groups. Missing while unanswered. */
-  allowsPublicServers: v.optional(v.literal(true)),
-  /** In the order of saving. */
-  bookmarks: v.optional(v.array(bookmarkSchema)),
-  /** The ids of the latest taps that have changed a draft or queued an early message, oldest first. */
-  taps: v.optional(v.array(v.string())),
+export const windowBoundsSchema = v.object({
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  maximized: v.boolean(),
 });
-
-export const newerSchema = v.looseObject({
-  version: v.pipe(v.number(), v.integer(), v.minValue(2)),
-});
-
-export const emptySettingsJson: SettingsJson = {
-  version: 1,
-  groups: [],
-  joins: [],
-  settings: toFormat(DEFAULT_SETTINGS, NAMES),
-  drafts: {},
-  aims: {},
-  early: {},
-  place: null,
-  closingExplained: false,
-};
-
-export function settingsFromJson(json: SettingsJson): SettingsContent {
-  const groups = json.groups.map((stored) => fromFormat(stored, NAMES));
-  const joins = json.joins.map((join) => fromFormat(join, NAMES));
-  return fromFormat({ ...json, groups, joins, settings: fromFormat(json.settings, NAMES) }, NAMES);
-}
-
-/** Keeps the order of the keys, on which `withoutUnsent` in settings-file.ts relies. */
-export function settingsToJson(content: SettingsContent): SettingsJson {
-  const groups = content.groups.map((stored) => toFormat(stored, NAMES));
-  const joins = content.joins.map((join) => toFormat(join, NAMES));
-  return toFormat(
-    { ...content, groups, joins, settings: toFormat(content.settings, NAMES) },
-    NAMES,
-  );
-}

@@ -1,35 +1,13 @@
 import { createLogger } from '../../platform/logger.ts';
-import { NewerSettingsError } from './settings-file.ts';
-import {
-  emptySettingsJson,
-  type GroupSettings,
-  settingsContentSchema,
-  type SettingsJson,
-} from './settings-schema.ts';
+import { rows } from '#platform/rows';
+import { refuseCommits } from './testing/full-disk.ts';
+import { record } from './testing/groups.ts';
+import { damageRow, filesWith } from './testing/stored.ts';
 import { openSettingsStore } from './settings-store.ts';
-import {
-  copyFileSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-  type writeSync,
-} from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import * as v from 'valibot';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { has } from '../../platform/testing/needs.ts';
-
-/** Simulates a nearly full disk, on which `writeSync` is short without throwing. */
-vi.mock(import('node:fs'), async (original) => {
-  const fs = await original();
-  const half = (file: number, text: string): number =>
-    fs.writeSync(file, text.slice(0, Math.floor(text.length / 2)));
-  return { ...fs, writeSync: half as typeof writeSync };
-});
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const logger = createLogger({ level: 'silent' });
 
@@ -42,21 +20,6 @@ beforeEach(() => {
 afterEach(() => {
   rmSync(root, { recursive: true });
 });
-
-function record(ref: string, openedAt: number): GroupSettings {
-  const self = { id: 1, name: 'Ada', host: '0.0.0.0', port: 6001 };
-  const seen = {
-    openedAt,
-    activeAt: openedAt,
-    readTo: null,
-    notificationLevel: null,
-    joinedAt: 1,
-    people: {},
-    verifiedKeys: [],
-    diverged: false,
-  };
-  return { ...self, ref, origin: 'aa', title: 'Ben', ...seen };
-}
 
 test('saved state survives a restart, with the most recently opened group first', () => {
   const groups = openSettingsStore(root, logger);
@@ -113,10 +76,9 @@ test('forgetting a group removes all its state, and no other group', () => {
   groups.saveGroup(record('a', 1));
   groups.saveGroup(record('b', 2));
   groups.saveDraft('a', 'some words');
+  groups.flush();
   groups.forgetGroup('a');
-  for (const file of readdirSync(root)) {
-    expect(readFileSync(join(root, file), 'utf8')).not.toMatch(/"ref": "a"|some words/);
-  }
+  expect([filesWith(root, '"ref":"a"'), filesWith(root, 'some words')]).toEqual([[], []]);
   expect(openSettingsStore(root, logger).groups()).toEqual([record('b', 2)]);
 });
 
@@ -140,166 +102,7 @@ test('an emptied draft leaves nothing behind', () => {
   groups.saveDraft('a-group', 'some words');
   groups.saveDraft('a-group', '');
   groups.flush();
-  expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toContain('a-group');
-});
-
-describe('unsent text is stored in only one file, so that it is gone once sent and deleted', () => {
-  const unsentIn = (): readonly string[] =>
-    readdirSync(root).filter((name) =>
-      readFileSync(join(root, name), 'utf8').includes('some words'),
-    );
-
-  beforeEach(() => {
-    const groups = openSettingsStore(root, logger);
-    groups.saveGroup(record('a', 1));
-    groups.saveDraft('a', 'some words, "place": 1');
-    const message = '01890a5d-ac96-774b-bcce-b302099a8057';
-    groups.saveDraftTarget('a', {
-      kind: 'edit',
-      message,
-      text: 'some words',
-      typed: 'some words more',
-    });
-    groups.flush();
-  });
-
-  test('when a group is remembered', () => {
-    openSettingsStore(root, logger).saveGroup(record('b', 2));
-    expect(unsentIn()).toEqual(['lockstep.json']);
-  });
-
-  test('after a crash, and after an older version that also wrote it to the backup', () => {
-    const file = join(root, 'lockstep.json');
-    for (const name of ['lockstep.copy.json', 'lockstep.json.new', 'lockstep.copy.json.new']) {
-      copyFileSync(file, join(root, name));
-    }
-    expect(openSettingsStore(root, logger).draft('a')).toContain('some words');
-    expect(unsentIn()).toEqual(['lockstep.json']);
-    rmSync(file);
-    expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
-  });
-
-  test.each([
-    ['cut off', (text: string) => text.slice(0, text.indexOf('some words more') + 12)],
-    ['otherwise damaged', (text: string) => text.replace('"version": 1', '"version": 0')],
-  ])('when the file is %s', (_how, damage) => {
-    const file = join(root, 'lockstep.json');
-    writeFileSync(file, damage(readFileSync(file, 'utf8')));
-    openSettingsStore(root, logger);
-    expect(readFileSync(`${file}.damaged`, 'utf8')).toContain('"ref": "a"');
-    expect(unsentIn()).toEqual([]);
-  });
-});
-
-test.each(['lockstep.json', 'lockstep.copy.json'])(
-  'a newer version’s %s is left unchanged, and reported as newer',
-  (file) => {
-    const text = '{"version":2,"groups":"elsewhere"}';
-    writeFileSync(join(root, file), text);
-    expect(() => openSettingsStore(root, logger)).toThrow(NewerSettingsError);
-    expect(readdirSync(root)).toEqual([file]);
-    expect(readFileSync(join(root, file), 'utf8')).toBe(text);
-  },
-);
-
-test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
-  'a file containing %s is renamed, and does not prevent a start',
-  (text) => {
-    writeFileSync(join(root, 'lockstep.json'), text);
-    expect(openSettingsStore(root, logger).groups()).toEqual([]);
-    expect(readFileSync(join(root, 'lockstep.json.damaged'), 'utf8')).toBe(text);
-  },
-);
-
-test('the file’s own keys are read under the code’s names, and written back in their order', () => {
-  const answer = { seq: 3, sentAt: 4 };
-  const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' };
-  const place = { x: 1, y: 2, width: 800, height: 600, maximized: false };
-  const group = {
-    ref: 'a',
-    group: 'aa',
-    id: 1,
-    name: 'Ada',
-    host: '0.0.0.0',
-    port: 6001,
-    title: 'Ben',
-    openedAt: 1,
-    activeAt: 1,
-    readTo: null,
-    answer,
-    announced: 'calls',
-    joinedAt: 1,
-    people: {},
-    compared: ['ben'],
-    doorExplained: true,
-    diverged: false,
-  };
-  const settings = v.parse(settingsContentSchema.entries.settings, emptySettingsJson.settings);
-  expect(Object.keys(settings)).toEqual(
-    expect.arrayContaining(['protocol', 'previews', 'showWriting', 'showReading', 'fileRoom']),
-  );
-  const json = {
-    version: 1,
-    groups: [group],
-    joins: [],
-    settings,
-    hasTopicDrafts: true,
-    drafts: { a: 'unsent' },
-    aims: { a: reply },
-    early: {},
-    place,
-    closingExplained: true,
-    bookmarks: [],
-  };
-  const textOf = (content: object): string => `${JSON.stringify(content, null, 2)}\n`;
-  const [file, copy] = [join(root, 'lockstep.json'), join(root, 'lockstep.copy.json')];
-
-  // The second file is damaged, and is salvaged.
-  for (const content of [json, { ...json, groups: [group, {}] }]) {
-    writeFileSync(file, textOf(content));
-    rmSync(copy, { force: true });
-    const store = openSettingsStore(root, logger);
-    expect(store.group('a')).toMatchObject({
-      notificationLevel: 'calls',
-      verifiedKeys: ['ben'],
-      lastSentElsewhere: answer,
-      hasSeenQuitWarning: true,
-    });
-    expect([store.draftTarget('a'), store.windowBounds()]).toEqual([reply, place]);
-    rmSync(file);
-    store.saveBookmarks([]);
-    expect(readFileSync(file, 'utf8')).toBe(textOf(json));
-    expect(readFileSync(copy, 'utf8')).toBe(textOf({ ...json, drafts: {}, aims: {} }));
-  }
-});
-
-test('accepts a group with a key that only earlier versions have', () => {
-  openSettingsStore(root, logger).saveGroup(record('a', 1));
-  const file = join(root, 'lockstep.json');
-  const stored = JSON.parse(readFileSync(file, 'utf8')) as SettingsJson;
-  const groups = stored.groups.map((group) => ({ ...group, friends: 'here' }));
-  writeFileSync(file, JSON.stringify({ ...stored, groups }));
-  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
-  expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
-});
-
-test('accepts a file without the list of joins', () => {
-  openSettingsStore(root, logger).saveGroup(record('a', 1));
-  const file = join(root, 'lockstep.json');
-  const { joins: _, ...older } = JSON.parse(readFileSync(file, 'utf8')) as { joins: unknown };
-  writeFileSync(file, JSON.stringify(older));
-  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
-  expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
-});
-
-test('reads early messages that were stored as plain texts', () => {
-  openSettingsStore(root, logger).saveGroup(record('a', 1));
-  const file = join(root, 'lockstep.json');
-  const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
-  writeFileSync(file, JSON.stringify({ ...stored, early: { lake: ['Hello'] } }));
-  expect(openSettingsStore(root, logger).earlyMessages('lake')).toEqual([
-    { kind: 'queued', text: 'Hello' },
-  ]);
+  expect(filesWith(root, 'a-group')).toEqual([]);
 });
 
 test('a chosen setting is on disk at once', () => {
@@ -308,22 +111,9 @@ test('a chosen setting is on disk at once', () => {
   expect(openSettingsStore(root, logger).settings().language).toBe('de');
 });
 
-test('accepts settings of the first release, with defaults for later ones', () => {
-  const groups = openSettingsStore(root, logger);
-  const chosen = { ...groups.settings(), theme: 'dark', nearby: false } as const;
-  groups.saveSettings(chosen);
-  groups.flush();
-  const file = join(root, 'lockstep.json');
-  const remembered = JSON.parse(readFileSync(file, 'utf8')) as SettingsJson;
-  const { fileRoom: _, linkPreviews: __, ...older } = remembered.settings;
-  writeFileSync(file, JSON.stringify({ ...remembered, settings: older }));
-  expect(openSettingsStore(root, logger).settings()).toEqual(chosen);
-  expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
-});
-
-test('recovers the groups from the backup if the file is missing', () => {
+test('recovers the groups from the backup if the store is missing', () => {
   openSettingsStore(root, logger).saveGroup(record('a', 1));
-  rmSync(join(root, 'lockstep.json'));
+  rmSync(join(root, 'user.db'));
   expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
 });
 
@@ -334,38 +124,80 @@ test('closing is explained once', () => {
   expect(groups.closingExplained()).toBe(true);
   groups.flush();
   expect(openSettingsStore(root, logger).closingExplained()).toBe(true);
-  expect(readdirSync(root)).toEqual(['lockstep.json']);
+  expect(readdirSync(root)).toEqual(['user.db']);
 });
 
-test.runIf(has('Linux'))(
-  'a full disk leaves the file unchanged, until the last try at shutdown',
-  async () => {
-    const groups = openSettingsStore(root, logger);
-    groups.saveGroup(record('a', 1));
-    symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
-    groups.saveGroup(record('b', 2));
+test('a full disk leaves the store unchanged, until the last try at shutdown', async () => {
+  const groups = openSettingsStore(root, logger);
+  groups.saveGroup(record('a', 1));
+  const heal = refuseCommits(root);
+  groups.saveGroup(record('b', 2));
+  heal();
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
+  expect(groups.writer.unsaved).toMatchObject([{ cause: 'full' }]);
+  await groups.writer.close();
+  expect(openSettingsStore(root, logger).groups()).toHaveLength(2);
+});
 
-    expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
-    expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
-    expect(groups.writer.unsaved).toMatchObject([{ cause: 'full' }]);
-    await groups.writer.close();
-    expect(openSettingsStore(root, logger).groups()).toHaveLength(2);
-  },
-);
+test('unsent text is in the store alone', () => {
+  const groups = openSettingsStore(root, logger);
+  groups.saveDraft('a', 'some words');
+  groups.saveGroup(record('a', 1));
+  expect(filesWith(root, 'some words')).toEqual(['user.db']);
+});
 
-test('settings that are lost to damage disclose nothing, also after the next start', () => {
+test('with 240 groups, a choice, a draft and a saved message each write one row', () => {
+  const groups = openSettingsStore(root, logger);
+  const bookmarks = ['1', '2', '3'].map((group) => ({
+    group,
+    message: '01890a5d-ac96-774b-bcce-b302099a8057',
+  }));
+  groups.inOneWrite(() => {
+    for (let i = 0; i < 240; i++) groups.saveGroup(record(String(i), i));
+    groups.saveBookmarks(bookmarks);
+  });
+  const copy = readFileSync(join(root, 'lockstep.copy.json'));
+  const commit = vi.spyOn(rows, 'commit');
+  groups.updateGroupNow('7', { isArchived: true });
+  groups.once('tap', () => groups.saveDraft('7', 'words'));
+  groups.saveBookmarks(bookmarks.slice(1));
+  const tables = commit.mock.calls.map(([, changes]) => changes.map(([table]) => table).join());
+  commit.mockRestore();
+  expect(tables).toEqual(['preferences', 'taps,drafts', 'bookmarks']);
+  expect(readFileSync(join(root, 'lockstep.copy.json')).equals(copy)).toBe(true);
+  expect(openSettingsStore(root, logger).bookmarks()).toEqual(bookmarks.slice(1));
+});
+
+test('a damaged row of a group costs no other row, and its no to public servers stands', () => {
+  const groups = openSettingsStore(root, logger);
+  for (const ref of ['a', 'b']) groups.saveGroup(record(ref, 1));
+  groups.updateGroupNow('a', { staysOut: true });
+  groups.updateGroupNow('a', { readTo: 7, isArchived: true });
+  groups.updateGroupNow('b', { blocked: [], verifiedKeys: ['ben'], readTo: 3 });
+  damageRow(root, 'memberships', 'a');
+  damageRow(root, 'preferences', 'b');
+  const again = openSettingsStore(root, logger);
+  expect(again.group('a')).toEqual(groups.group('a'));
+  expect(again.group('b')).toEqual({ ...record('b', 1), readTo: 3 });
+  expect(again.settings()).toEqual(groups.settings());
+});
+
+test.each([
+  ['their row', () => damageRow(root, 'settings')],
+  ['the whole file', () => writeFileSync(join(root, 'user.db'), '')],
+])('settings that are lost with %s disclose nothing, also after the next start', (_, harm) => {
   const before = openSettingsStore(root, logger);
   before.saveGroup(record('a', 1));
   before.saveSettings({ ...before.settings(), readReceipts: false });
   before.flush();
-  writeFileSync(join(root, 'lockstep.json'), '{"version": 1, "gro');
+  harm();
   const off = {
     readReceipts: false,
     typingIndicators: false,
     nearby: false,
     notificationPreviews: false,
   };
-  for (const reported of [['lockstep.json'], []]) {
+  for (const reported of [['settings'], []]) {
     const store = openSettingsStore(root, logger);
     expect(store.settings()).toMatchObject(off);
     expect(store.groups()).toEqual([record('a', 1)]);
@@ -378,6 +210,6 @@ test('a damaged backup is set aside, and written anew', () => {
   writeFileSync(join(root, 'lockstep.copy.json'), 'cut');
   openSettingsStore(root, logger);
   expect(readFileSync(join(root, 'lockstep.copy.json.damaged'), 'utf8')).toBe('cut');
-  rmSync(join(root, 'lockstep.json'));
+  rmSync(join(root, 'user.db'));
   expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
 });

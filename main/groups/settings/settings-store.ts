@@ -1,20 +1,25 @@
 /**
- * The app's state between runs: the user's groups and read marks, settings, drafts and window position. It is held in memory,
- * and writes to the settings file are coalesced. It holds no sent message, and no secret except the invites of pending joins.
+ * The app's state between runs: the user's groups and read marks, settings, drafts and window position. These are tables
+ * of the user's store. Within a transaction of {@link SettingsStore.store}, each method is a part of it. It holds no sent message, and no secret except the invites of pending joins.
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import type { DraftTarget, GroupRef, Settings } from '../../../shared/ipc/contract.ts';
+import {
+  DEFAULT_SETTINGS,
+  type DraftTarget,
+  type GroupRef,
+  type Settings,
+} from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
-import { lazyFor } from '../../../shared/util/lazy.ts';
-import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
-import { DamageWarnings } from './damage-warnings.ts';
-import { draftKey, movedToShownTopics, topicsWithEntry } from './draft-keys.ts';
-import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
+import type { DamageWarnings } from '../store/damage-warnings.ts';
+import type { UserStore } from '../store/user-store.ts';
+import { type DataRoot, openDataRoot } from './data-root.ts';
+import { draftKey, topicsWithEntry } from './draft-keys.ts';
+import type { GroupListCopy } from './group-list-copy.ts';
 import type {
   Bookmark,
   GroupSettings,
@@ -22,6 +27,7 @@ import type {
   SettingsContent,
   WindowBounds,
 } from './settings-schema.ts';
+import { ONLY, type SettingsTables } from './settings-tables.ts';
 import { StateWriter } from '../../util/state-writer.ts';
 import { readSpareEntry, saveSpareEntry } from './spare-entries.ts';
 
@@ -32,72 +38,69 @@ const WRITE_DELAY_MS = 250;
 /** The write delay for {@link SettingsStore.updateGroupLater}, which may be called with every message. */
 const LAZY_WRITE_DELAY_MS = 10_000;
 
-const groupsByRef = lazyFor(
-  (groups: readonly GroupSettings[]) => new Map(groups.map((group) => [group.ref, group])),
-);
-
-/** The settings of one data root. It must be the only writer of their file. */
+/** The settings of one data root. It must be the only writer of their store. */
 export class SettingsStore {
-  /** Warnings about the damaged files in this data root that belong to no group. */
-  readonly damage = new DamageWarnings();
-  /** Writes all files of state in this data root. The groups' peers have children of it. */
+  /** Holds the settings, and the tables of the user's services. */
+  readonly store: UserStore;
+  /** Warnings about the damaged data in this data root that belongs to no group. */
+  readonly damage: DamageWarnings;
+  /** Writes the store and all files of state in this data root. The groups' peers have children of it. */
   readonly writer: StateWriter;
   readonly #root: string;
-  #content: SettingsContent;
-  #written: SettingsContent;
-  readonly #writeDue = new Alarm(() => this.#write());
+  readonly #tables: SettingsTables;
+  readonly #copy: GroupListCopy;
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
   #isNew: boolean;
-  /** The groups that {@link inOneWrite} has yet to write; null outside of it. */
-  #batch: Set<GroupRef> | null = null;
   #onAllowed = (): void => {};
 
-  constructor(root: string, content: SettingsContent, writer: StateWriter, isNew = false) {
-    this.#root = root;
-    this.#content = withTopicDrafts(content);
-    this.#written = this.#content;
+  constructor({ copy, isNew, root, store, tables }: DataRoot, writer: StateWriter) {
+    this.store = store;
+    this.damage = store.damage;
     this.writer = writer;
+    this.#root = root;
+    this.#tables = tables;
+    this.#copy = copy;
     this.#isNew = isNew;
   }
 
   /** Known groups, most recently opened first. */
   groups(): readonly GroupSettings[] {
-    return [...this.#content.groups].sort((a, b) => b.openedAt - a.openedAt);
+    return this.#tables.groups().sort((a, b) => b.openedAt - a.openedAt);
   }
 
   group(ref: GroupRef): GroupSettings | null {
-    return groupsByRef(this.#content.groups).get(ref) ?? null;
+    return this.#tables.group(ref);
   }
 
   joins(): readonly StoredJoin[] {
-    return this.#content.joins;
+    return this.#tables.joins.values();
   }
 
   /** Null unless the group is being joined. */
   join(ref: GroupRef): StoredJoin | null {
-    return this.joins().find((join) => join.ref === ref) ?? null;
+    return this.#tables.joins.get(ref) ?? null;
   }
 
   /** The refs of all groups and pending joins. */
   refs(): GroupRef[] {
-    return [...this.#content.groups, ...this.#content.joins].map(({ ref }) => ref);
+    return [...this.#tables.memberships.keys(), ...this.#tables.joins.keys()];
   }
 
   settings(): Settings {
-    return this.#content.settings;
+    return this.#tables.settings.get(ONLY) ?? DEFAULT_SETTINGS;
   }
 
   /** Whether the user has agreed to public servers: see main/peer/reach/README.md. */
   get allowsPublicServers(): boolean {
-    return this.#content.allowsPublicServers === true;
+    return this.#tables.flags.has('allowsPublicServers');
   }
 
   /** Writes synchronously. */
   allowPublicServers(): void {
     if (this.allowsPublicServers) return;
-    this.#changeWithBackup({ allowsPublicServers: true });
-    this.#onAllowed();
+    this.#changeWithCopy(() => this.#tables.flags.set('allowsPublicServers', true));
+    this.store.afterwards(() => this.allowsPublicServers && this.#onAllowed());
   }
 
   /** Sets the one listener to {@link allowPublicServers}. */
@@ -106,27 +109,31 @@ export class SettingsStore {
   }
 
   windowBounds(): WindowBounds | null {
-    return this.#content.windowBounds;
+    return this.#tables.windowBounds.get(ONLY) ?? null;
   }
 
   /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
   draft(ref: GroupRef, topic?: TopicId): string {
-    return this.#content.drafts[draftKey(ref, topic)] ?? '';
+    return this.#tables.drafts.get(draftKey(ref, topic)) ?? '';
   }
 
   /** The message that a draft replies to or edits; null for a plain draft. */
   draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
-    return this.#content.draftTargets[draftKey(ref, topic)] ?? null;
+    return this.#tables.draftTargets.get(draftKey(ref, topic)) ?? null;
   }
 
   /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
   draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
-    return topicsWithEntry({ ...this.#content.drafts, ...this.#content.draftTargets }, ref);
+    const { draftTargets, drafts } = this.#tables;
+    return topicsWithEntry(
+      Object.fromEntries([...drafts.entries(), ...draftTargets.entries()]),
+      ref,
+    );
   }
 
   /** The messages to send after admission. `to` is the group id in the invite, or the group's ref if there is no invite. */
   earlyMessages(to: string): readonly EarlyMessage[] {
-    return this.#content.early[to] ?? [];
+    return this.#tables.early.get(to) ?? [];
   }
 
   newRef(): GroupRef {
@@ -146,16 +153,23 @@ export class SettingsStore {
   /** Adds or updates a group, and ends its pending join. Writes synchronously. */
   saveGroup(stored: GroupSettings): void {
     const { ref } = stored;
-    if (isDeepEqual(this.group(ref), stored)) return;
-    const isNew = this.group(ref) === null;
-    this.#changeWithBackup({
-      groups: [...this.#otherGroups(ref), stored],
-      joins: this.#otherJoins(ref),
+    const known = this.group(ref);
+    if (isDeepEqual(known, stored)) return;
+    this.store.batch(() => {
+      const isMembershipChanged = this.#tables.setGroup(stored);
+      const wasJoining = this.#tables.joins.delete(ref);
+      this.store.flush();
+      if (isMembershipChanged || wasJoining) this.#copy.write();
+      else this.#copy.markOutdated();
     });
-    saveSpareEntry(this.folderOf(ref), stored, isNew && this.writer.unsaved.length > 0);
+    this.store.afterwards(() => {
+      const group = this.group(ref);
+      const isNeeded = known === null && this.writer.unsaved.length > 0;
+      if (group !== null) saveSpareEntry(this.folderOf(ref), group, isNeeded);
+    });
   }
 
-  /** Adds the group in this subfolder of {@link folder} if a failed write has kept it out of the file, and returns it; otherwise null. */
+  /** Adds the group in this subfolder of {@link folder} if a failed write has kept it out of the store, and returns it; otherwise null. */
   recoverGroup(name: string): GroupSettings | null {
     const spare = this.refs().includes(name) ? null : readSpareEntry(this.folderOf(name));
     // The folder may have been set aside under another name, or the user has joined that group again.
@@ -167,36 +181,40 @@ export class SettingsStore {
 
   /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
   saveJoin(join: StoredJoin): void {
-    this.#changeWithBackup({ joins: [...this.#otherJoins(join.ref), join] });
+    this.#changeWithCopy(() => this.#tables.joins.set(join.ref, join));
   }
 
   /** Removes a pending join, and the unsent text that no other attempt could send. Writes synchronously. */
   forgetJoin(ref: GroupRef): void {
-    if (this.group(ref) === null) this.saveDraft(ref, '');
-    this.saveEarlyMessages(ref, []);
-    const joins = this.#otherJoins(ref);
-    if (joins.length < this.#content.joins.length) this.#changeWithBackup({ joins });
+    this.#changeWithCopy(() => {
+      if (this.group(ref) === null) this.saveDraft(ref, '');
+      this.saveEarlyMessages(ref, []);
+      return this.#tables.joins.delete(ref);
+    });
   }
 
   /** Removes a group with its drafts and bookmarks. Writes synchronously. */
   forgetGroup(ref: GroupRef): void {
-    for (const topic of this.draftTopics(ref)) {
-      this.saveDraft(ref, '', topic);
-      this.saveDraftTarget(ref, null, topic);
-    }
-    this.saveEarlyMessages(ref, []);
-    if (this.group(ref) === null) return;
-    const bookmarks = this.#content.bookmarks?.filter(({ group }) => group !== ref);
-    this.#changeWithBackup({ groups: this.#otherGroups(ref), ...(bookmarks && { bookmarks }) });
+    this.#changeWithCopy(() => {
+      for (const topic of this.draftTopics(ref)) {
+        this.saveDraft(ref, '', topic);
+        this.saveDraftTarget(ref, null, topic);
+      }
+      this.saveEarlyMessages(ref, []);
+      if (this.group(ref) === null) return false;
+      this.saveBookmarks(this.bookmarks().filter(({ group }) => group !== ref));
+      this.#tables.deleteGroup(ref);
+      return true;
+    });
   }
 
   /** Updates a known group, with a delayed write: a crash may lose the change. */
   updateGroupLater(ref: GroupRef, change: GroupSettingsPatch): void {
     const known = this.group(ref);
     if (known === null) return;
-    const changed = { ...known, ...change };
-    if (isDeepEqual(changed, known)) return;
-    this.#change({ groups: [...this.#otherGroups(ref), changed] }, this.#lazyWriteDelayMs);
+    this.store.later(this.#lazyWriteDelayMs, () => {
+      if (this.#tables.setGroup({ ...known, ...change })) this.#copy.markOutdated();
+    });
   }
 
   /** Shortens the delay of {@link updateGroupLater}. For browsers, where a reload routinely ends the app without a flush. */
@@ -207,33 +225,23 @@ export class SettingsStore {
   /** Updates a known group. Writes synchronously. */
   updateGroupNow(ref: GroupRef, change: GroupSettingsPatch): void {
     const known = this.group(ref);
-    if (known === null) return;
-    if (this.#batch === null) return this.saveGroup({ ...known, ...change });
-    this.updateGroupLater(ref, change);
-    if (this.group(ref) !== known) this.#batch.add(ref);
+    if (known !== null) this.saveGroup({ ...known, ...change });
   }
 
-  /** Writes the {@link updateGroupNow} calls of `work` together, before it returns. Each write holds all groups. */
+  /** Writes the {@link updateGroupNow} calls of `work` together, before it returns. */
   inOneWrite(work: () => void): void {
-    const batch = (this.#batch ??= new Set());
-    try {
-      work();
-    } finally {
-      this.#batch = null;
-      if (batch.size > 0) this.#changeWithBackup({});
-      for (const group of this.#content.groups)
-        if (batch.has(group.ref)) saveSpareEntry(this.folderOf(group.ref), group, false);
-    }
+    this.store.batch(work);
   }
 
   /** The saved messages of all groups, in the order of saving. */
   bookmarks(): readonly Bookmark[] {
-    return this.#content.bookmarks ?? [];
+    return this.#tables.bookmarks();
   }
 
   /** Writes synchronously. */
   saveBookmarks(bookmarks: readonly Bookmark[]): void {
-    this.#changeWithBackup({ bookmarks });
+    this.#tables.setBookmarks(bookmarks);
+    this.#copy.markOutdated();
   }
 
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
@@ -243,30 +251,26 @@ export class SettingsStore {
 
   /** Writes synchronously: a page closes without a last write. */
   saveSettings(settings: Settings): void {
-    this.#change({ settings });
-    this.flush();
+    this.#tables.settings.set(ONLY, settings);
+    this.#copy.markOutdated();
   }
 
   saveWindowBounds(windowBounds: WindowBounds): void {
-    this.#change({ windowBounds });
+    this.store.later(WRITE_DELAY_MS, () => this.#tables.windowBounds.set(ONLY, windowBounds));
   }
 
-  /** An emptied draft leaves the file at once: a page closes without a last write, and a sent text would come back. */
+  /** An emptied draft leaves the disk at once: a page closes without a last write, and a sent text would come back. */
   saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
-    if (text === this.draft(ref, topic)) return;
-    const key = draftKey(ref, topic);
-    const { [key]: _old, ...others } = this.#content.drafts;
-    this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
-    if (text === '' && key in this.#written.drafts) this.flush();
+    const [{ drafts }, key] = [this.#tables, draftKey(ref, topic)];
+    const isUrgent = text === '' && this.store.isCommitted(drafts.name, key);
+    this.store.later(isUrgent ? 0 : WRITE_DELAY_MS, () => drafts.set(key, text || undefined));
   }
 
   saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
-    if (isDeepEqual(draftTarget, this.draftTarget(ref, topic))) return;
     const key = draftKey(ref, topic);
-    const { [key]: _old, ...others } = this.#content.draftTargets;
-    this.#change({
-      draftTargets: draftTarget === null ? others : { ...others, [key]: draftTarget },
-    });
+    this.store.later(WRITE_DELAY_MS, () =>
+      this.#tables.draftTargets.set(key, draftTarget ?? undefined),
+    );
   }
 
   /** Writes synchronously, in one write with the lists in `others`. */
@@ -275,11 +279,10 @@ export class SettingsStore {
     messages: readonly EarlyMessage[],
     others: SettingsContent['early'] = {},
   ): void {
-    const lists = Object.entries({ ...this.#content.early, ...others, [to]: messages });
-    const early = Object.fromEntries(lists.filter(([, list]) => list.length > 0));
-    if (isDeepEqual(early, this.#content.early)) return;
-    this.#change({ early });
-    this.flush();
+    this.store.batch(() => {
+      for (const [key, list] of Object.entries({ ...others, [to]: messages }))
+        this.#tables.early.set(key, list.length > 0 ? list : undefined);
+    });
   }
 
   /**
@@ -288,81 +291,50 @@ export class SettingsStore {
    */
   once(tap: TapId | undefined, change: () => void): void {
     if (tap === undefined) return change();
-    const { taps = [] } = this.#content;
-    if (taps.includes(tap)) return;
-    this.#content = { ...this.#content, taps: [...taps, tap].slice(-TAPS_REMEMBERED) };
-    change();
-    const { drafts, draftTargets } = this.#content;
-    if (!isDeepEqual([drafts, draftTargets], [this.#written.drafts, this.#written.draftTargets]))
-      this.flush();
+    const { draftTargets, drafts, taps } = this.#tables;
+    const known = taps.get(ONLY) ?? [];
+    if (known.includes(tap)) return;
+    this.store.later(LAZY_WRITE_DELAY_MS, () => {
+      taps.set(ONLY, [...known, tap].slice(-TAPS_REMEMBERED));
+      change();
+      if ([drafts, draftTargets].some(({ name }) => this.store.isDirty(name))) this.store.flush();
+    });
   }
 
   /** True only for the first call ever on this data root. */
   takeFirstStart(): boolean {
     const isFirst = this.#isNew;
     this.#isNew = false;
-    // The file's existence tells later starts that they are not the first.
-    if (isFirst) writeSettings(this.#root, this.#content, this.writer);
+    // Any row tells later starts that they are not the first.
+    if (isFirst) this.#tables.flags.set('hasStarted', true);
     return isFirst;
   }
 
   /** Whether the app has explained what closing the window means. */
   closingExplained(): boolean {
-    return this.#content.closingExplained;
+    return this.#tables.flags.has('closingExplained');
   }
 
   trackClosingExplained(): void {
-    this.#change({ closingExplained: true });
+    this.store.later(WRITE_DELAY_MS, () => this.#tables.flags.set('closingExplained', true));
   }
 
   /** Writes outstanding changes; call it before the process exits. A failure is left to {@link writer}. */
   flush(): void {
-    if (this.#writeDue.isSet) this.#write();
+    this.store.flush();
+    this.#copy.writeIfOutdated();
   }
 
-  #write(): void {
-    this.#writeDue.clear();
-    this.#written = this.#content;
-    writeSettings(this.#root, this.#content, this.writer);
-  }
-
-  #otherGroups(ref: GroupRef): readonly GroupSettings[] {
-    return this.#content.groups.filter((group) => group.ref !== ref);
-  }
-
-  #otherJoins(ref: GroupRef): readonly StoredJoin[] {
-    return this.#content.joins.filter((join) => join.ref !== ref);
-  }
-
-  /** Applies a change, and writes the file and its backup synchronously. */
-  #changeWithBackup(part: Partial<SettingsContent>): void {
-    this.#change(part);
-    this.flush();
-    writeSettingsBackup(this.#root, this.#content, this.writer);
-  }
-
-  #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
-    this.#content = { ...this.#content, ...part };
-    this.#writeDue.within(delayMs);
+  /** Commits a change, and writes the copy of the group list if `change` returns true. */
+  #changeWithCopy(change: () => boolean): void {
+    this.store.batch(() => {
+      if (change()) this.#copy.write();
+    });
   }
 }
 
-function withTopicDrafts(content: SettingsContent): SettingsContent {
-  if (content.hasTopicDrafts === true) return content;
-  const { draftTargets, drafts, groups } = content;
-  return {
-    ...content,
-    hasTopicDrafts: true,
-    drafts: movedToShownTopics(drafts, groups),
-    draftTargets: movedToShownTopics(draftTargets, groups),
-  };
-}
-
-/** Throws what {@link readSettings} throws. */
+/** Throws what {@link openDataRoot} throws. */
 export function openSettingsStore(root: string, logger: Logger): SettingsStore {
   const writer = new StateWriter(logger);
-  const { content, isNew, warnings } = readSettings(root, logger, writer);
-  const store = new SettingsStore(root, content, writer, isNew);
-  for (const warning of warnings) store.damage.report(warning);
-  return store;
+  return new SettingsStore(openDataRoot(root, logger, writer), writer);
 }

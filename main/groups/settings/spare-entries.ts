@@ -1,5 +1,5 @@
 /**
- * A new group whose entry the settings file has refused gets a copy of it in its own folder, from which the next start lists it again.
+ * A new group whose entry the store has refused gets a copy of it in its own folder, from which the next start lists it again.
  * A folder alone proves nothing: it may be what remains of a cancelled join or a left group.
  */
 import { files } from '#platform/files';
@@ -7,10 +7,10 @@ import { parseJson } from '../../../shared/util/parse-json.ts';
 import {
   emptySettingsJson,
   groupSchema,
-  type GroupSettings,
   settingsFromJson,
   settingsToJson,
-} from './settings-schema.ts';
+} from './migrations/settings-json.ts';
+import type { GroupSettings } from './settings-schema.ts';
 import * as v from 'valibot';
 
 const FILE = 'group.json';
@@ -23,7 +23,7 @@ export function saveSpareEntry(folder: string, group: GroupSettings, isNeeded: b
     const { groups } = settingsToJson({ ...settingsFromJson(emptySettingsJson), groups: [group] });
     files.documents.write(path, JSON.stringify(groups[0]));
   } catch {
-    // The settings file counts, and its own failure is shown and retried.
+    // The store counts, and its own failure is shown and retried.
   }
 }
 

@@ -2,7 +2,7 @@
 import { DEVICE_KINDS, type InstallationId } from '../../../shared/ipc/devices.ts';
 import { integer, key, shortString, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
-import { groupSchema } from '../../groups/settings/settings-schema.ts';
+import { membershipSchema } from '../../groups/settings/settings-schema.ts';
 import { encodeNote } from '../common/note-format.ts';
 import { NO_MUTES, syncedMutesSchema } from './synced-mutes.ts';
 import * as v from 'valibot';
@@ -15,7 +15,7 @@ export const installationId = key;
 /** An Ed25519 signature in base64url. */
 const proof = v.pipe(v.string(), v.regex(/^[\w-]{86}$/));
 const seq = integer(0, Number.MAX_SAFE_INTEGER);
-const groupId = groupSchema.entries.group;
+const groupId = membershipSchema.entries.origin;
 
 export const profileSchema = v.object({
   id: installationId,

@@ -10,8 +10,8 @@ import type { OpenWindows } from '../common/windows.ts';
 /** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
 
-/** The file of the `DeviceStore`, beside the groups' folders. */
-export const DEVICES_FILE = 'devices.json';
+/** The table of the `DeviceStore`. */
+export const DEVICES_TABLE = 'devices';
 
 export interface DeviceServiceDeps extends ServiceDeps {
   readonly openPeerHandle: PeerHandleOpener;

@@ -1,7 +1,7 @@
-/** `devices.json`: what this device knows about the user's other devices. An app that was never linked has no such file. */
+/** What this device knows about the user's other devices. An app that was never linked has no such table. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import {
   deviceProofSchema,
@@ -12,7 +12,7 @@ import {
   readMarksSchema,
   vouchedSchema,
 } from './device-note.ts';
-import { DEVICES_FILE } from './device-service-deps.ts';
+import { DEVICES_TABLE } from './device-service-deps.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import { syncedPrivacySchema } from './synced-privacy.ts';
 import * as v from 'valibot';
@@ -64,7 +64,7 @@ const stateSchema = v.object({
   /** This device's keys in groups that the user has left on another device. */
   leaving: v.array(v.string()),
   /**
-   * The groups that this device had before it was linked, or before this file was damaged. They are not shared with the user's other
+   * The groups that this device had before it was linked, or before its state was damaged. They are not shared with the user's other
    * devices until the user agrees.
    */
   withheld: v.array(v.string()),
@@ -102,28 +102,35 @@ export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
 }
 
 /** Changes take effect at once, and are on disk after {@link save}. */
-export class DeviceStore extends JsonDocument<DeviceState> {
+export class DeviceStore extends StoredDocument<DeviceState> {
   /**
-   * Without a readable file, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again.
-   * If the file is damaged, all groups are withheld, because the lost file may have withheld any of them.
+   * Without its head, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again. A group is
+   * withheld if the head or its own row is lost, because either may have kept it from the other devices.
    */
-  constructor({ logger, settingsStore }: ServiceDeps, self: LocalDevice) {
-    const { damage, folder, writer } = settingsStore;
+  constructor({ settingsStore }: ServiceDeps, self: LocalDevice) {
     const empty = freshDeviceState(self);
-    const failSafe = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
-    const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger, writer };
-    super({ ...file, empty, savesEmpty: true, failSafe, damage });
+    const failSafe = (left: DeviceState, isHeadLost: boolean): DeviceState => {
+      const kept = isHeadLost ? freshDeviceState(self) : left;
+      const unknown = settingsStore.refs().filter((ref) => kept.groups[ref] === undefined);
+      return { ...kept, withheld: [...new Set([...kept.withheld, ...unknown])] };
+    };
+    const split = { groups: 'entries' } as const;
+    super(settingsStore.store, {
+      name: DEVICES_TABLE,
+      schema: stateSchema,
+      split,
+      empty,
+      savesEmpty: true,
+      failSafe,
+    });
     const { id, kind, name, version = 0 } = this.data.self;
     // A backup has moved this device between the app and a browser.
     if ((kind === 'computer') !== (self.self.kind === 'computer'))
       this.data.self = { ...self.self, id, name, version: version + 1 };
   }
 
-  /** Replaces the state, and returns the previous one. */
-  replace(state: DeviceState): DeviceState {
-    const before = { ...this.data };
+  replace(state: DeviceState): void {
     Object.assign(this.data, state);
-    return before;
   }
 
   /** Adds another of the user's devices, or replaces what is known of it. */

@@ -36,7 +36,7 @@ export class DeviceSync {
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceContext, retirer: DeviceRetirer) {
-    const { deviceStore, logger, settingsStore } = deps;
+    const { deviceStore, logger } = deps;
     this.#deps = deps;
     this.#retirer = retirer;
     this.reconciler = new Reconciler({
@@ -52,8 +52,6 @@ export class DeviceSync {
         return { fork, from: notesFrom };
       },
       onRead: ({ session }, { fork, from }) => {
-        // The settings hold the read marks from these notes, and must reach the disk before the advanced cursor does.
-        settingsStore.flush();
         Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();
       },

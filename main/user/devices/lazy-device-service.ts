@@ -9,9 +9,9 @@ import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { SuspendablePeers } from '../../groups/peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
-import { documentExists } from '../common/document-exists.ts';
+import { isInUse } from '../../groups/store/losses.ts';
 import { forward, type LazyHandlers, LazyService } from '../common/lazy-service.ts';
-import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
+import { type DeviceServiceDeps, DEVICES_TABLE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
 import { pairingMediaOf } from './pairing-media.ts';
 
@@ -32,7 +32,7 @@ export class LazyDeviceService extends LazyService<DeviceService> {
   constructor(deps: DeviceServiceDeps, make: () => Promise<DeviceService>) {
     super(deps.logger, make);
     this.#deps = deps;
-    if (documentExists(deps.settingsStore, DEVICES_FILE)) void this.load();
+    if (isInUse(deps.settingsStore.store, DEVICES_TABLE)) void this.load();
   }
 
   override async load(): Promise<DeviceService> {
@@ -79,9 +79,9 @@ export class LazyDeviceService extends LazyService<DeviceService> {
     return this.loaded?.isWithheld(ref) ?? false;
   }
 
-  /** See `DeviceService.announceLeaving`. A user without the devices' file has no other device. */
+  /** See `DeviceService.announceLeaving`. A user without the devices' table has no other device. */
   async announceLeaving(ref: GroupRef): Promise<void> {
-    if (this.loaded !== null || documentExists(this.#deps.settingsStore, DEVICES_FILE))
+    if (this.loaded !== null || isInUse(this.#deps.settingsStore.store, DEVICES_TABLE))
       await (await this.load()).announceLeaving(ref);
   }
 

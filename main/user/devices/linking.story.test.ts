@@ -2,10 +2,10 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
-import { DEVICES_FILE, PAIRING_REF } from './device-service-deps.ts';
+import { PAIRING_REF } from './device-service-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { damageRow } from '../../groups/settings/testing/stored.ts';
+import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
 describe('linking', () => {
@@ -56,7 +56,7 @@ describe('linking', () => {
     await stranger.startGroup('Bait');
     const desktop = await linkedApp('Desktop', laptop);
     await desktop.quit();
-    writeFileSync(join(desktop.store.folder, DEVICES_FILE), '{"self":');
+    damageRow(desktop.root, 'devices');
     await desktop.start();
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop', '']));
     await desktop.session.startScreen.showInvite((await stranger.devices.makeLinks()).text);
@@ -86,7 +86,7 @@ describe('linking', () => {
     expect(laptop.view.initiator?.kind).toBe('asking');
     expect([desktop.manager.list(), readdirSync(desktop.store.folder).sort()]).toEqual([
       [],
-      ['devices.json', PAIRING_REF],
+      [PAIRING_REF],
     ]);
     expect(laptop.status('Choir')).toMatchObject({ commit, pendingCount: 0 });
 

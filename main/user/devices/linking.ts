@@ -78,7 +78,7 @@ export class Linking {
       onChanged: () => manager.notifyChanged(),
     });
     this.#initiator = initiator;
-    // Create `devices.json` now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
+    // Create the devices' table now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
     deviceStore.save();
     await ended;
     if (this.#initiator === initiator) await initiator.start();
@@ -236,17 +236,15 @@ export class Linking {
     offers: readonly GroupOffer[],
   ): boolean {
     const { deviceStore, sync } = this.#deps;
-    const before = deviceStore.replace({
-      ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
-      devices: Object.fromEntries(devices.map((profile) => [profile.id, profile])),
-      withheld: this.#currentGroups(),
+    const linked = deviceStore.transact(() => {
+      deviceStore.replace({
+        ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
+        devices: Object.fromEntries(devices.map((profile) => [profile.id, profile])),
+        withheld: this.#currentGroups(),
+      });
+      addOffers(this.#deps, offers);
     });
-    addOffers(this.#deps, offers);
-    if (!deviceStore.save()) {
-      deviceStore.replace(before);
-      deviceStore.save();
-      return false;
-    }
+    if (!linked.ok) return false;
     if (deviceStore.data.withheld.length > 0) this.#notice = { kind: 'sharing' };
     sync.scheduleReconcile(0);
     return true;

@@ -18,8 +18,7 @@ import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { runCommand } from '../../groups/peer-handle/run-command.ts';
 import { encodeNote } from '../common/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
 /** Above every id that an app picks. */
@@ -135,11 +134,11 @@ describe('staying in step', () => {
 
   test('a place in the notes that dates from before a fork hides no note', async () => {
     const { desktop, laptop } = await choir();
-    const [{ ref }, path] = [desktop.group('Choir'), join(desktop.store.folder, 'devices.json')];
+    const { ref } = desktop.group('Choir');
     await desktop.quit();
-    const state = JSON.parse(readFileSync(path, 'utf8'));
+    const state = JSON.parse(storedText(desktop.root, 'devices'));
     Object.assign(state.groups[ref], { notesFrom: 1_000, fork: 'ab'.repeat(16) });
-    writeFileSync(path, JSON.stringify(state));
+    stageText(desktop.root, 'devices', JSON.stringify(state));
     const before = laptop.status('Choir').commit;
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
     await until(() => expect(laptop.status('Choir').commit).toBeGreaterThan(before));

@@ -43,8 +43,6 @@ export function adoptPrivacy(deps: DeviceContext, privacy: SyncedPrivacy | undef
   const settings = settingsWithPrivacy(settingsStore.settings(), deviceStore.data.privacy);
   if (isDeepEqual(settings, settingsStore.settings())) return;
   settingsStore.saveSettings(settings);
-  // If only the timestamps reached the disk, the old settings would count as a newer choice.
-  settingsStore.flush();
   manager.applySettings();
 }
 

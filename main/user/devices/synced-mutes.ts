@@ -9,7 +9,7 @@ import * as v from 'valibot';
 const time = integer(0, TIME_MAX);
 
 /**
- * The serialised form, named `choices` in notes and `devices.json`. `announced` is the group's notification level. `at` is when the user made
+ * The serialised form, named `choices` in notes and the devices' table. `announced` is the group's notification level. `at` is when the user made
  * the choice, by the clock of the device on which it was made.
  */
 export const syncedMutesSchema = v.object({

@@ -17,8 +17,7 @@ import {
   untilChatting,
   writeTo,
 } from './testing/chats.ts';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
 import { expect, onTestFinished, test } from 'vitest';
 
 const MINUTE_MS = 60_000;
@@ -143,10 +142,9 @@ test.each(['Ada', 'Cleo'])(
     const { ada, ben, his } = await chatting();
     const [{ who }, { sharedId }] = [contactIn(ben, 'Choir', name), ben.card('Choir')];
     await ben.quit();
-    const path = join(ben.store.folder, 'direct.json');
-    const stored = JSON.parse(readFileSync(path, 'utf8'));
+    const stored = JSON.parse(storedText(ben.root, 'direct'));
     stored.inboxes[sharedId].blocks = [{ person: who, isOn: true, at: Date.now() }];
-    writeFileSync(path, JSON.stringify(stored));
+    stageText(ben.root, 'direct', JSON.stringify(stored));
     await ada.say('Ben', 'meanwhile');
     await ben.start();
     await pass(MINUTE_MS);

@@ -15,8 +15,7 @@ import {
   untilChatting,
   writeTo,
 } from './testing/chats.ts';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { storedText } from '../../groups/settings/testing/stored.ts';
 import { expect, onTestFinished, test } from 'vitest';
 
 const FILE = {
@@ -90,9 +89,7 @@ test('a chat begins while the addressee is away, and is found again from another
   await untilChatting(ada, ben, ['first']);
   // Both copies go: the note in the choir, and Ben's.
   await until(async () => expect(await notesIn(cleo, 'Choir')).toBe(1));
-  await until(() =>
-    expect(readFileSync(join(ben.store.folder, 'direct.json'), 'utf8')).not.toContain('"first"'),
-  );
+  await until(() => expect(storedText(ben.root, 'direct')).not.toContain('"first"'));
   // Their colours in the choir, which they have joined second and third.
   await until(() =>
     expect([ada.card('Ben').colours, ben.card('Ada').colours]).toEqual([
@@ -120,7 +117,7 @@ test('a first text that is deleted before the addressee accepts is not shown', a
   const { messages } = peerIn(ada, 'Ben');
   const message = valueOf(await messages.sendText({ text: 'regretted' }));
   valueOf(await messages.sendText({ text: 'meant' }));
-  const stored = () => readFileSync(join(ben.store.folder, 'direct.json'), 'utf8');
+  const stored = () => storedText(ben.root, 'direct');
   await until(() => expect(stored()).toContain('meant'));
   valueOf(await messages.deleteMessage({ message }));
   await until(() => expect(stored()).not.toContain('regretted'));
@@ -153,7 +150,7 @@ test('a first text counts as sent once its note is in the mailbox, and an ignore
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await ada.say('Ben', 'first');
   await ada.say('Ben', 'too long for the note'.repeat(30));
-  const stored = () => readFileSync(join(ada.store.folder, 'direct.json'), 'utf8');
+  const stored = () => storedText(ada.root, 'direct');
   await until(() => expect(stored()).toContain('"unsent"'));
   expect(ada.card('Ben').sentAhead).toBeUndefined();
   for (const relay of relays) relay.reappear();

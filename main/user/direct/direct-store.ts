@@ -1,14 +1,14 @@
-/** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
+/** What this device remembers about direct chats outside their logs. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
 import { type ClosingChoice, closingSchema } from '../../groups/settings/settings-schema.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { BlockChoice } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
 import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { alias, block, chatId } from './direct-note.ts';
-import { DIRECT_FILE } from './held-chats.ts';
+import { DIRECT_TABLE } from './held-chats.ts';
 import * as v from 'valibot';
 
 const invitation = v.object({
@@ -38,7 +38,7 @@ const inbox = v.object({
   blocks: v.array(block),
   /** The user's other devices, and recovery files, that know how the user has answered the chat invitations. */
   told: v.array(key),
-  /** Set if the user's responses and blocks were lost with a damaged file. Invitations reread from the log are then stored as `ignored`. */
+  /** Set if the user's responses and blocks were lost to damage. Invitations reread from the log are then stored as `ignored`. */
   hasLostAnswers: v.optional(v.boolean()),
 });
 
@@ -78,18 +78,23 @@ export type Inbox = v.InferOutput<typeof inbox>;
 
 type DirectState = v.InferOutput<typeof schema>;
 
-/** If the file is lost, the invitations are read from the groups' logs again. */
-export class DirectStore extends JsonDocument<DirectState> {
-  constructor({ jobs, logger, settingsStore }: ServiceDeps) {
-    const { damage, folder, writer } = settingsStore;
+/** If a group's inbox is lost, its invitations are read from its log again. */
+export class DirectStore extends StoredDocument<DirectState> {
+  constructor({ jobs, settingsStore }: ServiceDeps) {
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
-    const failSafe = (): DirectState => {
+    const failSafe = (left: DirectState): DirectState => {
       const lost = settingsStore
         .groups()
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
-      return { ...empty, inboxes: Object.fromEntries(lost) };
+      return { ...left, inboxes: { ...Object.fromEntries(lost), ...left.inboxes } };
     };
-    super({ folder, name: DIRECT_FILE, schema, empty, failSafe, damage, logger, writer });
+    const split = { inboxes: 'entries', offers: 'entries', moved: 'entries' } as const;
+    super(settingsStore.store, { name: DIRECT_TABLE, schema, split, empty, failSafe });
+    settingsStore.inOneWrite(() => this.#handOverTo(jobs));
+  }
+
+  /** Old data remembers unfinished work here. */
+  #handOverTo(jobs: ServiceDeps['jobs']): void {
     jobs.adopt((this.data.foundings ?? []).map((one) => ({ kind: 'chat-founding', ...one })));
     delete this.data.foundings;
     for (const [origin, { invitations }] of Object.entries(this.data.inboxes))

@@ -1,9 +1,9 @@
 /** Keeps a chat offline at the start if the user has blocked anybody, and it has never been compared with the blocks. closings.ts releases it. */
 import * as v from 'valibot';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { readDocument } from '../common/document-exists.ts';
+import { peekDocument } from '../../groups/store/stored-document.ts';
 
-export const DIRECT_FILE = 'direct.json';
+export const DIRECT_TABLE = 'direct';
 
 const withBlocks = v.object({
   inboxes: v.record(v.string(), v.object({ blocks: v.array(v.object({ isOn: v.boolean() })) })),
@@ -18,7 +18,8 @@ export function holdChats({
     .list()
     .filter(({ settings }) => settings?.colours !== undefined && settings.blocked === undefined);
   if (unchecked.length === 0) return false;
-  const { inboxes = {} } = readDocument(settingsStore, DIRECT_FILE, withBlocks) ?? {};
+  const stored = peekDocument(settingsStore.store, DIRECT_TABLE);
+  const inboxes = v.is(withBlocks, stored) ? stored.inboxes : {};
   if (!Object.values(inboxes).some(({ blocks }) => blocks.some(({ isOn }) => isOn))) return false;
   for (const { closing } of unchecked) closing.isHeld = true;
   return true;

@@ -1,6 +1,6 @@
 /** What a reconciliation costs, in counts. */
 import { createHmac } from 'node:crypto';
-import { files } from '#platform/files';
+import { rows } from '#platform/rows';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { hexOf } from '../../util/bytes.ts';
@@ -39,9 +39,11 @@ async function reconcile(app: TestApp): Promise<void> {
 
 test('aliases are tested once, and only against the partner and the blocked', async () => {
   const { ada, ben, cleo, dan } = await setUp();
-  const writes = vi.spyOn(files.documents, 'write');
+  const writes = vi.spyOn(rows, 'commit');
   valueOf(await ada.direct.block(contactIn(ada, 'Choir', 'Cleo')));
-  const settings = writes.mock.calls.filter(([path]) => path === `${ada.root}/lockstep.json`);
+  const settings = writes.mock.calls.filter(
+    ([root, changes]) => root === ada.root && changes.some(([table]) => table === 'preferences'),
+  );
   expect(settings).toHaveLength(1);
   await reconcile(ada);
   const [blocked, stranger] = [cleo, dan].map((app) => app.status('Choir').key);

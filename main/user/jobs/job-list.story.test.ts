@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { SILENT, temporaryFolder, valueOf } from '../../peer/testing/peers.ts';
 import { openSettingsStore } from '../../groups/settings/settings-store.ts';
 import { sleep } from '../../util/clock.ts';
 import { DONE, JobList, LATER } from './job-list.ts';
+import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
+import { refuseCommits } from '../../groups/settings/testing/full-disk.ts';
 
 const JOB = { kind: 'report', group: 'ab'.repeat(16), person: keyOf(1) };
 const FAILED = { kind: 'failed', error: { code: 'BAD_COMMAND', message: 'no', fatal: false } };
@@ -15,9 +15,8 @@ function open(root = temporaryFolder()) {
   const onDue = vi.fn();
   const jobs = new JobList({ settingsStore, logger: SILENT, onChange: () => undefined, onDue });
   onTestFinished(() => jobs.close());
-  const stored = () =>
-    JSON.parse(readFileSync(join(settingsStore.folder, 'jobs.json'), 'utf8')).jobs;
-  return { jobs, onDue, root, stored };
+  const stored = () => JSON.parse(storedText(root, 'jobs') || '{}').jobs ?? [];
+  return { jobs, onDue, root, settingsStore, stored };
 }
 
 test.each([
@@ -71,4 +70,21 @@ test('a job is not begun again while an attempt hangs, nor adopted twice', async
   const work = vi.fn(() => sleep(5_000).then(() => DONE));
   await Promise.all([jobs.resume(['report'], work), jobs.resume(['report'], work)]);
   expect(work).toHaveBeenCalledOnce();
+});
+
+test('a job of an unknown kind is kept, and an invalid one costs no other', async () => {
+  const [root, unknown] = [temporaryFolder(), { kind: 'from-tomorrow', terms: [1] }];
+  stageText(root, 'jobs', JSON.stringify({ jobs: [unknown, { kind: 'report' }, JOB] }));
+  const { jobs, stored } = open(root);
+  expect([jobs.count, jobs.of('report')]).toEqual([1, [JOB]]);
+  await jobs.resume(['report'], async () => DONE);
+  expect(stored()).toEqual([unknown]);
+});
+
+test('a tap’s other changes are refused with its jobs', async () => {
+  const { jobs, root, settingsStore } = open();
+  const [work, alongside] = [vi.fn(), () => settingsStore.saveDraft('a', 'words')];
+  refuseCommits(root, /jobs/);
+  expect(await jobs.begin([{ ...JOB }], work, { alongside })).toMatchObject({ ok: false });
+  expect([jobs.count, settingsStore.draft('a'), work.mock.calls]).toEqual([0, '', []]);
 });

@@ -1,5 +1,5 @@
 /**
- * `labels.json`: what each person is called on this device. A label is the person's name, with a number if this device has met somebody
+ * What each person is called on this device. A label is the person's name, with a number if this device has met somebody
  * else under that name before. A label that was given is never given to another person.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -22,11 +22,10 @@ import {
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { skeletonOf } from '../../../shared/util/confusables.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import { isLostDevice, markOf } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { StoredContact } from '../common/through-carrier.ts';
-import { LABELS_FILE } from './people-files.ts';
 import * as v from 'valibot';
 
 const personSchema = v.object({
@@ -65,21 +64,24 @@ interface ChatPartner {
 
 export class Labels {
   readonly #deps: LabelsDeps;
-  readonly #document: JsonDocument<LabelsState>;
+  readonly #document: StoredDocument<LabelsState>;
   readonly #byMark = new Map<string, Person>();
   /** The skeletons of all labels that were given. */
   readonly #given = new Set<string>();
   /** By name: where the search for a free number starts, because there may be many namesakes. */
   readonly #lastNumbers = new Map<string, number>();
-  /** Spares a status that brings nothing new the serialisation of the file. */
+  /** Spares a status that brings nothing new the comparison of all rows. */
   #isDirty = false;
 
   constructor(deps: LabelsDeps) {
-    const { damage, folder, writer } = deps.settingsStore;
-    const empty = (): LabelsState => ({ people: [], lostIds: [] });
-    const file = { folder, name: LABELS_FILE, schema, damage, logger: deps.logger, writer };
     this.#deps = deps;
-    this.#document = new JsonDocument({ ...file, empty: empty(), failSafe: empty });
+    this.#document = new StoredDocument<LabelsState>(deps.settingsStore.store, {
+      name: 'labels',
+      schema,
+      split: { people: ({ marks }) => marks[0] ?? '' },
+      empty: { people: [], lostIds: [] },
+      failSafe: (left) => left,
+    });
     for (const person of this.#document.data.people) {
       for (const mark of person.marks) this.#byMark.set(mark, person);
       for (const label of person.labels) this.#given.add(skeletonOf(numberedName(...label)));

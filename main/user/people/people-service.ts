@@ -133,10 +133,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (target === undefined) return notReady(t.errors.notOpen);
       const contacts = addressees(context, people, target);
       if (!contacts.ok) return contacts;
-      const { data } = this.#store;
-      const added = contacts.value.map((contact) => addInvitation(context, target, contact));
-      const saved = await this.#store.saveDurably(() => {
-        data.sent = data.sent.filter((sent) => !added.includes(sent));
+      const saved = await this.#store.transactDurably(() => {
+        for (const contact of contacts.value) addInvitation(context, target, contact);
       });
       if (!saved.ok) return saved;
       await advanceInvitations(context);
@@ -174,9 +172,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#command(async (context) => {
       const sent = this.#store.data.sent.find((one) => one.id === id);
       if (sent === undefined) return notReady(t.direct.isGone);
-      const { isWithdrawn } = sent;
-      sent.isWithdrawn = true;
-      const saved = await this.#store.saveDurably(() => (sent.isWithdrawn = isWithdrawn));
+      const saved = await this.#store.transactDurably(() => (sent.isWithdrawn = true));
       if (!saved.ok) return saved;
       await advanceInvitations(context);
       return ok(null);

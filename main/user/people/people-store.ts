@@ -1,9 +1,8 @@
-/** `people.json`: this device's key across groups, and the invitations to groups that it has sent and received. */
+/** This device's key across groups, and the invitations to groups that it has sent and received. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { jobSchema } from '../jobs/job.ts';
-import { PEOPLE_FILE } from './people-files.ts';
 import { hexId, invitationSchema } from './people-note.ts';
 import * as v from 'valibot';
 
@@ -76,26 +75,16 @@ export type PeopleInbox = v.InferOutput<typeof inbox>;
 export type StoredInvitation = v.InferOutput<typeof received>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
-export class PeopleStore extends JsonDocument<PeopleState> {
-  constructor({ jobs, logger, settingsStore: { damage, folder, writer } }: ServiceDeps) {
-    const empty = (): PeopleState => ({
-      inboxes: {},
-      sent: [],
-      claims: [],
-      lockOuts: [],
-      joined: [],
-      dismissed: [],
-    });
-    super({
-      folder,
-      name: PEOPLE_FILE,
-      schema,
-      empty: empty(),
-      failSafe: empty,
-      damage,
-      logger,
-      writer,
-    });
+export class PeopleStore extends StoredDocument<PeopleState> {
+  constructor({ jobs, settingsStore }: ServiceDeps) {
+    const empty = { inboxes: {}, sent: [], claims: [], lockOuts: [], joined: [], dismissed: [] };
+    const split = { inboxes: 'entries' } as const;
+    super(settingsStore.store, { name: 'people', schema, split, empty, failSafe: (left) => left });
+    settingsStore.inOneWrite(() => this.#handOverTo(jobs));
+  }
+
+  /** Old data remembers unfinished work here. */
+  #handOverTo(jobs: ServiceDeps['jobs']): void {
     jobs.adopt(this.data.tasks ?? []);
     delete this.data.tasks;
     for (const [origin, { invitations }] of Object.entries(this.data.inboxes))

@@ -1,5 +1,5 @@
 /**
- * The user's one name and picture, in `profile.json`. Each change is copied once into every group and chat, as ordinary records, and sent to
+ * The user's one name and picture. Each change is copied once into every group and chat, as ordinary records, and sent to
  * the user's other devices and recovery files. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
  * and stays.
  */
@@ -18,7 +18,7 @@ import { memberNameError } from '../../peer/peer-options.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { allInTimeSlices, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import { localised, notReady, reasonText } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { lastWriteOf, timestampAfter } from '../common/last-writer-wins.ts';
@@ -29,7 +29,7 @@ import {
   type PeopleServiceDeps,
   sendNote,
 } from './people-context.ts';
-import { PROFILE_FILE } from './people-files.ts';
+import { PROFILE_TABLE } from './profile-table.ts';
 import { LISTED_MAX, type NoteOfKind, type Profile, profileSchema } from './people-note.ts';
 import * as v from 'valibot';
 
@@ -57,12 +57,17 @@ type ProfileState = v.InferOutput<typeof schema>;
 type Outcome = Result<null, PeerError>;
 
 export class ProfileKeeper {
-  readonly #document: JsonDocument<ProfileState>;
+  readonly #document: StoredDocument<ProfileState>;
 
-  constructor({ logger, settingsStore: { damage, folder, writer } }: PeopleServiceDeps) {
+  constructor({ settingsStore }: PeopleServiceDeps) {
     const empty = (): ProfileState => ({ profile: { ownNames: {} }, copied: {}, told: [] });
-    const file = { folder, name: PROFILE_FILE, schema, damage, logger, writer };
-    this.#document = new JsonDocument({ ...file, empty: empty(), failSafe: empty });
+    this.#document = new StoredDocument<ProfileState>(settingsStore.store, {
+      name: PROFILE_TABLE,
+      schema,
+      split: { bytes: 'whole' },
+      empty: empty(),
+      failSafe: (left, isHeadLost) => (isHeadLost ? empty() : left),
+    });
   }
 
   get #profile(): Profile {
@@ -130,7 +135,6 @@ export class ProfileKeeper {
     const problem = memberNameError(value);
     if (problem !== null) return notReady(reasonText(problem.reason));
     const name = { value, at: timestampAfter(this.#profile.name, wallNow()) };
-    this.#rememberName(context);
     return this.#edit(context, { name });
   }
 
@@ -175,12 +179,12 @@ export class ProfileKeeper {
     change: Partial<Profile>,
     file: Pick<ProfileState, 'bytes'> = {},
   ): Promise<Outcome> {
-    this.#trackGroups(context);
     const { data } = this.#document;
-    const { bytes, profile, told } = data;
-    Object.assign(data, { ...file, profile: { ...profile, ...change }, told: [] });
-    const takeBack = (): void => void Object.assign(data, { bytes, profile, told });
-    const saved = await this.#document.saveDurably(takeBack);
+    const saved = await this.#document.transactDurably(() => {
+      if (change.name !== undefined) this.#rememberName(context);
+      this.#trackGroups(context);
+      Object.assign(data, { ...file, profile: { ...data.profile, ...change }, told: [] });
+    });
     if (!saved.ok) return saved;
     await this.#copyToGroups(context);
     return ok(null);

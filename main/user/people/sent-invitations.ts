@@ -1,5 +1,5 @@
 /**
- * Invites contacts to a group, each with a single-use invite in a sealed note. Every step follows from the logs and `people.json`, so an
+ * Invites contacts to a group, each with a single-use invite in a sealed note. Every step follows from the logs and the `PeopleStore`, so an
  * interrupted invitation goes on at the next start. One to come back ends with the removal of the earlier person.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
@@ -249,12 +249,12 @@ async function tell(
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
     await pages.serve(target.session.ref);
   if (to.length === 0) return;
-  if (!(await store.saveDurably()).ok) return;
+  if (!(await store.whenDurable())) return;
   const link = member === undefined ? await linkFor(sent, target) : undefined;
   if (link === null) return;
   if (sent.inviteKey !== undefined) labels.trackInvite(addressee, sent.inviteKey);
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
-  if (!(await store.saveDurably()).ok) return;
+  if (!(await store.whenDurable())) return;
   const { choice } = carrier.session.closing;
   const isSuccessor = choice?.kind === 'succession' && choice.isOn && choice.successor === group;
   const note = await sendNote(

@@ -1,6 +1,4 @@
 /** What the holder of a lost device, or an admin with a modified app, tries against locking out and coming back. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TIME_MAX } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
@@ -9,7 +7,6 @@ import { until, valueOf } from '../../peer/testing/peers.ts';
 import { linkedApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
 import { writeNote } from '../common/note-bus.ts';
-import { PEOPLE_FILE } from './people-files.ts';
 import {
   addable,
   answerInvitation,
@@ -22,6 +19,7 @@ import {
   requestsOf,
   untilContacts,
 } from './testing/people.ts';
+import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
 
 const forge = (from, group, to, note) =>
   writeNote(peerIn(from, group), 'people', note, [to.status(group).key]);
@@ -86,7 +84,7 @@ test('of the persons that a thief has become in a group, the heir inherits the o
   await untilContacts(ada, ['Ben 2', 'Benjamin 1']);
   const original = keyIn(lost, 'Committee');
   await thief.quit();
-  cpSync(join(lost.store.folder, PEOPLE_FILE), join(thief.store.folder, PEOPLE_FILE));
+  stageText(thief.root, 'people', storedText(lost.root, 'people'));
   await thief.start();
   await meet('Den', thief);
   await thief.join(await linkTo(ada, 'Committee'), 'Committee', 'Ben');
@@ -248,10 +246,13 @@ test('an answer in time counts after the 30 days, but rights that were taken mea
   await ada.untilSettled('Club');
   await ada.quit();
   valueOf(await answerInvitation(ben, ['Club']));
-  const file = join(ada.store.folder, PEOPLE_FILE);
-  writeFileSync(
-    file,
-    readFileSync(file, 'utf8').replaceAll(/"until":\d+/g, `"until":${Date.now() - 10 * DAY_MS}`),
+  stageText(
+    ada.root,
+    'people',
+    storedText(ada.root, 'people').replaceAll(
+      /"until":\d+/g,
+      `"until":${Date.now() - 10 * DAY_MS}`,
+    ),
   );
   await ada.start();
   await until(() =>

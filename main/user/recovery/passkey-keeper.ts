@@ -1,5 +1,5 @@
 /**
- * Keeps a passkey's file on the club server equal to the user's groups. Each step follows from `recovery.json`, the groups and the stored
+ * Keeps a passkey's file on the club server equal to the user's groups. Each step follows from the `RecoveryFileStore`, the groups and the stored
  * version, so a kill at any moment is made up for at the next start. The server deletes a file once its invite is revoked.
  */
 import { t } from '../../../shared/i18n/texts.ts';
@@ -141,7 +141,7 @@ export class PasskeyKeeper {
     const wanted = [passkey.id, passkey.version, server.pass];
     if (isDeepEqual(wanted, this.#confirmed)) return;
     // A version that has left the device must never get other content.
-    const isSaved = (await this.#deps.recoveryStore.saveDurably()).ok;
+    const isSaved = await this.#deps.recoveryStore.whenDurable();
     if (isSaved && passkey.readBack !== passkey.version)
       await upload(file, passkey, vouching, server.pass);
     const stored = await download(passkey);

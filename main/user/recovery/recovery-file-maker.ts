@@ -58,7 +58,7 @@ export class RecoveryFileMaker {
     const { data } = recoveryStore;
     data.unconfirmed = [...(data.unconfirmed ?? []), draft].slice(-UNCONFIRMED_MAX);
     this.#draft = draft;
-    await recoveryStore.saveDurably();
+    await recoveryStore.whenDurable();
     return ok({ text, words, opens: groups.map(({ title }) => title) });
   }
 

@@ -1,7 +1,7 @@
-/** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds nothing that opens a group. */
+/** What this device knows of the user's recovery file. Except during a restore it holds nothing that opens a group. */
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import { JsonDocument } from '../../util/json-document.ts';
+import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
@@ -100,7 +100,7 @@ const schema = v.object({
   staysSoleAdmin: v.optional(v.array(v.string())),
   /** This data folder began as a copy of another device's, and its installation id has since been renewed. */
   isCopy: v.optional(v.boolean()),
-  /** Replaces `file.withheld` after `recovery.json` was found damaged: the refs of all groups that this device had at that time. */
+  /** Replaces `file.withheld` after this state was found damaged: the refs of all groups that this device had at that time. */
   withheld: v.optional(v.array(v.string())),
 });
 
@@ -134,12 +134,11 @@ export interface RecoveryContext extends ServiceDeps {
 }
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
-export class RecoveryFileStore extends JsonDocument<RecoveryState> {
-  constructor({ logger, settingsStore }: ServiceDeps) {
-    const { damage, folder, writer } = settingsStore;
+export class RecoveryFileStore extends StoredDocument<RecoveryState> {
+  constructor({ settingsStore }: ServiceDeps) {
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
     const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
-    super({ folder, name: 'recovery.json', schema, empty, failSafe, damage, logger, writer });
+    super(settingsStore.store, { name: 'recovery', schema, empty, failSafe });
   }
 
   /** All files that this device keeps up to date. */
@@ -154,11 +153,12 @@ export class RecoveryFileStore extends JsonDocument<RecoveryState> {
     return (data.file ?? data.passkeyFile ?? data).withheld ?? [];
   }
 
-  /** Ends the present passkey, in one write. */
+  /** Ends the present passkey, in one transaction. */
   replacePasskey(next: PasskeyFile | undefined): Promise<Result<null, PeerError>> {
-    const { endedFiles, passkeyFile } = this.data;
-    this.setPasskey(next);
-    return this.saveDurably(() => Object.assign(this.data, { endedFiles, passkeyFile }));
+    return this.transactDurably(() => {
+      this.setPasskey(next);
+      return null;
+    });
   }
 
   /** Like {@link replacePasskey}, without saving. */

@@ -9,7 +9,7 @@ import { appView } from '../../testing/samples.ts';
 afterEach(cleanup);
 
 test('a damaged file is named also without a group, and the user can dismiss that', async () => {
-  const text = t.errors.damaged('lockstep.json');
+  const text = t.errors.damaged('settings');
   const app = { ...appView(), groups: [], selected: null, damage: [text] };
   const fake = createFakeBridge({ app });
   renderApp(fake);

@@ -12,22 +12,22 @@ const notInvited = {
 
 const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'backup.json': 'Wöchentliche Backups sind jetzt aus.',
-  'devices.json':
+  devices:
     'Deine Gruppen werden nicht mehr mit deinen anderen Geräten geteilt. Unter „Meine Geräte“ kannst du sie wieder teilen.',
-  'direct.json':
+  direct:
     'Wen du blockiert hattest, kann dich wieder einladen. Frühere Einladungen sind ausgeblendet.',
-  'labels.json': 'Personen mit demselben Namen haben jetzt vielleicht andere Nummern.',
-  'lockstep.json':
+  labels: 'Personen mit demselben Namen haben jetzt vielleicht andere Nummern.',
+  settings:
     'Prüfe deine Einstellungen: Zum Schutz deiner Privatsphäre sind manche jetzt vielleicht ausgeschaltet.',
   'mailbox.json':
     'Prüfe die Einstellungen der Gruppe: Dieses Gerät nutzt ihren Briefkasten jetzt vielleicht nicht.',
   'pages.json':
     'Handys, die die Seite dieses Computers nutzen, brauchen seinen QR-Code noch einmal.',
-  'people.json':
+  people:
     'Ignorierte Einladungen können wieder erscheinen, und deine eigenen werden nicht mehr aufgeführt.',
-  'profile.json':
+  profile:
     'Deine Gruppen behalten deinen Namen und dein Bild. Für neue Gruppen lege beides in den Einstellungen wieder fest.',
-  'recovery.json': 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
+  recovery: 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
 };
 
 export const onboarding = {
@@ -187,8 +187,8 @@ export const onboarding = {
     noAnswerOverInternet: 'Über das Internet antwortet niemand. Lockstep versucht es weiter.',
     blocked:
       'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
-    damaged: (file: string) =>
-      `Lockstep konnte seine Datei ${file} nicht lesen. Es hat sie aufbewahrt und macht ohne sie weiter. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
+    damaged: (subject: string) =>
+      `${subject.includes('.') ? `Lockstep konnte seine Datei ${subject} nicht lesen. Es hat sie aufbewahrt und macht ohne sie weiter.` : 'Ein Teil der gespeicherten Daten von Lockstep war beschädigt. Lockstep macht ohne ihn weiter.'} ${AFTER_DAMAGE[subject] ?? ''}`.trim(),
     notSaved:
       'Dieser Browser konnte deine letzten Änderungen nicht speichern, etwa Entwürfe und Einstellungen. Schaff Platz, bevor du die Seite schließt, aber lösche nicht die Daten dieser Seite.',
     noAddress: (address: string) =>

@@ -11,18 +11,17 @@ const notInvited = {
 
 const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'backup.json': 'Weekly backups are off now.',
-  'devices.json':
+  devices:
     'Your groups are no longer shared with your other devices. You can share them again under “My devices”.',
-  'direct.json': 'People you had blocked can invite you again, and earlier invitations are hidden.',
-  'labels.json': 'People with the same name may have other numbers now.',
-  'lockstep.json': 'Check your settings: some may be switched off now, to protect your privacy.',
+  direct: 'People you had blocked can invite you again, and earlier invitations are hidden.',
+  labels: 'People with the same name may have other numbers now.',
+  settings: 'Check your settings: some may be switched off now, to protect your privacy.',
   'mailbox.json': 'Check the group’s settings: this device may stay out of its mailbox now.',
   'pages.json': 'Phones that use this computer’s page need its QR code again.',
-  'people.json':
+  people:
     'Invitations that you had ignored may show again, and those that you sent are no longer listed.',
-  'profile.json':
-    'Your groups keep your name and picture. Set them again in the settings for new groups.',
-  'recovery.json': 'Your recovery file won’t learn of new groups. Make a new one.',
+  profile: 'Your groups keep your name and picture. Set them again in the settings for new groups.',
+  recovery: 'Your recovery file won’t learn of new groups. Make a new one.',
 };
 
 export const onboarding = {
@@ -174,8 +173,9 @@ export const onboarding = {
     noAnswerOverInternet: 'Nobody answers through the internet; still trying.',
     blocked:
       'This computer is offline, or its network keeps Lockstep from the internet. Another network may help, such as a phone’s hotspot. Lockstep keeps trying.',
-    damaged: (file: string) =>
-      `Lockstep couldn’t read its file ${file}. It has kept the file, and goes on without it. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
+    // `subject` is a file's name, or a part of the user's store.
+    damaged: (subject: string) =>
+      `${subject.includes('.') ? `Lockstep couldn’t read its file ${subject}. It has kept the file, and goes on without it.` : 'Some of Lockstep’s stored data was damaged. Lockstep goes on without it.'} ${AFTER_DAMAGE[subject] ?? ''}`.trim(),
     notSaved:
       'This browser couldn’t store your latest changes, such as drafts and settings. Free some space before you close the page, but don’t clear this site’s data.',
     noAddress: (address: string) =>

@@ -1,6 +1,6 @@
 /** Starts the worker, which runs the peers for the page, as Electron's main process does for the app's window. */
 import { committedFolderOf, scratchFolderOf } from '../../../main/backup/backup-folders.ts';
-import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
+import { NewerDataError } from '../../../main/groups/store/user-store.ts';
 import { openSettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';
@@ -118,7 +118,7 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
 function obstacleOf(error: unknown): TabObstacle {
   if (errorCodeOf(error) === 'ENOSPC') return { kind: 'disk-full' };
   if (error instanceof StorageHeldError) return { kind: 'storage-held' };
-  const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';
+  const kind = error instanceof NewerDataError ? 'newer-data' : 'no-storage';
   return { kind, reason: String(error) };
 }
 

@@ -24,7 +24,6 @@ import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { files } from '../../platform/files.ts';
 import { fileError } from '../../platform/storage/file-tree.ts';
 import { mounted } from '../../platform/storage/mount.ts';
-import { consoleLogger as logger } from '../console-logger.ts';
 import { blobReader, pagesOf } from './snapshots.ts';
 
 /** Without OPFS a log is in memory. This copy beside it carries it across the restart. */
@@ -62,7 +61,7 @@ export function restorePageBackup(
         if (!fits) return err({ kind: 'disk-full' });
         await unpack(entry, scratch);
       }
-      const groups = await prepareRestore(task, { exists: FOLDERS.exists, logger, pause });
+      const groups = await prepareRestore(task, { exists: FOLDERS.exists, pause });
       if (!groups.ok) return groups;
       for (const { ref } of retention === 'membership' ? groups.value : []) {
         if (!(await carryLog(files.join(groupsFolderOf(scratch), ref))))
@@ -141,6 +140,6 @@ export async function completePageRestore(root: string): Promise<void> {
     databases.importInMemory(tree.file(files.join(path, '..', DATABASE_FILE)).id, bytes);
   }
   for (const path of carried) tree.remove(path);
-  placeRestore(root, FOLDERS, logger);
+  placeRestore(root, FOLDERS);
   await tree.saved();
 }

@@ -15,7 +15,7 @@ import {
   throwIfCancelled,
 } from '../../../../main/backup/backup-task.ts';
 import { progressReader } from '../../../../main/backup/progress-reader.ts';
-import { peekSettings } from '../../../../main/groups/settings/settings-file.ts';
+import { backupFilesOf, readSettings } from '../../../../main/groups/settings/data-root.ts';
 import { BLOB_FOLDER } from '../../../../main/peer/files/file-sharing.ts';
 import { secureRandomBytes } from '../../../../main/peer/keys/identity.ts';
 import { DATABASE_FILE } from '../../../../main/peer/storage/file-names.ts';
@@ -43,8 +43,10 @@ export function writePageBackup(
 ): Promise<Result<{ readonly blob: Blob; readonly leftOut: readonly string[] }, BackupProblem>> {
   const { damaged = [], root } = task;
   return runTask(task, async (keyFor) => {
-    const { groups = [], joins = [] } = peekSettings(root) ?? {};
-    const documents = [root, groupsFolderOf(root)].flatMap(documentsIn);
+    const { groups, joins } = readSettings(root).content;
+    const documents = [...backupFilesOf(root)].map(([name, text]) =>
+      sourceOf(files.join(root, name), [text]),
+    );
     const copies = new Map<string, readonly Source[]>();
     for (const { ref } of [...groups, ...joins]) {
       const folder = files.join(groupsFolderOf(root), ref);
@@ -74,13 +76,6 @@ function pathsIn(folder: string): readonly string[] {
   return mounted()
     .tree.list(folder)
     .map(({ name }) => files.join(folder, name));
-}
-
-function documentsIn(folder: string): readonly Source[] {
-  return pathsIn(folder).flatMap((path) => {
-    const text = files.documents.read(path);
-    return text === null ? [] : sourceOf(path, [text]);
-  });
 }
 
 function blobsBelow(path: string): readonly string[] {

@@ -1,0 +1,155 @@
+/**
+ * The JSON files in which earlier versions kept what the store has now, and in which a backup carries it. A file that is found replaces its
+ * part of the store. All files enter in one commit, and are removed only once that has succeeded.
+ */
+import { files } from '#platform/files';
+import { runtime } from '#platform/runtime';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { parseJson } from '../../../../shared/util/parse-json.ts';
+import { nextSetAsidePath, setAsidePaths } from '../../../util/state-file.ts';
+import { clearLoss, hasLostRows, isInUse, markLost, warnOfDamage } from '../../store/losses.ts';
+import { HEAD, peekDocument } from '../../store/stored-document.ts';
+import { NewerDataError, textOf, type UserStore } from '../../store/user-store.ts';
+import type { SettingsContent } from '../settings-schema.ts';
+import { type SettingsTables, STRICTEST_PRIVACY } from '../settings-tables.ts';
+import {
+  emptySettingsJson,
+  salvage,
+  settingsContentSchema,
+  settingsFromJson,
+  settingsToJson,
+  withoutUnsent,
+} from './settings-json.ts';
+import * as v from 'valibot';
+
+export const SETTINGS_FILE = 'lockstep.json';
+
+const JOBS = 'jobs';
+/** The tables of the user's services. Each was the file `groups/NAME.json`. */
+const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'recovery'];
+
+/** By file: the checksum of one that has entered the store and is not removed yet. It must not enter again, over later changes. */
+const ENTERED = 'entered';
+
+const oldJobsSchema = v.object({ jobs: v.array(v.unknown()) });
+
+interface OldFile {
+  /** Relative to the data root. */
+  readonly name: string;
+  /** Null if it is damaged, and can't be read or was set aside. */
+  readonly text: string | null;
+}
+
+function fileOf(service: string): string {
+  return `groups/${service}.json`;
+}
+
+function checksumOf(text: string): string {
+  return String(runtime.crc32(encodeUtf8(text)));
+}
+
+/** Throws if a file has a version above `known`. */
+export function refuseNewer(json: unknown, known: number): void {
+  if (
+    v.is(v.looseObject({ version: v.pipe(v.number(), v.integer(), v.minValue(known + 1)) }), json)
+  )
+    throw new NewerDataError();
+}
+
+export class OldFiles {
+  readonly #root: string;
+  readonly #found: readonly OldFile[];
+
+  /**
+   * Only reads. Throws if the settings can't be read, or are a newer version's. Before the first migration, a file that was set aside and
+   * not replaced counts as damaged.
+   */
+  constructor(root: string, isFirstMigration: boolean) {
+    this.#root = root;
+    this.#found = [SETTINGS_FILE, ...SERVICES.map(fileOf)].flatMap((name) => {
+      const path = files.join(root, name);
+      try {
+        const text = files.documents.read(path);
+        const isFound = text !== null || (isFirstMigration && setAsidePaths(path).length > 0);
+        return isFound ? { name, text } : [];
+      } catch (error) {
+        if (name === SETTINGS_FILE) throw error;
+        return { name, text: null };
+      }
+    });
+    refuseNewer(parseJson(this.#found.find(({ name }) => name === SETTINGS_FILE)?.text ?? ''), 1);
+  }
+
+  get hasSettings(): boolean {
+    return this.#found.some(({ name }) => name === SETTINGS_FILE);
+  }
+
+  /** Call it within a scope of the store. `copy` gives what damaged settings lack. */
+  enter(store: UserStore, tables: SettingsTables, copy: SettingsContent | null): void {
+    for (const { name, text } of this.#found) {
+      const entered = store.cells(ENTERED).get(name)?.text;
+      if (entered !== undefined && (text === null || entered === checksumOf(text))) continue;
+      const service = SERVICES.find((one) => fileOf(one) === name);
+      const json = parseJson(text ?? '');
+      if (service !== undefined) enterService(store, service, json);
+      else tables.replaceContent(settingsIn(json, copy));
+      if (service === undefined && !isValid(name, json)) warnOfDamage(store, 'settings');
+      if (text !== null) store.put(ENTERED, name, { text: checksumOf(text) });
+    }
+  }
+
+  /** Call it once the store is committed. A damaged file is set aside, without unsent text. Throws the file system's errors. */
+  remove(store: UserStore): void {
+    for (const { name, text } of this.#found) {
+      if (text === null) continue;
+      const path = files.join(this.#root, name);
+      files.documents.removeLeftover(path);
+      if (files.documents.read(path) === null) continue;
+      if (!isValid(name, parseJson(text)))
+        files.documents.write(nextSetAsidePath(path), withoutUnsent(text));
+      files.documents.remove(path);
+    }
+    store.batch(() => {
+      for (const name of store.cells(ENTERED).keys())
+        if (files.documents.read(files.join(this.#root, name)) === null)
+          store.put(ENTERED, name, undefined);
+    });
+  }
+}
+
+/** The content of a service's file is checked row by row, when the service loads. */
+function isValid(name: string, json: unknown): boolean {
+  if (name === SETTINGS_FILE) return v.is(settingsContentSchema, json);
+  return v.is(name === fileOf(JOBS) ? oldJobsSchema : v.looseObject({}), json);
+}
+
+/** The valid parts of a settings file. The rest is from the copy, with the strictest privacy settings. */
+export function settingsIn(json: unknown, copy: SettingsContent | null): SettingsContent {
+  const parsed = v.safeParse(settingsContentSchema, json);
+  if (parsed.success) return settingsFromJson(parsed.output);
+  const left = copy ?? settingsFromJson(emptySettingsJson);
+  const settings = { ...left.settings, ...STRICTEST_PRIVACY };
+  return settingsFromJson(salvage(json, settingsToJson({ ...left, settings })));
+}
+
+function enterService(store: UserStore, table: string, json: unknown): void {
+  for (const key of store.cells(table).keys()) store.put(table, key, undefined);
+  if (!isValid(fileOf(table), json)) return markLost(store, table);
+  clearLoss(store, table);
+  const values = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : [[HEAD, json]];
+  for (const [key, value] of values) store.put(table, String(key), { text: JSON.stringify(value) });
+}
+
+export function settingsTextOf(content: SettingsContent): string {
+  return `${JSON.stringify(settingsToJson(content), null, 2)}\n`;
+}
+
+/** The services' files by their names. That of a table with a loss is invalid, so that a restore finds the loss too. */
+export function serviceFilesOf(store: UserStore): [name: string, text: string][] {
+  const inOrder = [...store.cells(JOBS)].sort(([a], [b]) => Number(a) - Number(b));
+  const jobs = inOrder.map(([, cell]) => parseJson(textOf(cell)));
+  return SERVICES.filter((table) => isInUse(store, table)).map((table) => {
+    const json = table === JOBS ? { jobs } : peekDocument(store, table);
+    return [fileOf(table), JSON.stringify(hasLostRows(store, table) ? null : json)];
+  });
+}

@@ -1,0 +1,210 @@
+/** The tables of the settings, and what each goes on with after a loss. */
+import {
+  DEFAULT_SETTINGS,
+  type DraftTarget,
+  type GroupRef,
+  type Settings,
+} from '../../../shared/ipc/contract.ts';
+import { draftTarget, settings } from '../../../shared/ipc/schemas.ts';
+import { Table, type TableSpec } from '../store/table.ts';
+import type { UserStore } from '../store/user-store.ts';
+import {
+  type Bookmark,
+  bookmarkSchema,
+  cachesSchema,
+  earlySchema,
+  type GroupCaches,
+  type GroupPreferences,
+  type GroupSettings,
+  joinSchema,
+  type Membership,
+  membershipSchema,
+  preferencesSchema,
+  type SettingsContent,
+  type StoredJoin,
+  type WindowBounds,
+  windowBoundsSchema,
+} from './settings-schema.ts';
+import * as v from 'valibot';
+
+/** The key in a table of one row. */
+export const ONLY = '';
+
+/** The privacy settings after a loss: the copy may predate the user's last opt-out. */
+export const STRICTEST_PRIVACY: Partial<Settings> = {
+  notificationPreviews: false,
+  typingIndicators: false,
+  readReceipts: false,
+  shareProtocol: false,
+  nearby: false,
+  inviteRequests: false,
+  linkPreviews: false,
+};
+
+const NO_PREFERENCES: GroupPreferences = { notificationLevel: null, verifiedKeys: [] };
+const NO_CACHES: GroupCaches = { openedAt: 0, activeAt: 0, readTo: null, people: {} };
+
+const placedBookmarkSchema = v.object({ bookmark: bookmarkSchema, place: v.number() });
+type PlacedBookmark = { readonly bookmark: Bookmark; readonly place: number };
+
+export class SettingsTables {
+  /** By `GroupRef`, like the next three. */
+  readonly memberships: Table<Membership>;
+  readonly #preferences: Table<GroupPreferences>;
+  readonly #caches: Table<GroupCaches>;
+  readonly joins: Table<StoredJoin>;
+  /** Unsent text, by `draftKey`. */
+  readonly drafts: Table<string>;
+  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
+  readonly draftTargets: Table<DraftTarget>;
+  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
+  readonly early: Table<SettingsContent['early'][string]>;
+  readonly settings: Table<Settings>;
+  readonly windowBounds: Table<WindowBounds>;
+  /** `allowsPublicServers`, `closingExplained` and `hasStarted`. Each has a row once it holds. */
+  readonly flags: Table<true>;
+  /** The ids of the latest taps that have changed a draft or queued an early message, oldest first. */
+  readonly taps: Table<readonly string[]>;
+  readonly #bookmarks: Table<PlacedBookmark>;
+  readonly #store: UserStore;
+  /** Keeps a group's object the same while its rows are. */
+  readonly #joined = new WeakMap<Membership, { parts: readonly object[]; group: GroupSettings }>();
+
+  /** `copy` is the copy of the group list, which may be outdated. */
+  constructor(store: UserStore, copy: SettingsContent | null) {
+    const table = <Value>(
+      name: string,
+      schema: TableSpec<Value>['schema'],
+      failSafe: TableSpec<Value>['failSafe'] = () => [],
+      holdsUnsentText = false,
+    ): Table<Value> =>
+      new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
+    const { bookmarks = [], groups = [], joins = [] } = copy ?? {};
+    const ofEachGroup = <Part>(partOf: (copied?: GroupSettings) => Part): [GroupRef, Part][] =>
+      this.memberships.keys().map((ref) => [ref, partOf(groups.find((one) => one.ref === ref))]);
+    this.#store = store;
+    this.memberships = table<Membership>('memberships', membershipSchema, () =>
+      groups.map((group) => [group.ref, pick(group, membershipSchema)]),
+    );
+    this.#preferences = table<GroupPreferences>('preferences', preferencesSchema, () =>
+      ofEachGroup((copied) => {
+        // A group without `blocked` is compared with the list of blocks again.
+        const { blocked: _, openDespite: __, ...kept } = copied ?? NO_PREFERENCES;
+        return pick({ ...kept, verifiedKeys: [] }, preferencesSchema);
+      }),
+    );
+    this.#caches = table<GroupCaches>('caches', cachesSchema, () =>
+      ofEachGroup((copied) => pick(copied ?? NO_CACHES, cachesSchema)),
+    );
+    this.joins = table<StoredJoin>('joins', joinSchema, () =>
+      joins.map((join) => [join.ref, join]),
+    );
+    this.drafts = table('drafts', v.string(), undefined, true);
+    this.draftTargets = table<DraftTarget>('draftTargets', draftTarget, undefined, true);
+    this.early = table<SettingsContent['early'][string]>('early', earlySchema, undefined, true);
+    this.settings = table<Settings>('settings', v.object(settings.entries), () => [
+      [ONLY, { ...(copy?.settings ?? DEFAULT_SETTINGS), ...STRICTEST_PRIVACY }],
+    ]);
+    this.windowBounds = table<WindowBounds>('windowBounds', windowBoundsSchema);
+    this.flags = table<true>('flags', v.literal(true), () => (copy === null ? [] : flagsOf(copy)));
+    this.taps = table<readonly string[]>('taps', v.array(v.string()));
+    this.#bookmarks = table<PlacedBookmark>('bookmarks', placedBookmarkSchema, () =>
+      bookmarks.map((bookmark, place) => [keyOf(bookmark), { bookmark, place }]),
+    );
+  }
+
+  group(ref: GroupRef): GroupSettings | null {
+    const membership = this.memberships.get(ref);
+    if (membership === undefined) return null;
+    const preferences = this.#preferences.get(ref) ?? NO_PREFERENCES;
+    const caches = this.#caches.get(ref) ?? NO_CACHES;
+    const known = this.#joined.get(membership);
+    if (known?.parts[0] === preferences && known.parts[1] === caches) return known.group;
+    const group = { ...membership, ...preferences, ...caches };
+    this.#joined.set(membership, { parts: [preferences, caches], group });
+    return group;
+  }
+
+  groups(): GroupSettings[] {
+    return this.memberships.keys().flatMap((ref) => this.group(ref) ?? []);
+  }
+
+  /** Call it within a scope of the store, like {@link deleteGroup}. Returns whether the membership has changed. */
+  setGroup(group: GroupSettings): boolean {
+    this.#preferences.set(group.ref, pick(group, preferencesSchema));
+    this.#caches.set(group.ref, pick(group, cachesSchema));
+    return this.memberships.set(group.ref, pick(group, membershipSchema));
+  }
+
+  deleteGroup(ref: GroupRef): void {
+    for (const table of [this.memberships, this.#preferences, this.#caches]) table.delete(ref);
+  }
+
+  /** In the order of saving. */
+  bookmarks(): Bookmark[] {
+    const placed = this.#bookmarks.values().sort((a, b) => a.place - b.place);
+    return placed.map(({ bookmark }) => bookmark);
+  }
+
+  /** A bookmark keeps its row as long as that is in order. */
+  setBookmarks(bookmarks: readonly Bookmark[]): void {
+    let place = -1;
+    this.#bookmarks.replace(
+      bookmarks.map((bookmark) => {
+        place = Math.max(place + 1, this.#bookmarks.get(keyOf(bookmark))?.place ?? 0);
+        return [keyOf(bookmark), { bookmark, place }];
+      }),
+    );
+  }
+
+  content(): SettingsContent {
+    return {
+      groups: this.groups(),
+      joins: this.joins.values(),
+      settings: this.settings.get(ONLY) ?? DEFAULT_SETTINGS,
+      drafts: Object.fromEntries(this.drafts.entries()),
+      draftTargets: Object.fromEntries(this.draftTargets.entries()),
+      early: Object.fromEntries(this.early.entries()),
+      windowBounds: this.windowBounds.get(ONLY) ?? null,
+      closingExplained: this.flags.has('closingExplained'),
+      allowsPublicServers: this.flags.get('allowsPublicServers'),
+      bookmarks: this.bookmarks(),
+      taps: this.taps.get(ONLY),
+    };
+  }
+
+  replaceContent(content: SettingsContent): void {
+    this.#store.batch(() => {
+      const refs = new Set(content.groups.map(({ ref }) => ref));
+      for (const ref of this.memberships.keys()) if (!refs.has(ref)) this.deleteGroup(ref);
+      for (const group of content.groups) this.setGroup(group);
+      this.joins.replace(content.joins.map((join) => [join.ref, join]));
+      this.settings.set(ONLY, content.settings);
+      this.drafts.replace(Object.entries(content.drafts));
+      this.draftTargets.replace(Object.entries(content.draftTargets));
+      this.early.replace(Object.entries(content.early));
+      this.windowBounds.set(ONLY, content.windowBounds ?? undefined);
+      this.flags.replace(flagsOf(content));
+      this.setBookmarks(content.bookmarks ?? []);
+      this.taps.set(ONLY, content.taps);
+    });
+  }
+}
+
+/** The fields that the schema names. */
+function pick<Whole extends object, Entries extends object>(
+  whole: Whole,
+  { entries }: { readonly entries: Entries },
+): Pick<Whole, keyof Entries & keyof Whole> {
+  const fields = Object.entries(whole).filter(([field]) => field in entries);
+  return Object.fromEntries(fields) as Pick<Whole, keyof Entries & keyof Whole>;
+}
+
+function keyOf({ group, message }: Bookmark): string {
+  return `${group}/${message}`;
+}
+
+function flagsOf(content: SettingsContent): [string, true][] {
+  const names = ['allowsPublicServers', 'closingExplained'] as const;
+  return names.filter((name) => content[name] === true).map((name) => [name, true]);
+}

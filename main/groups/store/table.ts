@@ -1,0 +1,85 @@
+/** A typed table of the user's store. Its values are immutable. */
+import { parseJson } from '../../../shared/util/parse-json.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { clearLoss, dropRemains, hasLostRows, setAside, warnOfDamage } from './losses.ts';
+import type { UserStore } from './user-store.ts';
+import * as v from 'valibot';
+
+export interface TableSpec<Value> {
+  readonly name: string;
+  readonly schema: v.GenericSchema<unknown, Value>;
+  /** Selects the warning about a loss: see `AFTER_DAMAGE` in shared/i18n/. */
+  readonly about: string;
+  /** After a loss, those of these rows that are missing are added. They must grant nothing that a lost row may have denied. */
+  readonly failSafe: () => Iterable<readonly [key: string, value: Value]>;
+  /** Unsent text may later be sent and deleted, so nothing is kept of a damaged row. */
+  readonly holdsUnsentText?: boolean;
+}
+
+export class Table<Value> {
+  readonly name: string;
+  readonly #store: UserStore;
+
+  /** Validates the table's rows. An invalid one is set aside, and costs no other. */
+  constructor(store: UserStore, spec: TableSpec<Value>) {
+    const { about, failSafe, holdsUnsentText = false, name, schema } = spec;
+    this.name = name;
+    this.#store = store;
+    store.batch(() => {
+      for (const [key, cell] of store.cells(name)) {
+        const parsed = v.safeParse(
+          schema,
+          'value' in cell ? cell.value : parseJson(cell.text ?? ''),
+        );
+        if (parsed.success) cell.value = parsed.output;
+        else setAside(store, name, key);
+      }
+      if (!hasLostRows(store, name)) return;
+      for (const [key, value] of failSafe()) if (!this.has(key)) this.set(key, value);
+      if (holdsUnsentText) dropRemains(store, name);
+      clearLoss(store, name);
+      warnOfDamage(store, about);
+    });
+  }
+
+  has(key: string): boolean {
+    return this.#store.cells(this.name).has(key);
+  }
+
+  get(key: string): Value | undefined {
+    return this.#store.cells(this.name).get(key)?.value as Value | undefined;
+  }
+
+  /** In no particular order, like {@link entries}. */
+  keys(): string[] {
+    return [...this.#store.cells(this.name).keys()];
+  }
+
+  values(): Value[] {
+    return this.entries().map(([, value]) => value);
+  }
+
+  entries(): [key: string, value: Value][] {
+    return [...this.#store.cells(this.name)].map(([key, { value }]) => [key, value as Value]);
+  }
+
+  /** Undefined deletes the row. Returns whether the row has changed. */
+  set(key: string, value: Value | undefined): boolean {
+    if (isDeepEqual(this.get(key), value)) return false;
+    this.#store.put(this.name, key, value === undefined ? undefined : { value });
+    return true;
+  }
+
+  delete(key: string): boolean {
+    return this.set(key, undefined);
+  }
+
+  /** Makes these the table's only rows, and writes those that differ. */
+  replace(entries: Iterable<readonly [key: string, value: Value]>): void {
+    const wanted = new Map(entries);
+    this.#store.batch(() => {
+      for (const key of this.keys()) if (!wanted.has(key)) this.delete(key);
+      for (const [key, value] of wanted) this.set(key, value);
+    });
+  }
+}
