@@ -109,7 +109,7 @@ export function createSystemHandlers(
       inspectors.openLab();
       return null;
     },
-    saveSettings: (settings) => {
+    saveSettings: ({ tap: _tap, ...settings }) => {
       const before = settingsStore.settings();
       settingsStore.saveSettings(settings);
       applySettings(settings, before);

@@ -1,5 +1,5 @@
 /**
- * The IPC requests, in one table per handler. Each has a name, an argument schema and an answer type. The preload bridge, the
+ * The IPC requests, in one table per handler. Each has a name, an effect, an argument schema and an answer type. The preload bridge, the
  * main process's validation and the fake bridge of the tests are derived from it.
  *
  * Errors are values, because only an exception's message would survive IPC. Each request also defines its fallback
@@ -94,25 +94,46 @@ const COPIED_BYTES_MAX = 4 * COPIED_PIXELS_MAX;
 /** Longest text that can be copied, UTF-16 units; enough for a long conversation. */
 export const COPIED_LENGTH_MAX = 16_000_000;
 
-interface Request<Args, Answer> {
+/**
+ * What a request changes, and so what keeps that change when the window closes before the answer (renderer/store/README.md#taps).
+ * - `transient`: it changes nothing that outlasts the app.
+ * - `journalled`: the renderer stores it until it is answered, and repeats it at the next start. It has the field `tap`.
+ * - `awaited`: the screen waits for the answer, and shows a refusal. It is never repeated.
+ * - `draft`: it saves what the user is typing. It is journalled while it follows a tap, or when the window closes.
+ * - `automatic`: it records where the user is or what she has seen, and the next visit records that again.
+ */
+export type Effect = 'transient' | 'journalled' | 'awaited' | 'draft' | 'automatic';
+
+interface Request<Args, Answer, Kind extends Effect = Effect> {
+  readonly effect: Kind;
   readonly args: v.GenericSchema<unknown, Args>;
   /** The arguments include a `group`. */
   readonly isInGroup: boolean;
+  /** The arguments include a `tap`. */
+  readonly takesTap: boolean;
   readonly fallback: (why: string) => Answer;
 }
 
-function appRequest<Fields extends v.ObjectEntries, Answer>(
+type ArgsOf<Kind extends Effect, Fields extends v.ObjectEntries> = v.InferOutput<
+  v.StrictObjectSchema<Kind extends 'journalled' ? Fields & { tap: typeof tap } : Fields, undefined>
+>;
+
+function appRequest<Kind extends Effect, Fields extends v.ObjectEntries, Answer>(
+  effect: Kind,
   fields: Fields,
   fallback: (why: string) => Answer,
-): Request<v.InferOutput<v.StrictObjectSchema<Fields, undefined>>, Answer> {
-  return { args: v.strictObject(fields), isInGroup: false, fallback };
+): Request<ArgsOf<Kind, Fields>, Answer, Kind> {
+  const entries = effect === 'journalled' ? { ...fields, tap } : fields;
+  const args = v.strictObject(entries) as v.GenericSchema<unknown, ArgsOf<Kind, Fields>>;
+  return { effect, args, isInGroup: false, takesTap: 'tap' in entries, fallback };
 }
 
-function groupRequest<Fields extends v.ObjectEntries, Answer>(
+function groupRequest<Kind extends Effect, Fields extends v.ObjectEntries, Answer>(
+  effect: Kind,
   fields: Fields,
   fallback: (why: string) => Answer,
 ) {
-  return { ...appRequest({ group, ...fields }, fallback), isInGroup: true };
+  return { ...appRequest(effect, { group, ...fields }, fallback), isInGroup: true };
 }
 
 // An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
@@ -136,45 +157,54 @@ const orThrow = <Answer>(why: string): Answer => {
 /** Handled by main/groups/opener/group-opener.ts. */
 export const OPENER_REQUESTS = {
   /** Retries opening a group that has ended. */
-  reopenGroup: groupRequest({}, orFormError<null>),
+  reopenGroup: groupRequest('transient', {}, orFormError<null>),
   /**
    * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
    * group.
    */
-  forkGroup: groupRequest({ how: v.picklist(['create', 'follow', 'repair']) }, orFormError<null>),
+  forkGroup: groupRequest(
+    'awaited',
+    { how: v.picklist(['create', 'follow', 'repair']) },
+    orFormError<null>,
+  ),
 };
 
 /** Handled by main/groups/opener/reach-setup.ts. */
 export const REACH_REQUESTS = {
   /** Makes the group work from anywhere, or in one network only. Admins only. A yes takes seconds, because it probes relays. */
-  setReach: groupRequest({ isAnywhere: v.boolean() }, orError<null>),
+  setReach: groupRequest('awaited', { isAnywhere: v.boolean() }, orError<null>),
   /** The user's yes to public servers. It holds for all groups. */
-  allowPublicServers: groupRequest({}, noResult),
+  allowPublicServers: groupRequest('journalled', {}, noResult),
   /** Keeps the user's devices out of the group's mailbox and the DHT, or lets this one take part again. The choice persists. */
-  setStaysOut: groupRequest({ isOut: v.boolean() }, orError<null>),
+  setStaysOut: groupRequest('journalled', { isOut: v.boolean() }, orError<null>),
   /** Opts this app out of the group's mailbox alone, or back in. The choice persists. */
-  setMailboxOptOut: groupRequest({ isOptedOut: v.boolean() }, orError<null>),
-  dismissReachQuestion: groupRequest({}, noResult),
+  setMailboxOptOut: groupRequest('awaited', { isOptedOut: v.boolean() }, orError<null>),
+  dismissReachQuestion: groupRequest('journalled', {}, noResult),
   /** Closes the notice about the members who have missed that the group works from anywhere. */
-  dismissUninformed: groupRequest({}, noResult),
+  dismissUninformed: groupRequest('journalled', {}, noResult),
   /** Reopens the group listening on all interfaces. The choice persists. */
-  listenOnAllInterfaces: groupRequest({}, orFormError<null>),
+  listenOnAllInterfaces: groupRequest('awaited', {}, orFormError<null>),
   /** Switches the DHT alone on or off for this app. The choice persists. */
-  setNatTraversal: groupRequest({ isOn: v.boolean() }, orError<null>),
+  setNatTraversal: groupRequest('awaited', { isOn: v.boolean() }, orError<null>),
 };
 
 /** Handled by main/groups/session/turned-away.ts. */
 export const TURNED_AWAY_REQUESTS = {
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
-  dismissTurnedAway: groupRequest({ state: v.picklist(['answered', 'muted']) }, noResult),
+  dismissTurnedAway: groupRequest(
+    'journalled',
+    { state: v.picklist(['answered', 'muted']) },
+    noResult,
+  ),
 };
 
 /** Requests about a group, open or not; handled by main/groups/session/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Restricts the conversation to one topic; null shows all. */
-  selectTopic: groupRequest({ topic: v.nullable(topic) }, noResult),
+  selectTopic: groupRequest('automatic', { topic: v.nullable(topic) }, noResult),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
   setNotificationLevel: groupRequest(
+    'journalled',
     {
       notificationLevel: v.nullable(notificationLevel),
       mutedUntil: v.optional(integer(0, TIME_MAX)),
@@ -182,56 +212,63 @@ export const GROUP_REQUESTS = {
     noResult,
   ),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
-  runDiagnostics: groupRequest({}, orEmpty<Finding>),
+  runDiagnostics: groupRequest('transient', {}, orEmpty<Finding>),
 };
 
 /** Read state of a group; handled by main/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
   markRead: groupRequest(
+    'automatic',
     { seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) },
     noResult,
   ),
   /** Marks everything up to `seq`, and the pending messages up to `pending`, as read. Answers how many stay unread. */
   markPartlyRead: groupRequest(
+    'automatic',
     { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
     orNull<number>,
   ),
   /** While joining: the user has read the other guests' greetings up to the time `until`. */
-  markGreetingsRead: groupRequest({ until: integer(0, Number.MAX_SAFE_INTEGER) }, noResult),
-  muteTopic: groupRequest({ topic, isMuted: v.boolean() }, noResult),
+  markGreetingsRead: groupRequest(
+    'automatic',
+    { until: integer(0, Number.MAX_SAFE_INTEGER) },
+    noResult,
+  ),
+  muteTopic: groupRequest('journalled', { topic, isMuted: v.boolean() }, noResult),
 };
 
 /** Handled by main/groups/session/group-list-preferences.ts. */
 export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
-  pinGroup: groupRequest({ isOn: v.boolean() }, noResult),
+  pinGroup: groupRequest('journalled', { isOn: v.boolean() }, noResult),
   /** Archiving a group unpins it. */
-  archiveGroup: groupRequest({ isOn: v.boolean() }, noResult),
+  archiveGroup: groupRequest('journalled', { isOn: v.boolean() }, noResult),
   /** With `isOn`, marks the group as unread; without, marks all of it as read. */
-  markUnread: groupRequest({ isOn: v.boolean() }, noResult),
+  markUnread: groupRequest('journalled', { isOn: v.boolean() }, noResult),
 };
 
 /** Handled by main/groups/session/bookmarks.ts. */
 export const BOOKMARK_REQUESTS = {
   /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
-  bookmarkMessage: groupRequest({ message, isOn: v.boolean() }, (): boolean => true),
+  bookmarkMessage: groupRequest('journalled', { message, isOn: v.boolean() }, (): boolean => true),
 };
 
 /** Direct chats; handled by main/user/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. In a chat that has ended, null stands for its other person. */
-  openDirectChat: groupRequest({ who: v.nullable(key) }, orError<null>),
+  openDirectChat: groupRequest('awaited', { who: v.nullable(key) }, orError<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
   answerChatInvitation: appRequest(
+    'awaited',
     { chat: shortString, answer: v.picklist(['accept', 'ignore', 'block']) },
     orError<null>,
   ),
   /** Blocks a member in all groups, and closes the user's chats with them for good. In a direct chat `who` may be null. */
-  block: groupRequest({ who: v.nullable(key) }, orError<null>),
-  unblock: groupRequest({ who: v.nullable(key) }, orError<null>),
+  block: groupRequest('awaited', { who: v.nullable(key) }, orError<null>),
+  unblock: groupRequest('awaited', { who: v.nullable(key) }, orError<null>),
   /** Opens a direct chat that a lock-out has closed, or takes that back. Also opens a group that its successor has closed. */
-  reopenChat: groupRequest({ isOpen: v.boolean() }, orError<null>),
+  reopenChat: groupRequest('awaited', { isOpen: v.boolean() }, orError<null>),
 };
 
 const personInGroup = v.strictObject({ group, who: key });
@@ -239,42 +276,49 @@ const people = listOf(personInGroup, PEOPLE_PER_REQUEST_MAX);
 
 /** People across groups; handled by main/user/people/people-service.ts. What is under way shows in `AppView.people`. */
 export const PEOPLE_REQUESTS = {
-  getProfile: appRequest({}, orNull<ProfileView>),
+  getProfile: appRequest('transient', {}, orNull<ProfileView>),
   /** These two resolve once each open group has stored the change. The others get it when they open. */
-  setProfileName: appRequest({ name: shortString }, orError<null>),
-  setProfilePicture: appRequest({ bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) }, orError<null>),
+  setProfileName: appRequest('awaited', { name: shortString }, orError<null>),
+  setProfilePicture: appRequest(
+    'awaited',
+    { bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
+    orError<null>,
+  ),
   /** Gives the user a name of their own in this group. Null, or the profile's name, makes the group follow the profile again. */
-  setNameInGroup: groupRequest({ name: v.nullable(shortString) }, orError<null>),
+  setNameInGroup: groupRequest('awaited', { name: v.nullable(shortString) }, orError<null>),
   /** Everybody with whom the user shares a group, each once, by name. `adding` is about the group `to`, or for null about a new one. */
-  getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
+  getContacts: appRequest('transient', { to: v.nullable(group) }, orEmpty<ContactView>),
   /** Invites contacts to this group. */
-  addPeople: groupRequest({ people }, orError<null>),
+  addPeople: groupRequest('awaited', { people }, orError<null>),
   /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. The group that it `succeeds` gets a last message, and closes for all who follow. */
   startGroupWith: appRequest(
+    'awaited',
     { groupName: shortString, name: v.optional(shortString), people, succeeds: v.optional(group) },
     orError<null>,
   ),
   /** Takes back one of `PeopleView.sent`. */
-  withdrawInvitation: appRequest({ id: shortString }, orError<null>),
+  withdrawInvitation: appRequest('awaited', { id: shortString }, orError<null>),
   /** Answers one of `PeopleView.invitations`. Its sender gets no reply, and only sees whether the user joins. */
   answerGroupInvitation: appRequest(
+    'awaited',
     { id: text, answer: v.picklist(['accept', 'ignore', 'block']) },
     orError<null>,
   ),
   /** This member in each of the user's open groups, this group first. */
-  getStandings: groupRequest({ who: key }, orEmpty<StandingView>),
+  getStandings: groupRequest('transient', { who: key }, orEmpty<StandingView>),
   /** `removeMember` in several groups. The error names those that have refused. */
-  removePeople: appRequest({ people, revokesInvites: v.boolean() }, orError<null>),
+  removePeople: appRequest('awaited', { people, revokesInvites: v.boolean() }, orError<null>),
   /**
    * Retires all devices of a person who has lost them, in these groups, and tells the admins of the person's other groups. With `heir`, the
    * person's new device, it invites that to those groups. Once it has accepted, it has the person's name and seats there.
    */
   lockOut: appRequest(
+    'awaited',
     { people, heir: v.nullable(personInGroup), passesRights: v.boolean() },
     orError<null>,
   ),
   /** Dismisses one of `PeopleView.warnings`. */
-  dismissLostWarning: appRequest({ id: shortString }, noResult),
+  dismissLostWarning: appRequest('journalled', { id: shortString }, noResult),
 };
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
@@ -286,23 +330,26 @@ const prfOutput = v.pipe(
 /** The recovery file; handled by main/user/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Recomputes `AppView.recovery`. */
-  checkRecovery: appRequest({}, noResult),
-  makeRecoveryFile: appRequest({}, orError<NewRecoveryFile>),
+  checkRecovery: appRequest('transient', {}, noResult),
+  makeRecoveryFile: appRequest('awaited', {}, orError<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others. Otherwise revokes the new one, which must never have left the app. */
-  finishRecoveryFile: appRequest({ wasSaved: v.boolean() }, noResult),
+  finishRecoveryFile: appRequest('awaited', { wasSaved: v.boolean() }, noResult),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. Its passkey stays. */
-  revokeRecoveryFiles: appRequest({ keepsOwn: v.boolean() }, noResult),
+  revokeRecoveryFiles: appRequest('awaited', { keepsOwn: v.boolean() }, noResult),
   dismissRecoveryNotice: appRequest(
+    'journalled',
     { notice: v.picklist(['offer', 'sole-admin', 'refused']), group: v.optional(group) },
     noResult,
   ),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
   readRecoveryFile: appRequest(
+    'transient',
     { file: recoveryFile, words: v.nullable(shortString) },
     orError<RecoveryPreview | null>,
   ),
   /** Joins the file's groups in the background. With `retiresOthers` it retires the user's other devices there. With `beginsLocally` it uses no server for a group until it has read there that the user takes part. */
   restoreFromFile: appRequest(
+    'awaited',
     {
       file: recoveryFile,
       words: shortString,
@@ -312,67 +359,73 @@ export const RECOVERY_REQUESTS = {
     orError<null>,
   ),
   /** Begins to keep a recovery file for a new passkey on the page's club server. Progress shows in `RecoveryView.passkey`. */
-  setUpPasskey: appRequest({ output: prfOutput }, orError<null>),
+  setUpPasskey: appRequest('awaited', { output: prfOutput }, orError<null>),
   /** Revokes the invites of this device's passkey. */
-  endPasskey: appRequest({}, orError<null>),
+  endPasskey: appRequest('awaited', {}, orError<null>),
   /** Fetches a passkey's file from the page's club server, and previews it. */
-  readPasskeyFile: appRequest({ output: prfOutput }, orError<RecoveryPreview>),
+  readPasskeyFile: appRequest('transient', { output: prfOutput }, orError<RecoveryPreview>),
   /** Like `restoreFromFile`. */
-  restoreFromPasskey: appRequest({ output: prfOutput, retiresOthers: v.boolean() }, orError<null>),
+  restoreFromPasskey: appRequest(
+    'awaited',
+    { output: prfOutput, retiresOthers: v.boolean() },
+    orError<null>,
+  ),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
-  reopenAsNewDevice: groupRequest({}, orError<null>),
+  reopenAsNewDevice: groupRequest('awaited', {}, orError<null>),
 };
 
 /** The user's own devices; handled by main/user/devices/device-service.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  createPairingLink: appRequest({ medium: v.picklist(PAIRING_MEDIA) }, noResult),
+  createPairingLink: appRequest('transient', { medium: v.picklist(PAIRING_MEDIA) }, noResult),
   /** Confirms the device that shows this number, which then gets the user's groups. */
-  confirmDevice: appRequest({ number: shortString }, noResult),
+  confirmDevice: appRequest('awaited', { number: shortString }, noResult),
   /**
    * Opens a pairing link or device links, and asks the user to confirm that they come from a device of their own. Makes
    * no connection.
    */
-  beginLinking: appRequest({ link }, orFormError<null>),
+  beginLinking: appRequest('transient', { link }, orFormError<null>),
   /** Accepts the link that `beginLinking` has shown, and names this device. */
-  acceptLinking: appRequest({ name: shortString }, noResult),
+  acceptLinking: appRequest('awaited', { name: shortString }, noResult),
   /** Cancels the linking in progress, or dismisses its result, on either device. */
-  endLinking: appRequest({}, noResult),
+  endLinking: appRequest('transient', {}, noResult),
   /** Gives the user's other devices the groups that this one had before it was linked. */
-  shareGroups: appRequest({}, noResult),
-  renameDevice: appRequest({ name: shortString }, noResult),
+  shareGroups: appRequest('awaited', {}, noResult),
+  renameDevice: appRequest('journalled', { name: shortString }, noResult),
   /** Retires other devices of the user in all groups. */
-  retireDevices: appRequest({ ids: listOf(shortString, 256) }, orError<null>),
+  retireDevices: appRequest('awaited', { ids: listOf(shortString, 256) }, orError<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
-  retireSelf: appRequest({ isOn: v.boolean() }, noResult),
+  retireSelf: appRequest('awaited', { isOn: v.boolean() }, noResult),
 };
 
 /** The requests of a call's media layer. In the app only the call's window may make them. */
 export const CALL_MEDIA_REQUESTS = {
   /** The call that this device is in, as soon as its version differs from `after`. Null if there is none. */
-  watchCall: appRequest({ after: v.nullable(positiveInteger) }, orNull<CallSession>),
-  reportCall: appRequest({ report: callReport }, noResult),
+  watchCall: appRequest('transient', { after: v.nullable(positiveInteger) }, orNull<CallSession>),
+  reportCall: appRequest('transient', { report: callReport }, noResult),
 };
 
 /** Calls; handled by main/user/calls/call-service.ts. Their state and their problems show in `AppView.calls`. */
 export const CALL_REQUESTS = {
   ...CALL_MEDIA_REQUESTS,
   /** Joins the group's call. Without `mustExist` it begins one if there is none. */
-  startCall: groupRequest({ mustExist: v.boolean() }, noResult),
-  declineCall: groupRequest({}, noResult),
-  leaveCall: appRequest({}, noResult),
-  dismissCallProblem: appRequest({}, noResult),
+  startCall: groupRequest('transient', { mustExist: v.boolean() }, noResult),
+  declineCall: groupRequest('transient', {}, noResult),
+  leaveCall: appRequest('transient', {}, noResult),
+  dismissCallProblem: appRequest('transient', {}, noResult),
 };
 
 /** Queries across all groups; handled by main/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
   getBookmarks: appRequest(
+    'transient',
     { limit: integer(1, BOOKMARKS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
   searchAllGroups: appRequest(
+    'transient',
     { query: shortString, limit: integer(1, GROUP_HITS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
@@ -385,26 +438,31 @@ export const MAILBOX_REQUESTS = {
    * the user typed them, all of which must pass; null for the app's default candidates. Admins only. Takes several
    * seconds.
    */
-  chooseRelays: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
+  chooseRelays: groupRequest('awaited', { customUrls: v.nullable(shortString) }, orError<null>),
   /** Switches the mailbox off for all members, and withdraws its file servers. Admins only. */
-  switchMailboxOff: groupRequest({}, orError<null>),
+  switchMailboxOff: groupRequest('awaited', {}, orError<null>),
   /**
    * Probes file servers and sets them as the group's: the addresses in `customUrls`, or for null the app's default candidates.
    * Admins only, while the mailbox is on.
    */
-  chooseFileServers: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
+  chooseFileServers: groupRequest(
+    'awaited',
+    { customUrls: v.nullable(shortString) },
+    orError<null>,
+  ),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
-  switchFileServersOff: groupRequest({}, orError<null>),
+  switchFileServersOff: groupRequest('awaited', {}, orError<null>),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
-  probeRelays: groupRequest({}, orEmpty<ServerProbe>),
+  probeRelays: groupRequest('transient', {}, orEmpty<ServerProbe>),
 };
 
 /** Message commands in an open group; handled by main/peer/commands/message-commands.ts. */
 export const MESSAGE_REQUESTS = {
   /** Forwards a text from another group. Names in it do not become mentions. */
-  forwardText: groupRequest({ text }, orError<MessageId>),
+  forwardText: groupRequest('journalled', { text }, orError<MessageId>),
   /** Sends a list; the text is its question. With a schedule it is an event. */
   sendList: groupRequest(
+    'journalled',
     {
       text,
       style: v.picklist(LIST_STYLES),
@@ -416,31 +474,41 @@ export const MESSAGE_REQUESTS = {
     orError<MessageId>,
   ),
   /** Edits one of the user's messages. */
-  editMessage: groupRequest({ message, text, tap }, orError<MessageId>),
+  editMessage: groupRequest('journalled', { message, text }, orError<MessageId>),
   /** Adds a link preview to one of the user's messages. */
-  addLinkPreview: groupRequest({ message, preview: linkPreview }, orError<MessageId>),
+  addLinkPreview: groupRequest('journalled', { message, preview: linkPreview }, orError<MessageId>),
   /** Adds or removes an emoji reaction. */
-  react: groupRequest({ message, emoji: shortString, isOn: v.boolean(), tap }, orError<MessageId>),
+  react: groupRequest(
+    'journalled',
+    { message, emoji: shortString, isOn: v.boolean() },
+    orError<MessageId>,
+  ),
   /** Deletes one of the user's messages for all members. */
-  deleteMessage: groupRequest({ message, tap }, orError<MessageId>),
+  deleteMessage: groupRequest('journalled', { message }, orError<MessageId>),
   /** Hides or unhides a message for all members. Admins only. */
-  hideMessage: groupRequest({ message, isHidden: v.boolean() }, orError<MessageId>),
+  hideMessage: groupRequest('journalled', { message, isHidden: v.boolean() }, orError<MessageId>),
 };
 
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
-  pick: groupRequest({ message, occurrence, option, isOn: v.boolean(), tap }, orError<MessageId>),
+  pick: groupRequest(
+    'journalled',
+    { message, occurrence, option, isOn: v.boolean() },
+    orError<MessageId>,
+  ),
   /** Adds an option to one of the user's lists. */
-  addOption: groupRequest({ message, ...newOption }, orError<MessageId>),
+  addOption: groupRequest('journalled', { message, ...newOption }, orError<MessageId>),
   /** Closes a list. Its author or an admin only. */
-  closeList: groupRequest({ message }, orError<MessageId>),
+  closeList: groupRequest('journalled', { message }, orError<MessageId>),
   /** These two tell the group in a reply to the event. Its author or an admin only. */
   moveEvent: groupRequest(
+    'journalled',
     { message, occurrence, schedule, topic: v.optional(topic) },
     orError<MessageId>,
   ),
   cancelEvent: groupRequest(
+    'journalled',
     { message, occurrence, endsSeries: v.optional(v.boolean()), topic: v.optional(topic) },
     orError<MessageId>,
   ),
@@ -449,56 +517,63 @@ export const LIST_REQUESTS = {
 /** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */
 export const TOPIC_REQUESTS = {
   /** Returns the topic with this name, creating it if necessary. */
-  getOrCreateTopic: groupRequest({ name: shortString }, orError<TopicId>),
+  getOrCreateTopic: groupRequest('awaited', { name: shortString }, orError<TopicId>),
   /** Renaming and closing are for admins and the topic's creator only. */
-  renameTopic: groupRequest({ topic, name: shortString }, orError<MessageId>),
-  closeTopic: groupRequest({ topic, isClosed: v.boolean() }, orError<MessageId>),
+  renameTopic: groupRequest('journalled', { topic, name: shortString }, orError<MessageId>),
+  closeTopic: groupRequest('journalled', { topic, isClosed: v.boolean() }, orError<MessageId>),
   /** For admins, and an admin's topic. `closeTopic` ends it. */
-  reserveForAnnouncements: groupRequest({ topic }, orError<MessageId>),
+  reserveForAnnouncements: groupRequest('journalled', { topic }, orError<MessageId>),
   /** Moves a message to a topic, or out of any for null. Its author or an admin only. */
-  moveMessage: groupRequest({ message, topic: v.nullable(topic) }, orError<MessageId>),
+  moveMessage: groupRequest(
+    'journalled',
+    { message, topic: v.nullable(topic) },
+    orError<MessageId>,
+  ),
 };
 
 /** Pins, the description and pictures in an open group; handled by main/peer/group-info/info-commands.ts. */
 export const GROUP_INFO_REQUESTS = {
   /** Renames the group for all members. */
-  renameGroup: groupRequest({ name: shortString }, orError<MessageId>),
-  pinMessage: groupRequest({ message, isOn: v.boolean() }, orError<MessageId>),
+  renameGroup: groupRequest('journalled', { name: shortString }, orError<MessageId>),
+  pinMessage: groupRequest('journalled', { message, isOn: v.boolean() }, orError<MessageId>),
   /** An empty text removes the description. */
-  setGroupDescription: groupRequest({ text }, orError<MessageId>),
+  setGroupDescription: groupRequest('journalled', { text }, orError<MessageId>),
   /** Replaces the group's picture; null removes it. */
   setPicture: groupRequest(
+    'awaited',
     { of: v.literal('group'), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
     orError<MessageId>,
   ),
   /** Restricts pins, the description and the group's picture to admins, or lifts that restriction. Admins only. */
-  restrictInfo: groupRequest({ isOn: v.boolean() }, orError<MessageId>),
+  restrictInfo: groupRequest('journalled', { isOn: v.boolean() }, orError<MessageId>),
 };
 
 /** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its maker or an admin only. */
-  revokeInvite: groupRequest({ inviteKey: key }, orError<MessageId>),
+  revokeInvite: groupRequest('awaited', { inviteKey: key }, orError<MessageId>),
   /** Creates a single-use join code, which is used together with this computer's address. */
-  makeJoinCode: groupRequest({}, orError<JoinCode>),
+  makeJoinCode: groupRequest('transient', {}, orError<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites for new people, since the member
    * may hold any of them; otherwise only the one that they joined with.
    */
   removeMember: groupRequest(
+    'awaited',
     { who: key, revokesInvites: v.optional(v.boolean()) },
     orError<MessageId>,
   ),
   /** Grants or revokes the admin role. Admins only. */
-  setAdmin: groupRequest({ who: key, isAdmin: v.boolean() }, orError<MessageId>),
+  setAdmin: groupRequest('awaited', { who: key, isAdmin: v.boolean() }, orError<MessageId>),
   /** Allows or forbids browser members (learners). Admins only. */
-  allowBrowsers: groupRequest({ isAllowed: v.boolean() }, orError<MessageId>),
+  allowBrowsers: groupRequest('awaited', { isAllowed: v.boolean() }, orError<MessageId>),
 };
 
 /** Handled by `Peer.approvals`. */
 export const APPROVAL_REQUESTS = {
   /** Admits or declines some of `GroupCard.applicants`. */
   answerApplicants: groupRequest(
+    'journalled',
     {
       applicants: v.pipe(v.array(key), v.maxLength(10_000), v.readonly()),
       isAccepted: v.boolean(),
@@ -510,6 +585,7 @@ export const APPROVAL_REQUESTS = {
 /** Invites to an open group; handled by main/groups/open-group/group-invites.ts. */
 export const INVITE_REQUESTS = {
   makeInvite: groupRequest(
+    'awaited',
     {
       until: integer(0, TIME_MAX),
       uses: integer(0, INVITE_USES_MAX),
@@ -518,18 +594,19 @@ export const INVITE_REQUESTS = {
     orError<InviteView>,
   ),
   /** All members' valid invites, oldest first; null while the group is not open. */
-  getInvites: groupRequest({}, orNull<readonly InviteView[]>),
+  getInvites: groupRequest('transient', {}, orNull<readonly InviteView[]>),
 };
 
 /** Handled by main/groups/open-group/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
-  getSafetyNumber: groupRequest({}, orNull<SafetyNumber>),
+  getSafetyNumber: groupRequest('transient', {}, orNull<SafetyNumber>),
   /**
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
    * their keys; null if the safety number has changed meanwhile.
    */
   confirmSafetyNumber: groupRequest(
+    'awaited',
     { digits: listOf(shortString, 6) },
     orNull<readonly PersonKey[]>,
   ),
@@ -539,43 +616,59 @@ export const SAFETY_NUMBER_REQUESTS = {
 export const QUERY_REQUESTS = {
   /** Final rows from a row index on; with `topic`, by their indexes within that topic. */
   loadRows: groupRequest(
+    'transient',
     { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
     orEmpty<Row>,
   ),
   /** The newest final lists that are not closed, the newest first. `findMessages` has their rows. */
-  getLists: groupRequest({ limit: integer(1, 100) }, orEmpty<ListVersion>),
+  getLists: groupRequest('transient', { limit: integer(1, 100) }, orEmpty<ListVersion>),
   /** The rows of these messages; messages that are not final are omitted. */
-  findMessages: groupRequest({ messages: listOf(message, 100) }, orEmpty<Row>),
+  findMessages: groupRequest('transient', { messages: listOf(message, 100) }, orEmpty<Row>),
   /** The newest final replies to a message and to its replies, with a seq below `before`, in log order. */
   getThread: groupRequest(
+    'transient',
     { message, before: positiveInteger, limit: integer(1, 500) },
     orEmpty<Row>,
   ),
   /** Null for a message that is not final. */
-  getDetails: groupRequest({ message }, orNull<MessageDetails>),
+  getDetails: groupRequest('transient', { message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
-  getSeqGap: groupRequest({ from: positiveInteger, to: positiveInteger }, orNull<SeqGap>),
+  getSeqGap: groupRequest(
+    'transient',
+    { from: positiveInteger, to: positiveInteger },
+    orNull<SeqGap>,
+  ),
   /**
    * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that row index.
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
   search: groupRequest(
+    'transient',
     { query: shortString, before: v.nullable(positiveInteger), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The index of the row with this sequence number, or of the next row: not every entry has one. */
-  findRowIndex: groupRequest({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
+  findRowIndex: groupRequest(
+    'transient',
+    { seq: positiveInteger, topic: v.optional(topic) },
+    (): RowIndex => 1,
+  ),
 };
 
 /** Sending and downloading attachments in an open group; handled by main/groups/open-group/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
-  beginFileImport: groupRequest({ size: integer(0, Number.MAX_SAFE_INTEGER) }, orError<null>),
+  beginFileImport: groupRequest(
+    'transient',
+    { size: integer(0, Number.MAX_SAFE_INTEGER) },
+    orError<null>,
+  ),
   /** Appends bytes to the import. The renderer sends content, never a path. */
-  appendToFileImport: groupRequest({ bytes: bytes(FILE_CHUNK_BYTES) }, orError<null>),
-  discardFileImport: groupRequest({}, noResult),
+  appendToFileImport: groupRequest('transient', { bytes: bytes(FILE_CHUNK_BYTES) }, orError<null>),
+  discardFileImport: groupRequest('transient', {}, noResult),
   /** Sends a message with the imported file, as a reply to `replyTo` unless that is null. */
   sendFile: groupRequest(
+    'awaited',
     {
       ...fileMetadataFields,
       reducedPicture: v.optional(bytes(REDUCED_BYTES_MAX)),
@@ -587,93 +680,109 @@ export const FILE_REQUESTS = {
     orError<MessageId>,
   ),
   /** The message that `sendFile` has written for this tap; null if there is none. */
-  findSentFile: groupRequest({ tap }, orNull<MessageId>),
+  findSentFile: groupRequest('transient', { tap }, orNull<MessageId>),
   /** The download state of a message's file; null if it has none. */
-  getFile: groupRequest({ message }, orNull<FileState>),
+  getFile: groupRequest('transient', { message }, orNull<FileState>),
   /** Reads a part of a message's file; null unless all of it is downloaded and intact. */
   readFilePart: groupRequest(
+    'transient',
     { message, at: integer(0, Number.MAX_SAFE_INTEGER), length: integer(1, FILE_CHUNK_BYTES) },
     orNull<Uint8Array>,
   ),
   /** Starts or stops downloading a message's file from the peers that have it. */
-  setDownloadRequested: groupRequest({ message, isOn: v.boolean() }, noResult),
+  setDownloadRequested: groupRequest('journalled', { message, isOn: v.boolean() }, noResult),
   /** Records that the user has played an audio message. This stays local. */
-  markPlayed: groupRequest({ message }, noResult),
+  markPlayed: groupRequest('automatic', { message }, noResult),
   /**
    * Deletes the local copy of a message's file until the user requests it again. Without `evenIfLastCopy`, it keeps the file and returns false if
    * no other online peer has a copy, or only recently joined peers do.
    */
-  evictFile: groupRequest({ message, evenIfLastCopy: v.boolean() }, (): boolean => true),
+  evictFile: groupRequest(
+    'journalled',
+    { message, evenIfLastCopy: v.boolean() },
+    (): boolean => true,
+  ),
 };
 
 /** Sending and drafts; handled by main/groups/draft-manager/draft-manager.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: groupRequest(
-    { text, replyTo: v.nullable(message), topic: v.optional(topic), tap },
+    'journalled',
+    { text, replyTo: v.nullable(message), topic: v.optional(topic) },
     orError<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */
-  queueEarlyMessage: groupRequest({ text, tap }, noResult),
+  queueEarlyMessage: groupRequest('journalled', { text }, noResult),
   /** Deletes a queued text by its zero-based index. */
   deleteEarlyMessage: groupRequest(
+    'journalled',
     { index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) },
     noResult,
   ),
   /** Each topic has its own draft, and so has the all-topics view. */
-  saveDraft: groupRequest({ text, topic: v.optional(topic), tap }, noResult),
+  saveDraft: groupRequest('draft', { text, topic: v.optional(topic), tap }, noResult),
   saveDraftTarget: groupRequest(
+    'draft',
     { draftTarget: v.nullable(draftTarget), topic: v.optional(topic), tap },
     noResult,
   ),
   /** Prepends a refused text or caption to a draft. */
-  returnToDraft: groupRequest({ text, topic: v.optional(topic), tap }, noResult),
+  returnToDraft: groupRequest('journalled', { text, topic: v.optional(topic) }, noResult),
 };
 
 /** What the window shows; handled by main/user/window/window-controller.ts. */
 export const WINDOW_REQUESTS = {
-  getApp: appRequest({}, orThrow<AppView>),
+  getApp: appRequest('transient', {}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
-  selectGroup: appRequest({ group: v.nullable(group) }, noResult),
+  selectGroup: appRequest('automatic', { group: v.nullable(group) }, noResult),
   /** Null for a group that this app is no longer in. */
-  getSnapshot: groupRequest({}, orThrow<GroupSnapshot | null>),
+  getSnapshot: groupRequest('transient', {}, orThrow<GroupSnapshot | null>),
   /** Clears `AppView.damage`. */
-  dismissDamage: appRequest({}, noResult),
+  dismissDamage: appRequest('transient', {}, noResult),
 };
 
 /** Requests that affect several groups or the user's other devices; handled by main/user/user-services.ts. */
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
-  forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
+  forwardFile: appRequest('awaited', { from: group, message, to: group, text }, orError<MessageId>),
   /** The STUN and TURN servers for a call in this group. Takes at most 7 s. A TURN credential lasts a day. */
-  getCallServers: groupRequest({}, (): CallServers => ({ iceServers: [], privateOnly: true })),
+  getCallServers: groupRequest('transient', {}, (): CallServers => ({
+    iceServers: [],
+    privateOnly: true,
+  })),
   /** Begins to move a club to the new server whose first admin has this link. */
-  moveClub: appRequest({ club: group, link }, orError<null>),
+  moveClub: appRequest('awaited', { club: group, link }, orError<null>),
   /** Leaves permanently. The group's local data and keys are deleted once a relay or a member has all that the user has sent. */
-  leaveGroup: groupRequest({}, noResult),
+  leaveGroup: groupRequest('awaited', {}, noResult),
   /** Deletes the data of a group in `AppView.leaving` without waiting any longer. */
-  giveUpLeftGroup: appRequest({ ref: group }, noResult),
+  giveUpLeftGroup: appRequest('journalled', { ref: group }, noResult),
 };
 
 /** Starting and joining; handled by main/user/window/start-screen.ts. */
 export const START_SCREEN_REQUESTS = {
-  startGroup: appRequest(startForm.entries, orFormError<null>),
-  joinGroup: appRequest(joinForm.entries, orFormError<null>),
+  startGroup: appRequest('awaited', startForm.entries, orFormError<null>),
+  joinGroup: appRequest('awaited', joinForm.entries, orFormError<null>),
   /** Cancels an unfinished join and returns to the start screen. */
-  cancelJoin: groupRequest({}, noResult),
-  readInvite: appRequest({ link }, orFormError<InviteLinkInfo>),
+  cancelJoin: groupRequest('journalled', {}, noResult),
+  readInvite: appRequest('transient', { link }, orFormError<InviteLinkInfo>),
 };
 
 /** Groups on the local network; handled by main/groups/discovery.ts. */
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
-  advertiseNearby: groupRequest({ isOn: v.boolean() }, noResult),
+  advertiseNearby: groupRequest('transient', { isOn: v.boolean() }, noResult),
   /** Sends an invite request under this name to a group on the local network; a null `id` cancels it. */
-  askToJoinNearby: appRequest({ id: v.nullable(shortString), name: shortString }, noResult),
+  askToJoinNearby: appRequest(
+    'transient',
+    { id: v.nullable(shortString), name: shortString },
+    noResult,
+  ),
   /** Starts local discovery on systems where it only runs on request. */
-  searchNearby: appRequest({}, noResult),
+  searchNearby: appRequest('transient', {}, noResult),
   /** Accepts or declines those of these invite requests that are still pending. */
   answerInviteRequests: appRequest(
+    'transient',
     {
       requests: v.pipe(v.array(positiveInteger), v.maxLength(PENDING_REQUESTS_MAX)),
       isAccepted: v.boolean(),
@@ -681,33 +790,35 @@ export const NEARBY_REQUESTS = {
     noResult,
   ),
   /** Names the group whose invite dialog is open. It takes requests from any network meanwhile. */
-  setInviting: appRequest({ to: v.nullable(shortString) }, noResult),
+  setInviting: appRequest('transient', { to: v.nullable(shortString) }, noResult),
 };
 
 /** The system requests about backup files: main/app/backup/backup-requests.ts, web/peer/worker/backup/. One backup or restore runs at a time. */
 export const BACKUP_REQUESTS = {
-  createBackupWords: appRequest({}, orEmpty<string>),
+  createBackupWords: appRequest('transient', {}, orEmpty<string>),
   /** Writes a backup through a save dialog. Null if the user cancels. */
   saveBackup: appRequest(
+    'awaited',
     { words: shortString, omitsFiles: v.boolean() },
     orError<SavedBackup | null>,
   ),
   /** Like `saveBackup`, but asks for a folder, and repeats it there every week. Only in the app. */
   startWeeklyBackups: appRequest(
+    'awaited',
     { words: shortString, omitsFiles: v.boolean() },
     orError<SavedBackup | null>,
   ),
-  stopWeeklyBackups: appRequest({}, noResult),
-  getBackupStatus: appRequest({}, orNull<BackupStatus>),
+  stopWeeklyBackups: appRequest('awaited', {}, noResult),
+  getBackupStatus: appRequest('transient', {}, orNull<BackupStatus>),
   /** Asks for a backup or a recovery file. Null if the user cancels. */
-  chooseRestoreFile: appRequest({}, orNull<RestoreFile>),
+  chooseRestoreFile: appRequest('transient', {}, orNull<RestoreFile>),
   /** Returns the titles of the groups that the next start adds; null if the user cancels. */
-  restoreBackup: appRequest({ words: shortString }, orError<readonly string[] | null>),
+  restoreBackup: appRequest('awaited', { words: shortString }, orError<readonly string[] | null>),
   /** From 0 to 1; null while the size of the work is unknown. */
-  getBackupProgress: appRequest({}, orNull<number>),
-  cancelBackup: appRequest({}, noResult),
+  getBackupProgress: appRequest('transient', {}, orNull<number>),
+  cancelBackup: appRequest('transient', {}, noResult),
   /** Restarts the app, if a restore waits for that. */
-  restartForRestore: appRequest({}, noResult),
+  restartForRestore: appRequest('transient', {}, noResult),
 };
 
 /**
@@ -717,41 +828,46 @@ export const SYSTEM_REQUESTS = {
   ...BACKUP_REQUESTS,
   /** Exports the whole conversation through a save dialog. Returns the path; null if the user cancels, and in a browser. */
   exportConversation: groupRequest(
+    'awaited',
     { format: v.picklist(['page', 'text', 'json']) },
     orError<string | null>,
   ),
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
-  saveFile: groupRequest({ message }, orError<string | null>),
+  saveFile: groupRequest('awaited', { message }, orError<string | null>),
   /** Saves a new recovery file through a save dialog. False if the user cancels. */
   saveRecoveryFile: appRequest(
+    'awaited',
     { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
     orError<boolean>,
   ),
   /** Saves an iCalendar file, which is named after `title`, through a save dialog. False if the user cancels. */
-  saveCalendarFile: appRequest({ title: shortString, text }, orError<boolean>),
+  saveCalendarFile: appRequest('awaited', { title: shortString, text }, orError<boolean>),
   /** Whether a message's file is an animated image. */
-  isAnimated: groupRequest({ message }, (): boolean => false),
+  isAnimated: groupRequest('transient', { message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */
-  openFile: groupRequest({ message }, orError<null>),
+  openFile: groupRequest('transient', { message }, orError<null>),
   /** Drags a read-only copy of a message's file out of the window, if the mouse button is still down once it is copied. */
-  dragFile: groupRequest({ message }, orError<null>),
+  dragFile: groupRequest('transient', { message }, orError<null>),
   /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
-  saveDraftFile: groupRequest(draftFile, (): boolean => false),
+  saveDraftFile: groupRequest('draft', draftFile, (): boolean => false),
   /** Appends bytes to a draft's attachment. False if they exceed the limit, or the disk is nearly full. */
   addToDraftFile: groupRequest(
+    'automatic',
     { key: positiveInteger, bytes: bytes(FILE_CHUNK_BYTES) },
     (): boolean => false,
   ),
   /** Reads one chunk of a draft's attachment from this offset. */
   readDraftFile: groupRequest(
+    'transient',
     { key: positiveInteger, at: integer(0, Number.MAX_SAFE_INTEGER) },
     orNull<Uint8Array>,
   ),
-  dropDraftFile: groupRequest({ key: positiveInteger }, noResult),
+  dropDraftFile: groupRequest('draft', { key: positiveInteger }, noResult),
   /** The draft attachments of all groups, oldest first. */
-  getDraftFiles: appRequest({}, orEmpty<StoredDraftFile>),
+  getDraftFiles: appRequest('transient', {}, orEmpty<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
   copyPicture: appRequest(
+    'transient',
     {
       width: integer(1, PIXELS_MAX),
       height: integer(1, PIXELS_MAX),
@@ -760,37 +876,38 @@ export const SYSTEM_REQUESTS = {
     (): boolean => false,
   ),
   /** Shows the file that was saved last, in its folder. */
-  showExportInFolder: appRequest({}, noResult),
-  saveSettings: appRequest(settings.entries, noResult),
+  showExportInFolder: appRequest('transient', {}, noResult),
+  saveSettings: appRequest('journalled', settings.entries, noResult),
   /** Installs the available update, or opens its release page. */
-  installUpdate: appRequest({}, noResult),
+  installUpdate: appRequest('transient', {}, noResult),
   /** The disk usage of all groups' files. */
-  getDiskUsage: appRequest({}, orNull<FileUsage>),
+  getDiskUsage: appRequest('transient', {}, orNull<FileUsage>),
   /** Starts serving the page with which phones join this group. Returns its URL. */
-  servePage: groupRequest({}, orError<string>),
+  servePage: groupRequest('transient', {}, orError<string>),
   /** Whether the desktop has a tray. */
-  hasTray: appRequest({}, orNull<boolean>),
+  hasTray: appRequest('transient', {}, orNull<boolean>),
   /** Whether the system has refused the last notification. */
-  hasNotificationFailed: appRequest({}, (): boolean => false),
+  hasNotificationFailed: appRequest('transient', {}, (): boolean => false),
   /** True once the text is on the clipboard. */
   copyText: appRequest(
+    'transient',
     { text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) },
     (): boolean => false,
   ),
   /** Opens the inspector for an open group. */
-  openInspector: groupRequest({ message: v.nullable(message) }, noResult),
+  openInspector: groupRequest('transient', { message: v.nullable(message) }, noResult),
   /** Opens the lab: a window with a few real peers to experiment on. */
-  openLab: appRequest({}, noResult),
+  openLab: appRequest('transient', {}, noResult),
   /**
    * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
    * handled in the app: it selects its group or prefills the start screen.
    */
-  openLink: appRequest({ url: link }, noResult),
+  openLink: appRequest('transient', { url: link }, noResult),
   /**
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  getLinkPreview: appRequest({ url: link }, orNull<LinkPreviewData>),
+  getLinkPreview: appRequest('transient', { url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {
@@ -829,6 +946,16 @@ export const REQUESTS = {
 export type Requests = typeof REQUESTS;
 export type RequestName = keyof Requests;
 export const REQUEST_NAMES = Object.keys(REQUESTS) as readonly RequestName[];
+
+export type NameWith<Kind extends Effect> = {
+  [Name in RequestName]: Requests[Name]['effect'] extends Kind ? Name : never;
+}[RequestName];
+
+export function namesWith<Kind extends Effect>(...effects: readonly Kind[]): NameWith<Kind>[] {
+  const hasOne = (name: RequestName): boolean =>
+    effects.some((one) => one === REQUESTS[name].effect);
+  return REQUEST_NAMES.filter(hasOne) as NameWith<Kind>[];
+}
 
 export type Args<Name extends RequestName> =
   Requests[Name] extends Request<infer Value, unknown> ? Value : never;

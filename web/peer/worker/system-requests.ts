@@ -45,7 +45,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
       const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
-    saveSettings: (settings) => {
+    saveSettings: ({ tap: _tap, ...settings }) => {
       settingsStore.saveSettings(settings);
       applySettings();
       return null;
