@@ -370,8 +370,7 @@ async function ringFromClosedTab(club, url, ben, ada) {
   await ben.phone.close();
   await cleo.app.electron.evaluate(({ BrowserWindow }) => void new BrowserWindow({ show: false }));
   await sayAndClose(cleo, 'Training is off, @Ben!', () => cleo.phone.page.close());
-  // The committee's text may ring later.
-  await expect.poll(() => ben.phone.rings().join('\n')).toContain('Training is off');
+  await expect.poll(() => ben.phone.rings().at(-1)).toContain('Training is off');
 }
 
 /** After a reload WebKit has the history again. Without file servers, it makes a reduced copy of a photo. */

@@ -1,4 +1,4 @@
-/** The service worker's notifications, with a fake global scope. */
+/** The service worker's notifications and routes, with a fake global scope. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { declarativePush } from '../../shared/push/notification.ts';
 import { setBadge } from './app-badge.ts';
@@ -28,7 +28,7 @@ async function startWorker(windows: readonly object[] = []) {
     new Promise((waitUntil) => listeners.get(name)?.({ ...event, waitUntil }));
   const push = (text: string) => fire('push', { data: { json: () => JSON.parse(text) } });
   const tap = (data: string) => fire('notificationclick', { notification: { data, close } });
-  return { close, openWindow, push, showNotification, tap };
+  return { close, listeners, openWindow, push, showNotification, tap };
 }
 
 test('a push is shown, and so is a malformed one, since a silent push ends the subscription', async () => {
@@ -79,4 +79,14 @@ test('a tap brings an open page to the front, and names the group', async () => 
   await (await startWorker([page])).tap(NAVIGATE);
   expect(page.postMessage).toHaveBeenCalledWith('#group=lake', []);
   expect(page.focus).toHaveBeenCalledOnce();
+});
+
+test('the page’s posts go straight to the network, so that a push outlives its tab', async () => {
+  const { listeners } = await startWorker();
+  vi.stubGlobal('fetch', () => new Promise(() => undefined));
+  const addRoutes = vi.fn();
+  listeners.get('install')?.({ addRoutes, waitUntil: vi.fn() });
+  expect(addRoutes.mock.calls).toEqual([
+    [{ condition: { requestMethod: 'POST', requestMode: 'cors' }, source: 'network' }],
+  ]);
 });

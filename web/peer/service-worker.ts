@@ -35,6 +35,21 @@ async function protocolInUse(): Promise<number> {
   return Number(name.split(' ')[2]);
 }
 
+/** Static routing, where the browser has it. */
+interface InstallEvent extends ExtendableEvent {
+  readonly addRoutes?: (rule: { condition: object; source: 'network' }) => Promise<void>;
+}
+
+/**
+ * Keeps the page's posts, which are its pushes, away from the `fetch` handler. In Chromium it is the page that goes on to the network once the
+ * handler has declined a request, so even a `keepalive` request would die with a tab that is closed while this worker is busy or starting.
+ * A share is a navigation, and still comes here.
+ */
+async function routePostsToNetwork(event: InstallEvent): Promise<void> {
+  const condition = { requestMethod: 'POST', requestMode: 'cors' };
+  await event.addRoutes?.({ condition, source: 'network' });
+}
+
 async function install(): Promise<void> {
   const page = await fetch(scope, { cache: 'no-cache' });
   // A page of another build means that a release is being deployed. Fail the installation; the browser retries at the next start.
@@ -130,7 +145,11 @@ self.addEventListener('notificationclick', (event) => {
   event.notification.close();
   event.waitUntil(openGroup(event.notification.data));
 });
-self.addEventListener('install', (event) => event.waitUntil(install()));
+self.addEventListener('install', (event) => {
+  // The page must be cached even in a browser that refuses the rule.
+  event.waitUntil(routePostsToNetwork(event).catch(() => undefined));
+  event.waitUntil(install());
+});
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) =>
   event.waitUntil(event.data === 'complete' ? completeCache() : self.skipWaiting()),
