@@ -1,6 +1,7 @@
 /** The faults that a seed draws for the checker of cuts leave nothing out. */
 import { expect, test } from 'vitest';
 import { FAULTS, fits, planOf } from './year/cuts/faults.ts';
+import { isJournalled } from './year/cuts/tap.ts';
 import { CASES } from './year/cuts/taps.ts';
 
 test.for([1, 2, 3])('seed %i meets every tap, every fault and every pair', (seed) => {
@@ -11,7 +12,7 @@ test.for([1, 2, 3])('seed %i meets every tap, every fault and every pair', (seed
   // The two futures make no pair.
   const combinations = (FAULTS.length * (FAULTS.length + 1)) / 2 - 1;
   expect(new Set(all).size).toBe(combinations);
-  const journalled = plan.flatMap(([{ tap }, drawn]) => (tap.journalled ? drawn : []));
+  const journalled = plan.flatMap(([{ tap }, drawn]) => (isJournalled(tap) ? drawn : []));
   expect(journalled).toEqual(expect.arrayContaining(FAULTS.map((fault) => [fault])));
   expect(all.length).toBeLessThan(CASES.length + combinations);
 });

@@ -1,5 +1,5 @@
-/** For each request of the window: the tap that cuts it, or why a kill can't leave other people without something that it promised. */
-import type { RequestName } from '../../../shared/ipc/requests.ts';
+/** For each request that changes something: the tap that cuts it, or why a kill can't leave other people without something that it promised. */
+import type { NameWith, RequestName } from '../../../shared/ipc/requests.ts';
 import type { TAPS } from './taps.ts';
 
 export type Coverage =
@@ -9,8 +9,6 @@ export type Coverage =
 const cutBy = (tap: keyof typeof TAPS): Coverage => ({ kind: 'tap', tap });
 const exempt = (why: string): Coverage => ({ kind: 'exempt', why });
 
-const READS = exempt('it only reads');
-const PROBES = exempt('it only tests connections and servers');
 const LOCAL = exempt('it changes only this device');
 const OWN_DEVICES = exempt('only the user’s own devices learn of it');
 const OWN_RINGS = exempt('it changes only what notifies the user herself');
@@ -19,7 +17,7 @@ const WHILE_OPEN = exempt('it acts only while the app is open, and nothing is ow
 const PAIRING = exempt('it leads up to confirmDevice, which lets the new device in');
 const FETCHES = exempt('it changes which files this device holds');
 
-export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
+export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'>>, Coverage>> = {
   sendText: cutBy('text'),
   sendFile: cutBy('file'),
   forwardText: cutBy('forward-text'),
@@ -98,55 +96,9 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   forkGroup: cutBy('fork'),
   moveClub: cutBy('move-club'),
 
-  getApp: READS,
-  getSnapshot: READS,
-  getProfile: READS,
-  getCallServers: READS,
-  watchCall: READS,
-  reportCall: WHILE_OPEN,
-  startCall: WHILE_OPEN,
-  declineCall: WHILE_OPEN,
-  leaveCall: WHILE_OPEN,
-  dismissCallProblem: WHILE_OPEN,
-  getContacts: READS,
-  getStandings: READS,
-  getBookmarks: READS,
-  searchAllGroups: READS,
-  getInvites: READS,
-  getSafetyNumber: READS,
-  loadRows: READS,
-  getLists: READS,
-  findMessages: READS,
-  getThread: READS,
-  getDetails: READS,
-  getSeqGap: READS,
-  search: READS,
-  findRowIndex: READS,
-  findSentFile: READS,
-  getFile: READS,
-  readFilePart: READS,
-  readInvite: READS,
-  readRecoveryFile: READS,
-  readPasskeyFile: READS,
-  checkRecovery: READS,
-  getBackupStatus: READS,
-  getBackupProgress: READS,
-  isAnimated: READS,
-  readDraftFile: READS,
-  getDraftFiles: READS,
-  getDiskUsage: READS,
-  hasTray: READS,
-  hasNotificationFailed: READS,
-  getLinkPreview: READS,
-
-  runDiagnostics: PROBES,
-  probeRelays: PROBES,
-
   selectGroup: LOCAL,
   selectTopic: LOCAL,
-  reopenGroup: LOCAL,
   reopenChat: LOCAL,
-  dismissDamage: LOCAL,
   dismissReachQuestion: LOCAL,
   dismissUninformed: LOCAL,
   dismissTurnedAway: LOCAL,
@@ -155,27 +107,14 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   markGreetingsRead: LOCAL,
   markPlayed: LOCAL,
   confirmSafetyNumber: LOCAL,
-  createBackupWords: LOCAL,
   saveBackup: LOCAL,
   startWeeklyBackups: LOCAL,
   stopWeeklyBackups: LOCAL,
-  chooseRestoreFile: LOCAL,
   restoreBackup: LOCAL,
-  cancelBackup: LOCAL,
-  restartForRestore: LOCAL,
   exportConversation: LOCAL,
   saveFile: LOCAL,
   saveRecoveryFile: LOCAL,
   saveCalendarFile: LOCAL,
-  openFile: LOCAL,
-  dragFile: LOCAL,
-  copyPicture: LOCAL,
-  copyText: LOCAL,
-  showExportInFolder: LOCAL,
-  installUpdate: LOCAL,
-  openInspector: LOCAL,
-  openLab: LOCAL,
-  openLink: LOCAL,
 
   markPartlyRead: OWN_DEVICES,
   pinGroup: OWN_DEVICES,
@@ -189,27 +128,14 @@ export const COVERAGE: Readonly<Record<RequestName, Coverage>> = {
   saveDraft: DRAFT,
   saveDraftTarget: DRAFT,
   returnToDraft: DRAFT,
-  beginFileImport: DRAFT,
-  appendToFileImport: DRAFT,
-  discardFileImport: DRAFT,
   saveDraftFile: DRAFT,
   addToDraftFile: DRAFT,
   dropDraftFile: DRAFT,
 
-  advertiseNearby: WHILE_OPEN,
-  askToJoinNearby: WHILE_OPEN,
-  searchNearby: WHILE_OPEN,
-  answerInviteRequests: WHILE_OPEN,
-  setInviting: WHILE_OPEN,
-  makeJoinCode: WHILE_OPEN,
-  servePage: WHILE_OPEN,
   listenOnAllInterfaces: WHILE_OPEN,
   setNatTraversal: WHILE_OPEN,
 
-  createPairingLink: PAIRING,
-  beginLinking: PAIRING,
   acceptLinking: PAIRING,
-  endLinking: PAIRING,
 
   setDownloadRequested: FETCHES,
   evictFile: FETCHES,

@@ -1,5 +1,6 @@
 /** The faults under which a tap is cut, and which of them each tap meets. Like tap.ts, this loads nothing of the host. */
 import { hash } from 'node:crypto';
+import { isJournalled } from './tap.ts';
 import type { Case } from './taps.ts';
 
 /** The last two are futures, which exclude each other. */
@@ -27,7 +28,7 @@ export function shuffled<Item>(items: readonly Item[], keyOf: (item: Item) => st
 
 /** The journal of a tap is the way from page to worker, and makes a pair with each fault. */
 function kindOf({ tap }: Case, faults: Faults): string {
-  return [...faults, ...(faults.length === 1 && tap.journalled ? ['journal'] : [])].join();
+  return [...faults, ...(faults.length === 1 && isJournalled(tap) ? ['journal'] : [])].join();
 }
 
 /** Draws one combination for each case. A combination that no case has drawn goes to one more. */

@@ -21,7 +21,7 @@ import {
   takePushes,
   takeSnapshot,
 } from './snapshot.ts';
-import { isAlone, isOwing, isWarning, type Tap, type World } from './tap.ts';
+import { isAlone, isJournalled, isOwing, isWarning, type Tap, type World } from './tap.ts';
 import { LOOK_MS, valueOf, Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
@@ -155,7 +155,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
       isOver ? new Promise(nothing) : page.request(...call);
     const journal = openJournal(actor, { request: worker }, () => cut('journal emptied'));
     const answered = journal.ask(request, args);
-    if (tap.journalled === 'typed')
+    if (tap.isTyped)
       for (const text of ['', 'And then'])
         void journal.ask('saveDraft', { group: args.group, text });
     await Promise.resolve();
@@ -206,7 +206,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     if (tap.request !== null) {
       await advance(LOOK_MS);
       args = await Promise.resolve<unknown>(tap.args(new Visit(club, app, others)));
-      if (tap.journalled === 'typed')
+      if (tap.isTyped)
         await app.ask('saveDraft', { group: (args as { group: GroupRef }).group, text: 'Train' });
       disconnect();
       await advance(LOOK_MS);
@@ -222,7 +222,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     cut('tap');
     const { request } = tap;
     if (request !== null && !isOver)
-      (tap.journalled ? tapOnScreen : page.request.bind(page))(request, args as never).then(
+      (isJournalled(tap) ? tapOnScreen : page.request.bind(page))(request, args as never).then(
         (given) => {
           try {
             answer = isOver ? undefined : valueOf(request, given);

@@ -1,7 +1,7 @@
 /** What a tap is made of. This file and the lists of taps load nothing of the host, so that a unit test can read them. */
 import { describeAlone } from '../../../renderer/store/alone.ts';
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
-import type { Args, RequestName } from '../../../shared/ipc/requests.ts';
+import { type Args, type RequestName, REQUESTS } from '../../../shared/ipc/requests.ts';
 import { isLive } from '../../../shared/model.ts';
 import type { Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
@@ -26,8 +26,8 @@ type Request = {
 
 /** With a null `request`, the tap is the app's start. */
 export type Tap = (Request | { readonly request: null }) & {
-  /** The screen accepts it at once, and the renderer's journal carries it. With `typed` it consumes a draft, and the user types on. */
-  readonly journalled?: 'tapped' | 'typed';
+  /** It consumes a draft, and the user types on. */
+  readonly isTyped?: true;
   /** A person, or a device such as `Ben.phone2`. */
   readonly by: string;
   /** By default `phones`. */
@@ -55,6 +55,11 @@ export type Tap = (Request | { readonly request: null }) & {
   /** What others do afterwards to bring the tap's effect to light. `answer` is undefined if the window has not got it. */
   readonly probe?: (scene: Scene, answer: unknown) => Promise<unknown>;
 };
+
+/** The screen accepts it at once, and the renderer's journal carries it. */
+export function isJournalled({ request }: Tap): boolean {
+  return request !== null && REQUESTS[request].effect === 'journalled';
+}
 
 /** The screen says that a write has failed. */
 export function isWarning({ app }: ChatState): boolean {

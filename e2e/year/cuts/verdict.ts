@@ -82,7 +82,7 @@ function beyondTheTap({ back, untapped }: Yardsticks, end: End): string {
 
 /** What is left of a tap that may leave nothing. A refused text must be back in its draft. */
 function remainsOf(tap: Tap, cut: Cut, untapped: End, end: End): string {
-  if (cut.refusal === null || tap.journalled !== 'typed') return differenceOf(untapped, end);
+  if (cut.refusal === null || !tap.isTyped) return differenceOf(untapped, end);
   if (![...end.facts].some((fact) => fact.includes(` drafts "${TEXT}`))) return 'no draft';
   const isNoDraft = (fact: string): boolean => !fact.includes(' drafts "');
   return differenceOf(onlyFacts(untapped, isNoDraft), onlyFacts(end, isNoDraft));

@@ -10,6 +10,11 @@ const LINK = 'https://club.test/plan';
 const EVENT = 'Regatta';
 const SCHEDULE = { isAllDay: false, start: Date.UTC(2030, 5, 1), end: null, place: 'Boathouse' };
 const LIST = { style: 'list', isSingle: false, options: [{ label: 'Car', seats: 1 }] } as const;
+const POLL = {
+  style: 'poll',
+  isSingle: true,
+  options: ['Yes', 'No'].map((label) => ({ label, seats: 0 })),
+} as const;
 
 /** Ben has written a link, made an event and begun a topic. */
 async function withHistory(scene: Scene): Promise<void> {
@@ -44,12 +49,11 @@ const byBen = { by: 'Ben', prepare: withHistory };
 const byCleo = { by: 'Cleo', prepare: withHistory };
 /** The screen says nothing of a read receipt, so it may be lost with its read mark. */
 const reading = { ...byCleo, looksDone: () => false, isAcceptedWhenDone: true } as const;
-const tapped = { journalled: 'tapped' } as const;
 const text = {
   by: 'Ben',
   worlds: WORLDS,
   request: 'sendText',
-  journalled: 'typed',
+  isTyped: true,
   args: inClub({ text: TEXT, replyTo: null }),
   looksDone: hasTick,
 } satisfies Tap;
@@ -85,7 +89,21 @@ export const MESSAGE_TAPS = {
     args: inClub({ ...LIST, text: TEXT }),
     looksDone: hasTick,
   },
-  edit: { ...byBen, ...tapped, request: 'editMessage', args: about(LINK, { text: TEXT }) },
+  poll: {
+    by: 'Ben',
+    worlds: ['phones', 'browser'],
+    request: 'sendList',
+    args: inClub({ ...POLL, text: TEXT }),
+    looksDone: hasTick,
+  },
+  event: {
+    by: 'Ben',
+    worlds: ['phones', 'browser'],
+    request: 'sendList',
+    args: inClub({ ...LIST, text: TEXT, schedule: SCHEDULE }),
+    looksDone: hasTick,
+  },
+  edit: { ...byBen, request: 'editMessage', args: about(LINK, { text: TEXT }) },
   preview: {
     ...byBen,
     request: 'addLinkPreview',
@@ -93,11 +111,11 @@ export const MESSAGE_TAPS = {
       preview: { address: LINK, title: 'Plan', site: '', picture: new Uint8Array() },
     }),
   },
-  react: { ...byCleo, ...tapped, request: 'react', args: about(LINK, { emoji: '👍', isOn: true }) },
-  delete: { ...byBen, ...tapped, request: 'deleteMessage', args: about(LINK, {}) },
-  'admin-delete': { ...byAda, ...tapped, request: 'deleteMessage', args: about(LINK, {}) },
+  react: { ...byCleo, request: 'react', args: about(LINK, { emoji: '👍', isOn: true }) },
+  delete: { ...byBen, request: 'deleteMessage', args: about(LINK, {}) },
+  'admin-delete': { ...byAda, request: 'deleteMessage', args: about(LINK, {}) },
   hide: { ...byAda, request: 'hideMessage', args: about(LINK, { isHidden: true }) },
-  pick: { ...byCleo, ...tapped, request: 'pick', args: about(EVENT, { option: 1, isOn: true }) },
+  pick: { ...byCleo, request: 'pick', args: about(EVENT, { option: 1, isOn: true }) },
   'add-option': { ...byBen, request: 'addOption', args: about(EVENT, { label: 'Bus', seats: 8 }) },
   'close-list': { ...byBen, request: 'closeList', args: about(EVENT, {}) },
   'move-event': {

@@ -132,7 +132,7 @@ export const PEOPLE_TAPS = {
   greet: {
     ...waiting,
     request: 'queueEarlyMessage',
-    journalled: 'typed',
+    isTyped: true,
     args: async (visit) => ({ group: await visit.selected(), text: TEXT }),
   },
   'delete-greeting': {
