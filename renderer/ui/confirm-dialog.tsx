@@ -1,7 +1,8 @@
 /** A confirmation dialog: its content, why the action has failed, if it has, and the buttons to cancel and to confirm. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Result } from '../../shared/util/result.ts';
+import { useCommand } from '../hooks/use-command.ts';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
 
@@ -20,20 +21,20 @@ export function ConfirmDialog(props: {
   readonly children: ReactNode;
 }) {
   const { cancelLabel = t.common.cancel, isDestructive = false, onClose } = props;
-  const [error, setError] = useState<string | null>(null);
-  async function confirm(): Promise<void> {
+  const { isBusy, problem, run } = useCommand();
+  function confirm(): void {
+    if (isBusy) return;
     const request = props.onConfirm();
-    const result = request === undefined ? null : await request;
-    if (result?.ok === false) setError(result.error.message);
-    else onClose();
+    if (request === undefined) onClose();
+    else void run(() => request, onClose);
   }
   return (
     <Dialog title={props.title} onClose={onClose}>
       {props.children}
-      {error !== null && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <Button onClick={props.onCancel ?? onClose}>{cancelLabel}</Button>
-        <Button look={isDestructive ? 'alarm' : 'primary'} onClick={() => void confirm()}>
+        <Button look={isDestructive ? 'alarm' : 'primary'} aria-disabled={isBusy} onClick={confirm}>
           {props.label}
         </Button>
       </div>

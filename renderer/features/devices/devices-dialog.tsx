@@ -11,6 +11,7 @@ import type {
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
@@ -63,7 +64,9 @@ function DeviceActions(props: {
     return (
       <div className="dialog-note" role="status">
         <p>{t.devices.move.waiting(retiringFrom.map(sanitizeLine))}</p>
-        <Button onClick={() => void retireSelf({ isOn: false })}>{t.devices.move.stop}</Button>
+        <RequestButton request={() => retireSelf({ isOn: false })}>
+          {t.devices.move.stop}
+        </RequestButton>
       </div>
     );
   }
@@ -72,7 +75,7 @@ function DeviceActions(props: {
       {withheld.length > 0 && (
         <div className="dialog-note">
           <p>{t.devices.withheld(withheld.map(sanitizeLine))}</p>
-          <Button onClick={() => void shareGroups()}>{t.devices.request.shareYes}</Button>
+          <RequestButton request={() => shareGroups()}>{t.devices.request.shareYes}</RequestButton>
         </div>
       )}
       <LinkButtons media={props.devices.media} />

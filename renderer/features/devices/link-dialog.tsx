@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
@@ -121,7 +122,7 @@ function OwnLinkConfirmation(props: {
       {props.usesInternet && <p className="field-hint">{texts.internet}</p>}
       <div className="dialog-actions">
         <Button onClick={props.onEnd}>{texts.no}</Button>
-        <Button onClick={() => void acceptLinking({ name })}>{texts.yes}</Button>
+        <RequestButton request={() => acceptLinking({ name })}>{texts.yes}</RequestButton>
       </div>
     </>
   );
@@ -137,7 +138,7 @@ function Sharing({ onEnd }: { readonly onEnd: () => void }) {
       <p className="field-hint">{texts.shareHint}</p>
       <div className="dialog-actions">
         <Button onClick={onEnd}>{texts.shareNo}</Button>
-        <Button onClick={() => void shareGroups()}>{texts.shareYes}</Button>
+        <RequestButton request={() => shareGroups()}>{texts.shareYes}</RequestButton>
       </div>
     </>
   );

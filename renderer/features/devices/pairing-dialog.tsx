@@ -11,6 +11,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -94,9 +95,9 @@ function Step({ devices, offer, onRetire }: OfferProps) {
           <PairingNumber number={number} />
           <div className="dialog-actions">
             {end(texts.no)}
-            <Button look="soft" onClick={() => void confirmDevice({ number })}>
+            <RequestButton look="soft" request={() => confirmDevice({ number })}>
               {texts.yes}
-            </Button>
+            </RequestButton>
           </div>
         </>
       );

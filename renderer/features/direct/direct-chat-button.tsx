@@ -39,7 +39,7 @@ export function DirectChatButton(props: {
         look={isBlocked ? 'plain' : 'primary'}
         aria-disabled={isBusy}
         aria-describedby={isBlocked ? noteId : undefined}
-        onClick={() => void (isBlocked ? unblock({ who }) : write())}
+        onClick={() => void (isBlocked ? run(() => unblock({ who })) : write())}
       >
         <MessageCircle size={16} aria-hidden />
         <span>{isBlocked ? t.direct.unblock(name) : t.direct.write(name)}</span>

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isAdmin, rivalNames } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
-import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 
 export function ConflictNotice() {
@@ -23,9 +23,13 @@ export function ConflictNotice() {
       </p>
       {mayChoose && (
         <>
-          <Button onClick={() => void forkGroup({ how: 'create' })}>{conflict.keep}</Button>
+          <RequestButton request={() => forkGroup({ how: 'create' })}>
+            {conflict.keep}
+          </RequestButton>
           {!isSplit && (
-            <Button onClick={() => void forkGroup({ how: 'repair' })}>{conflict.yield}</Button>
+            <RequestButton request={() => forkGroup({ how: 'repair' })}>
+              {conflict.yield}
+            </RequestButton>
           )}
         </>
       )}

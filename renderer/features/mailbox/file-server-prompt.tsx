@@ -20,6 +20,7 @@ function isUndecided({ app, status }: ChatState): boolean {
 export function FileServerPrompt() {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { isBusy, problem, run } = useCommand();
+  const dismissal = useCommand();
   // Switching the mailbox on probes and picks file servers in the background. If none works, offer them on the group's next visit.
   const isOff = useChat(canSwitchMailboxOn);
   const [wasOff, setWasOff] = useState(false);
@@ -30,10 +31,10 @@ export function FileServerPrompt() {
       <ComposerHint
         Icon={Mailbox}
         onClose={() => {
-          if (!isBusy) void switchFileServersOff();
+          if (!isBusy) void dismissal.run(() => switchFileServersOff());
         }}
       >
-        {isBusy ? t.mailbox.probing : (problem ?? t.mailbox.files.offer)}{' '}
+        {isBusy ? t.mailbox.probing : (dismissal.problem ?? problem ?? t.mailbox.files.offer)}{' '}
         <Button
           look="link"
           aria-disabled={isBusy}

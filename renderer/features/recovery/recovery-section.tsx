@@ -7,6 +7,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { noteDismissal } from './offer-dismissals.ts';
 import { useCanMakePasskey } from './passkey-support.ts';
 import { useMakePasskey } from './use-make-passkey.ts';
@@ -76,18 +77,18 @@ function FileSection() {
           </Button>
         )}
         {file !== null && (
-          <Button look="quiet" onClick={() => void revokeRecoveryFiles({ keepsOwn: false })}>
+          <RequestButton look="quiet" request={() => revokeRecoveryFiles({ keepsOwn: false })}>
             {texts.end}
-          </Button>
+          </RequestButton>
         )}
       </div>
       {(hasOtherFiles || hasUnconfirmedFile) && (
         <div className="dialog-note">
           {hasOtherFiles && <p>{texts.others}</p>}
           {hasUnconfirmedFile && <p>{texts.unconfirmed}</p>}
-          <Button onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}>
+          <RequestButton request={() => revokeRecoveryFiles({ keepsOwn: true })}>
             {texts.endOthers}
-          </Button>
+          </RequestButton>
         </div>
       )}
     </section>

@@ -21,6 +21,7 @@ import {
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/request-button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
 import { ConflictNotice } from '../groups/conflict-notice.tsx';
@@ -59,11 +60,13 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
             <p>
               <strong>{health.headline}</strong> {health.detail}
             </p>
-            <Button
-              onClick={() => (isRemoved ? run('leave-group') : void forkGroup({ how: 'repair' }))}
-            >
-              {isRemoved ? t.health.removed.forget : t.fork.repair}
-            </Button>
+            {isRemoved ? (
+              <Button onClick={() => run('leave-group')}>{t.health.removed.forget}</Button>
+            ) : (
+              <RequestButton request={() => forkGroup({ how: 'repair' })}>
+                {t.fork.repair}
+              </RequestButton>
+            )}
           </div>
         </Banner>
       )}
@@ -115,7 +118,7 @@ function ForkNotice() {
   return (
     <NoticeBanner kind="forked" role="alert">
       <p>{text}</p>
-      <Button onClick={() => void forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</Button>
+      <RequestButton request={() => forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</RequestButton>
     </NoticeBanner>
   );
 }
@@ -130,7 +133,9 @@ function StaleNotice() {
     return (
       <NoticeBanner kind="old-copy" role="status">
         <p>{t.fork.loneCopy.question}</p>
-        <Button onClick={() => void forkGroup({ how: 'create' })}>{t.fork.loneCopy.goOn}</Button>
+        <RequestButton request={() => forkGroup({ how: 'create' })}>
+          {t.fork.loneCopy.goOn}
+        </RequestButton>
       </NoticeBanner>
     );
   }
