@@ -21,7 +21,7 @@ interface OptionalGroup {
 
 type RequestArgs<Name extends RequestName> =
   Args<Name> extends { readonly group: GroupRef }
-    ? keyof Args<Name> extends 'group'
+    ? keyof Args<Name> extends 'group' | 'tap'
       ? [args?: OptionalGroup]
       : [args: OptionalGroup & Omit<Args<Name>, 'group'>]
     : keyof Args<Name> extends never

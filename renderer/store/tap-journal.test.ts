@@ -1,5 +1,7 @@
 /** The journal of taps, alone and in the store. */
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { namesWith } from '../../shared/ipc/requests.ts';
+import { validArgs } from '../../shared/ipc/testing/valid-args.ts';
 import { err, ok } from '../../shared/util/result.ts';
 import { createFakeBridge } from '../testing/fake-bridge.ts';
 import { createChatStore } from './chat-store.ts';
@@ -50,6 +52,60 @@ test('a tap and the end of its draft are stored in one write before they are sen
   expect(second.asked.map(([, { tap }]) => tap)).toEqual([`tap-${ids - 2}`, `tap-${ids}`]);
   expect(storage.read()).toBe('');
 });
+
+test('each journalled request is replayed as it was sent, with its bytes and its id', async () => {
+  const storage = memory();
+  const first = open(storage, never);
+  const names = namesWith('journalled');
+  for (const name of names) void first.journal.ask(name, validArgs(name));
+  await Promise.resolve();
+  expect(new Set(first.asked.map(([, { tap }]) => tap)).size).toBe(names.length);
+  expect(open(storage).asked).toEqual(first.asked);
+});
+
+test('an unknown or malformed entry costs only itself', () => {
+  const good = { name: 'sendText', args: { ...HELLO, tap: 'good' } };
+  const bad = [
+    { name: 'later', args: HELLO },
+    { name: 'leaveGroup', args: { group: 'here' } },
+    { name: 'react' },
+    null,
+  ];
+  expect(open(memory(JSON.stringify([...bad, good]))).asked).toEqual([[good.name, good.args]]);
+});
+
+const POLL = {
+  group: 'here',
+  text: 'Lunch?',
+  style: 'poll',
+  isSingle: true,
+  options: ['Soup', 'Rice'].map((label) => ({ label, seats: 0 })),
+};
+const SCHEDULE = { isAllDay: true, start: Date.UTC(2040, 5, 1), end: null, place: 'Hall' };
+
+test.each([
+  ['poll', POLL, /^Lunch\?\nSoup\nRice$/],
+  ['event', { ...POLL, schedule: SCHEDULE }, /^Lunch\?\n.*2040.*\nHall$/],
+])(
+  'a refused %s stays in its form, or goes into the draft after a restart',
+  async (_, args, typed) => {
+    const refusing = (name) => (name === 'sendList' ? REFUSAL : null);
+    const live = open(memory(), refusing);
+    await live.journal.ask('sendList', args);
+    expect(live.asked).toHaveLength(1);
+
+    const storage = memory();
+    void open(storage, never).journal.ask('sendList', args);
+    await Promise.resolve();
+    const { asked, journal } = open(storage, refusing);
+    await journal.whenReplayed('here');
+    expect(asked[1]).toMatchObject([
+      'returnToDraft',
+      { group: 'here', text: expect.stringMatching(typed) },
+    ]);
+    expect(storage.read()).toBe('');
+  },
+);
 
 test('a draft is not journalled unless it follows a tap of its group', async () => {
   const storage = memory();

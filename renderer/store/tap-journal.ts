@@ -5,51 +5,24 @@
  * It uses no DOM, so that the checker of cuts can drive it.
  */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import type { Args, RequestName, ResponseTo } from '../../shared/ipc/requests.ts';
+import {
+  type Args,
+  type NameWith,
+  type RequestName,
+  REQUESTS,
+  type ResponseTo,
+} from '../../shared/ipc/requests.ts';
 import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
 import type { PeerError, TopicId } from '../../shared/model.ts';
 import type { TapId, TapStorage } from '../../shared/taps.ts';
 import type { Result } from '../../shared/util/result.ts';
-import * as v from 'valibot';
+import { type Entry, entriesIn, textOf } from './tap-entries.ts';
+import { typedTextOf } from './typed-text.ts';
 
 /** Sends a request. A journalled one must not reject. */
 export type Ask = (name: RequestName, args: object) => Promise<unknown>;
 
-/** The requests that are always journalled. */
-const TAPS = [
-  'sendText',
-  'queueEarlyMessage',
-  'editMessage',
-  'deleteMessage',
-  'react',
-  'pick',
-  'returnToDraft',
-] as const;
-
-/**
- * These are journalled while their group has other entries. So a tap is stored together with the end of the draft that it has consumed,
- * and what the user types next is replayed after it.
- */
-const DRAFT_CHANGES = ['saveDraft', 'saveDraftTarget', 'saveDraftFile', 'dropDraftFile'] as const;
-
-/** These need no id: a repetition writes the same file again. */
-const WITHOUT_ID: readonly RequestName[] = ['saveDraftFile', 'dropDraftFile'];
-
-type JournalledName = (typeof TAPS)[number] | (typeof DRAFT_CHANGES)[number];
-
-const callSchema = v.object({
-  name: v.picklist([...TAPS, ...DRAFT_CHANGES]),
-  args: v.looseObject({ group: v.string() }),
-});
-const entrySchema = v.object({
-  ...callSchema.entries,
-  ifRefused: v.optional(callSchema),
-  /** For a text: the batch of files that it waits for. */
-  after: v.optional(v.number()),
-});
-const journalSchema = v.pipe(v.string(), v.parseJson(), v.array(entrySchema));
-
-type Entry = v.InferOutput<typeof entrySchema>;
+type JournalledName = NameWith<'journalled' | 'draft'>;
 
 export type Call = { [Name in JournalledName]: { name: Name; args: Args<Name> } }[JournalledName];
 
@@ -93,20 +66,30 @@ export class TapJournal {
 
   /** Sends what the last run has left. Call it before any other request about a group. */
   replay(onRefused: (group: GroupRef, error: PeerError) => void): void {
-    const stored = v.safeParse(
-      journalSchema,
-      this.#tryStorage((storage) => storage.read()) || '[]',
-    );
-    this.#entries = stored.success ? stored.output : [];
-    if (!stored.success) this.#tryStorage((storage) => storage.write(''));
+    const stored = this.#tryStorage((storage) => storage.read()) ?? '';
+    this.#entries = entriesIn(stored).map((entry) => this.#withReturnOfText(entry));
+    if (stored !== '' && this.#entries.length === 0)
+      this.#tryStorage((storage) => storage.write(''));
     for (const entry of this.#entries) {
       const { group } = entry.args;
       const answered = this.#sendInTurn(entry);
       // A held text may wait long, and `TextOrder` reports its refusal.
-      if (entry.after !== undefined) continue;
+      if (entry.after !== undefined || group === undefined) continue;
       const done = answered.then((answer) => isRefusal(answer) && onRefused(group, answer.error));
       this.#replays.set(group, Promise.all([this.#replays.get(group), done]));
     }
+  }
+
+  /** A form keeps its text if it is refused, but a replayed tap has no form any more. Its text goes into the draft. */
+  #withReturnOfText(entry: Entry): Entry {
+    const { group } = entry.args;
+    const text = entry.ifRefused === undefined ? typedTextOf(entry) : '';
+    if (text === '' || group === undefined) return entry;
+    // Only a list's `topic` is the one in whose view it was typed.
+    const topic =
+      entry.name === 'sendList' ? (entry.args['topic'] as TopicId | undefined) : undefined;
+    const args = { group, text, ...(topic && { topic }) };
+    return { ...entry, ifRefused: this.#withId({ name: 'returnToDraft', args }) };
   }
 
   /** Resolves once the group's drafts are as its replayed taps leave them; undefined if it has none. */
@@ -114,16 +97,19 @@ export class TapJournal {
     return this.#replays.get(group);
   }
 
-  /** Sends any request, through the journal if it belongs there. */
+  /**
+   * Sends any request, through the journal if its effect says so. A change of a draft is journalled while its group has other entries. So a
+   * tap is stored together with the end of the draft that it has consumed, and what the user types next is replayed after it.
+   */
   readonly ask: Ask = (name, args) => {
     const call = { name, args } as Call;
     if (call.name === 'sendText') return this.sendText(call.args, call.args.topic);
+    const { effect } = REQUESTS[name];
     const isTap =
-      TAPS.some((tap) => tap === name) ||
-      (call.name === 'saveDraftFile' && call.args.sending !== undefined);
+      effect === 'journalled' || (call.name === 'saveDraftFile' && call.args.sending !== undefined);
     const followsTap =
-      DRAFT_CHANGES.some((change) => change === name) &&
-      this.#entries.some((entry) => entry.args.group === call.args.group);
+      effect === 'draft' &&
+      this.#entries.some((entry) => entry.args.group === (args as Entry['args']).group);
     if (isTap || followsTap) return this.keep(call);
     this.#flush();
     return this.#deps.ask(name, args);
@@ -165,7 +151,7 @@ export class TapJournal {
   }
 
   #withId({ args, name }: Call): Entry {
-    return { name, args: WITHOUT_ID.includes(name) ? args : { ...args, tap: this.#deps.newId() } };
+    return { name, args: REQUESTS[name].takesTap ? { ...args, tap: this.#deps.newId() } : args };
   }
 
   #add(entry: Entry): Promise<unknown> {
@@ -176,7 +162,7 @@ export class TapJournal {
 
   #flush(): void {
     if (this.#unsent.length === 0) return;
-    this.#tryStorage((storage) => storage.write(this.#text()));
+    this.#tryStorage((storage) => storage.write(textOf(this.#entries)));
     for (const send of this.#unsent.splice(0)) send();
     // Last, so that the host works on the requests meanwhile.
     this.#tryStorage((storage) => storage.flush?.());
@@ -203,11 +189,8 @@ export class TapJournal {
     const left = this.#entries.filter((entry) => !isDone(entry));
     if (left.length === this.#entries.length) return;
     this.#entries = left;
-    if (this.#unsent.length === 0) this.#tryStorage((storage) => storage.write(this.#text()));
-  }
-
-  #text(): string {
-    return this.#entries.length === 0 ? '' : JSON.stringify(this.#entries);
+    if (this.#unsent.length === 0)
+      this.#tryStorage((storage) => storage.write(textOf(this.#entries)));
   }
 
   #tryStorage<Value>(use: (storage: TapStorage) => Value): Value | undefined {

@@ -82,8 +82,9 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     return null;
   }
 
-  deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
-    this.#deps.manager.get(ref)?.earlyMessages.delete(index);
+  deleteEarlyMessage({ group: ref, index, tap }: Args<'deleteEarlyMessage'>): null {
+    const { manager, settingsStore } = this.#deps;
+    settingsStore.once(tap, () => manager.get(ref)?.earlyMessages.delete(index));
     for (const listener of this.#listeners) listener.onEarlyMessagesChanged();
     return null;
   }

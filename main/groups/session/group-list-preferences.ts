@@ -30,7 +30,10 @@ export class GroupListPreferences {
 
   markUnread({ isOn }: GroupArgs<'markUnread'>): null {
     this.#context.updateSettingsNow({ isMarkedUnread: isOn });
-    if (!isOn) this.#markAllRead();
+    if (isOn) return null;
+    this.#markAllRead();
+    // Read marks are written late, but the answer to a tap means that it is stored.
+    this.#context.settingsStore.flush();
     return null;
   }
 

@@ -17,6 +17,7 @@ import {
 } from '../../../shared/record/roster/approvals.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import type { Tapped } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ReceivedApplication } from '../admission/admission-control.ts';
@@ -120,10 +121,12 @@ export class Approvals implements MessageListener, StatusExtension {
    * Admits or declines applicants. Those whose request has ended meanwhile are skipped, and the newest go on waiting if the mailbox has no
    * room for all. Resolves once the answers are durable.
    */
-  async answerApplicants(answer: {
-    readonly applicants: readonly PeerKey[];
-    readonly isAccepted: boolean;
-  }): Promise<Result<null, PeerError>> {
+  async answerApplicants(
+    answer: {
+      readonly applicants: readonly PeerKey[];
+      readonly isAccepted: boolean;
+    } & Tapped,
+  ): Promise<Result<null, PeerError>> {
     const { directories, group, onNews, outbox } = this.#deps;
     const { applicants, isAccepted: isAdmitted } = answer;
     await this.#loading;
@@ -136,8 +139,13 @@ export class Approvals implements MessageListener, StatusExtension {
     const admitted = isAdmitted ? oneForEach(chosen).map(({ application }) => application) : [];
     // Nothing is awaited between these records, so they share one write.
     for (const application of admitted) this.#admit(application);
-    const answers = chosen.map(({ applicant, invite }) =>
-      outbox.sendWithoutEvent(types.APPROVAL_ANSWER, { applicant, invite, isAdmitted }),
+    const answers = chosen.map(({ applicant, invite }, at) =>
+      outbox.sendWithoutEvent(
+        types.APPROVAL_ANSWER,
+        { applicant, invite, isAdmitted },
+        wallNow(),
+        at === 0 ? answer.tap : undefined,
+      ),
     );
     if ((await Promise.all(answers)).includes(false)) return err(CLOSED_BEFORE_STORED);
     onNews(

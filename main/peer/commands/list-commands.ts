@@ -59,7 +59,7 @@ export interface ListCommandsDeps extends Pick<
 }
 
 /** Of a series, the next occurrence unless one is named. */
-interface EventTarget extends ListRef {
+interface EventTarget extends ListRef, Tapped {
   /** The topic of the notice. */
   readonly topic?: TopicRef | undefined;
 }
@@ -84,8 +84,7 @@ export class ListCommands {
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the rejection. */
   pick({ tap, ...pick }: OptionPick & Tapped): Promise<SendOutcome> {
-    const { outbox } = this.#deps;
-    return outbox.once(tap, () => outbox.send(LIST_PICK, pick, tap));
+    return this.#deps.outbox.send(LIST_PICK, pick, tap);
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
@@ -105,7 +104,10 @@ export class ListCommands {
   }
 
   /** Adds an option to one of the user's lists. */
-  async addOption(added: NewOption & { readonly message: MessageId }): Promise<SendOutcome> {
+  async addOption({
+    tap,
+    ...added
+  }: NewOption & { readonly message: MessageId } & Tapped): Promise<SendOutcome> {
     const { message } = added;
     const problem = listOptionProblem(added);
     if (problem !== null) return badCommand('invalid-argument', problem);
@@ -121,18 +123,18 @@ export class ListCommands {
     if (option > OPTIONS_MAX)
       return badCommand('limit-reached', `a list has at most ${OPTIONS_MAX} options`);
     this.#lastOptionNumbers.set(message, option);
-    return this.#deps.outbox.send(LIST_OPTION, { ...added, option });
+    return this.#deps.outbox.send(LIST_OPTION, { ...added, option }, tap);
   }
 
   /** Only the list's author and admins may close it. */
-  async closeList({ message }: Closing): Promise<SendOutcome> {
+  async closeList({ message, tap }: Closing & Tapped): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found === null || recordTypeOf(found.body) !== LIST) return NO_LIST;
     const isOwn = group.isSelfPerson(found.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can close a list');
-    return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
+    return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message }, tap);
   }
 
   /** Gives an event another time or place. The picks stay. */
@@ -156,7 +158,7 @@ export class ListCommands {
 
   /** Only the event's author and admins may change it. Resolves with the id of the notice. */
   async #changeEvent(
-    { message, occurrence, topic }: EventTarget,
+    { message, occurrence, tap, topic }: EventTarget,
     wish: Wish,
   ): Promise<SendOutcome> {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
@@ -193,7 +195,7 @@ export class ListCommands {
     );
     // If the topic is closed, the notice has none.
     this.#deps.topics.enqueueTopicAssignment(topic);
-    return new Promise((settle) => outbox.enqueue(record, { followUps, settle }));
+    return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
   }
 
   resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {

@@ -122,14 +122,14 @@ export class MessageCommands {
   }
 
   /** Sends a list; the text is its question. With a schedule it is an event, and the text is its title. */
-  sendList({ schedule, text, topic, ...list }: NewListMessage): Promise<SendOutcome> {
+  sendList({ schedule, tap, text, topic, ...list }: NewListMessage & Tapped): Promise<SendOutcome> {
     const followUps: SendCompletion['followUps'] = (message) => {
       if (schedule === undefined) return [];
       const change = { message, schedule, isCancelled: false, notice: null };
       return [recordOf(SCHEDULE, change)];
     };
     const encoded = this.#encodeList(text, list, schedule);
-    return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle }));
+    return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle, tap }));
   }
 
   #encodeList(text: string, list: NewList, schedule: Schedule | undefined): EncodeResult {
@@ -202,21 +202,13 @@ export class MessageCommands {
   }
 
   /** Sends a text from another group, without mentions. */
-  forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
+  forwardText({ tap, text }: { readonly text: string } & Tapped): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
-    return checked.ok ? this.#deps.outbox.send(TEXT, { text }) : Promise.resolve(checked);
+    return checked.ok ? this.#deps.outbox.send(TEXT, { text }, tap) : Promise.resolve(checked);
   }
 
   /** Edits one of the user's messages. */
-  editMessage(edit: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
-    return this.#deps.outbox.once(edit.tap, () => this.#editMessage(edit));
-  }
-
-  async #editMessage({
-    message,
-    tap,
-    text,
-  }: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
+  async editMessage({ message, tap, text }: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const barred = await this.#deps.topics.rewordingError(message);
@@ -234,13 +226,13 @@ export class MessageCommands {
   }
 
   /** Attaches a link preview to one of the user's messages. */
-  async addLinkPreview(added: AddedLinkPreview): Promise<SendOutcome> {
+  async addLinkPreview({ tap, ...added }: AddedLinkPreview & Tapped): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
     const barred = await this.#deps.topics.rewordingError(added.message);
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
-    return this.#deps.outbox.send(LINK_PREVIEW, added);
+    return this.#deps.outbox.send(LINK_PREVIEW, added, tap);
   }
 
   /** Adds or removes a reaction. */
@@ -249,8 +241,7 @@ export class MessageCommands {
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji))
       return badCommand('invalid-argument', 'a reaction is one emoji');
-    const { outbox } = this.#deps;
-    return outbox.once(tap, () => outbox.send(REACTION, reaction, tap));
+    return this.#deps.outbox.send(REACTION, reaction, tap);
   }
 
   /**
@@ -258,16 +249,8 @@ export class MessageCommands {
    * person's, which only an admin may delete, once the deletion is final. It may read the disk first: a later command
    * keeps its place behind it once `onQueued` is called, or else once it resolves.
    */
-  deleteMessage(
+  async deleteMessage(
     { message: id, tap }: { readonly message: MessageId } & Tapped,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
-    return this.#deps.outbox.once(tap, () => this.#deleteMessage(id, tap, onQueued));
-  }
-
-  async #deleteMessage(
-    id: MessageId,
-    tap: TapId | undefined,
     onQueued?: () => void,
   ): Promise<SendOutcome> {
     const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
@@ -286,10 +269,10 @@ export class MessageCommands {
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until it is deleted. */
-  async hideMessage({ isHidden, message }: Hiding): Promise<SendOutcome> {
+  async hideMessage({ isHidden, message, tap }: Hiding & Tapped): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
-    return outbox.send(HIDING, { isHidden, message });
+    return outbox.send(HIDING, { isHidden, message }, tap);
   }
 
   /** A text without a reply or mentions uses the shorter record type. */

@@ -21,6 +21,7 @@ import {
   TOPICS_MAX,
 } from '../../../shared/record/topic-directory.ts';
 import { type TopicAction, topicIdIn } from '../../../shared/record/topic.ts';
+import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { mayWriteIn, type Writing } from '../../../shared/topic-rights.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { changesIn, topicAfter } from '../../../shared/view/changes.ts';
@@ -97,24 +98,30 @@ export class TopicCommands {
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
-  async renameTopic({ name, topic }: { name: string; topic: TopicId }): Promise<SendOutcome> {
+  async renameTopic({
+    name,
+    tap,
+    topic,
+  }: { name: string; topic: TopicId } & Tapped): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const problem = this.#changeError(topic) ?? topicNameError(name) ?? taken;
     if (problem !== null) return problem;
-    return this.#send({ topic, verb: 'rename', name });
+    return this.#send({ topic, verb: 'rename', name }, tap);
   }
 
   /** Closes or reopens a topic; for its creator and admins. Resolves once the record is durable. */
-  async closeTopic(change: { isClosed: boolean; topic: TopicId }): Promise<SendOutcome> {
+  async closeTopic(change: { isClosed: boolean; topic: TopicId } & Tapped): Promise<SendOutcome> {
     const { isClosed, topic } = change;
     const problem = this.#changeError(topic);
     if (problem !== null) return problem;
-    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
+    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, change.tap);
   }
 
   /** Lets only admins write in a topic. An opener who is no admin loses the right to change it. */
-  async reserveForAnnouncements(change: { readonly topic: TopicRef }): Promise<SendOutcome> {
+  async reserveForAnnouncements(
+    change: { readonly topic: TopicRef } & Tapped,
+  ): Promise<SendOutcome> {
     const { group } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('make an announcement topic');
     const wanted = change.topic;
@@ -123,14 +130,13 @@ export class TopicCommands {
     const existing = this.#find(found.value);
     if (existing === undefined) return NO_TOPIC;
     void this.#send({ topic: existing.id, verb: 'close' });
-    return this.#send({ topic: existing.id, verb: 'announce' });
+    return this.#send({ topic: existing.id, verb: 'announce' }, change.tap);
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
-  async moveMessage(move: {
-    readonly message: MessageId;
-    readonly topic: TopicRef | null;
-  }): Promise<SendOutcome> {
+  async moveMessage(
+    move: { readonly message: MessageId; readonly topic: TopicRef | null } & Tapped,
+  ): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null)
@@ -140,7 +146,11 @@ export class TopicCommands {
       return badCommand('not-owner', 'only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE, { ...move, topic: topic.value });
+    return outbox.send(
+      isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE,
+      { message: move.message, topic: topic.value },
+      move.tap,
+    );
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
@@ -202,8 +212,8 @@ export class TopicCommands {
     return this.#deps.directories.topics.all.find(({ id }) => id === topic);
   }
 
-  #send(action: TopicAction): Promise<SendOutcome> {
-    return this.#deps.outbox.send(TOPIC, action);
+  #send(action: TopicAction, tap?: TapId): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, action, tap);
   }
 }
 

@@ -22,6 +22,7 @@ import {
   MEMBER_NAME,
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
+import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import { memberNameError, nameError } from '../peer-options.ts';
@@ -58,10 +59,10 @@ export class InfoCommands {
     this.#deps = deps;
   }
 
-  async renameGroup({ name }: { readonly name: string }): Promise<SendOutcome> {
+  async renameGroup({ name, tap }: { readonly name: string } & Tapped): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem.reason, problem.message);
-    return this.#deps.outbox.send(GROUP_NAME, { name });
+    return this.#deps.outbox.send(GROUP_NAME, { name }, tap);
   }
 
   /** Renames the user, in the group and for later starts. Resolves with the record's `durable` event, as the JSON interface needs. */
@@ -73,13 +74,17 @@ export class InfoCommands {
     return this.#deps.outbox.send(MEMBER_NAME, { name });
   }
 
-  pinMessage({ isOn, message }: { isOn: boolean; message: MessageId }): Promise<SendOutcome> {
+  pinMessage({
+    isOn,
+    message,
+    tap,
+  }: { isOn: boolean; message: MessageId } & Tapped): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
       if (!isOn)
         return isPinned
-          ? this.#change({ verb: 'unpin', message })
+          ? this.#change({ verb: 'unpin', message }, tap)
           : badCommand('no-change', 'that message is not pinned');
       if (isPinned) return badCommand('no-change', 'that message is pinned already');
       if (info.pins.length >= PINS_MAX)
@@ -93,12 +98,12 @@ export class InfoCommands {
         return badCommand('message-deleted', 'that message is deleted or hidden');
       if (kind !== 'text')
         return badCommand('wrong-kind', 'only a text, a file or a list can be pinned');
-      return this.#change({ verb: 'pin', message, author });
+      return this.#change({ verb: 'pin', message, author }, tap);
     });
   }
 
   /** An empty text removes the description. */
-  async setGroupDescription(given: { readonly text: string }): Promise<SendOutcome> {
+  async setGroupDescription(given: { readonly text: string } & Tapped): Promise<SendOutcome> {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
     if (problem === 'too-long') return DESCRIPTION_TOO_LONG;
@@ -107,13 +112,13 @@ export class InfoCommands {
         'invalid-argument',
         'the description has control characters, or is not well-formed Unicode',
       );
-    return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }));
+    return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }, given.tap));
   }
 
   /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */
-  async restrictInfo({ isOn }: { readonly isOn: boolean }): Promise<SendOutcome> {
+  async restrictInfo({ isOn, tap }: { readonly isOn: boolean } & Tapped): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return onlyAdminsCan('say who may pin');
-    return this.#enqueueCommand(() => this.#change({ verb: 'restrict', isOn }));
+    return this.#enqueueCommand(() => this.#change({ verb: 'restrict', isOn }, tap));
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
@@ -153,11 +158,11 @@ export class InfoCommands {
     }
   }
 
-  async #change(change: InfoChange): Promise<SendOutcome> {
+  async #change(change: InfoChange, tap?: TapId): Promise<SendOutcome> {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
     if (needsAdmin && !group.isAdmin) return ADMINS_ONLY;
-    return this.#deps.outbox.send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, change);
+    return this.#deps.outbox.send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, change, tap);
   }
 
   #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {

@@ -136,8 +136,9 @@ export class Outbox {
     type: RecordType<Value>,
     value: NoInfer<Value>,
     sentAt = wallNow(),
+    tap?: TapId,
   ): Promise<boolean> {
-    return this.#sendWithoutEvent({ ...recordOf(type, value), sentAt });
+    return this.#sendWithoutEvent({ ...recordOf(type, value), sentAt }, tap);
   }
 
   /** Like {@link sendWithoutEvent}, with the very bytes of a record in the log. */
@@ -148,10 +149,10 @@ export class Outbox {
     return this.#sendWithoutEvent({ type, content, sentAt });
   }
 
-  #sendWithoutEvent(record: RecordRequest): Promise<boolean> {
+  #sendWithoutEvent(record: RecordRequest, tap?: TapId): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.#enqueue(record, { settle, omitsEvent: true });
+      this.#enqueue(record, { settle, omitsEvent: true, tap });
     });
   }
 

@@ -86,7 +86,7 @@ export async function answerRequest(
     const route = ROUTES.find(({ table }) => Object.hasOwn(table, name satisfies RoutedName));
     const answer = (): unknown =>
       must(route, 'every request has a route').answer(handlers, name, checked.value);
-    const { group, tap } = checked.value as Tapped & { readonly group: GroupRef };
+    const { group, tap } = checked.value as Tapped & { readonly group?: GroupRef };
     return await (tap === undefined ? answer() : answerTap(handlers, group, answer));
   } catch (error) {
     logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
@@ -100,10 +100,10 @@ export async function answerRequest(
  */
 async function answerTap(
   { groups }: RequestHandlers,
-  ref: GroupRef,
+  ref: GroupRef | undefined,
   answer: () => unknown,
 ): Promise<unknown> {
-  const session = groups.get(ref);
+  const session = ref === undefined ? null : groups.get(ref);
   const given = await (session === null ? answer() : session.opener.afterOpening(answer));
   const isRefused = (given as { readonly ok: boolean } | null)?.ok === false;
   return isRefused && groups.isShutDown ? new Promise(() => undefined) : given;
@@ -137,9 +137,26 @@ function toOpenGroup<Table>(
   return { table, answer: withOpenGroup((open, name, args) => call(handlerOf(open), name, args)) };
 }
 
-function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): RequestRoute<Table> {
+/** The commands of journalled requests must take the `tap`, whose receipt is stored with their record. */
+type TakesTaps<Table, Commands> = {
+  readonly [
+    Name in keyof Table & keyof Commands & ipc.NameWith<'journalled'>
+  ]: Commands[Name] extends (args: infer Given) => unknown
+    ? 'tap' extends keyof Given
+      ? unknown
+      : 'this command must pass its tap to the outbox'
+    : never;
+};
+
+/** A repeated tap gets the first one's message, and its command does not run. */
+function toPeer<Table, Commands extends HandlersInGroup<Table>>(
+  table: Table,
+  handlerOf: (peer: Peer) => Commands & NoInfer<TakesTaps<Table, Commands>>,
+): RequestRoute<Table> {
   const answer = withOpenGroup((open, name, args) =>
-    runCommand(open.peerHandle, (peer) => call(handlerOf(peer), name, args) as never),
+    runCommand(open.peerHandle, (peer) =>
+      peer.once((args as Tapped).tap, () => call(handlerOf(peer), name, args) as never),
+    ),
   );
   return { table, answer };
 }

@@ -1,10 +1,19 @@
 /** Taps that the renderer repeats after a restart, which may have come just before or just after they took effect. */
 import { expect, test, vi } from 'vitest';
+import {
+  GROUP_INFO_REQUESTS,
+  LIST_REQUESTS,
+  MEMBERSHIP_REQUESTS,
+  MESSAGE_REQUESTS,
+  namesWith,
+  TOPIC_REQUESTS,
+} from '../../../shared/ipc/requests.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet } from '../direct/testing/chats.ts';
 import { answerRequest } from './request-router.ts';
 
+const SITE = 'https://choir.test/plan';
 const FILE = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
 
 async function choir(absent: readonly string[] = []) {
@@ -54,6 +63,60 @@ test.each([
   await until(() =>
     expect(ada.texts('Choir').filter((text) => text === 'The score')).toHaveLength(1),
   );
+});
+
+test('each journalled command of the peer writes once, and repeats its answer after a restart', async () => {
+  const { ada, ask } = await choir();
+  const topic = valueOf(await ask('getOrCreateTopic', { name: 'Songs' }));
+  const message = valueOf(await ask('sendText', { text: `See ${SITE}`, replyTo: null }));
+  const list = { style: 'list', isSingle: false, options: [{ label: 'Car', seats: 1 }] };
+  const schedule = { isAllDay: false, start: Date.UTC(2040, 5, 1), end: null, place: 'Hall' };
+  const event = valueOf(await ask('sendList', { ...list, text: 'Concert', schedule }));
+  const preview = { address: SITE, title: 'Plan', site: '', picture: new Uint8Array() };
+  const taps = Object.entries({
+    forwardText: { text: 'Hello' },
+    sendList: { ...list, text: 'Rehearsal', schedule, topic },
+    addLinkPreview: { message, preview },
+    editMessage: { message, text: 'Hello' },
+    react: { message, emoji: '👍', isOn: true },
+    pinMessage: { message, isOn: true },
+    moveMessage: { message, topic },
+    hideMessage: { message, isHidden: true },
+    deleteMessage: { message },
+    pick: { message: event, option: 1, isOn: true },
+    addOption: { message: event, label: 'Bus', seats: 8 },
+    moveEvent: { message: event, schedule: { ...schedule, place: 'Church' } },
+    cancelEvent: { message: event },
+    closeList: { message: event },
+    renameTopic: { topic, name: 'Hymns' },
+    closeTopic: { topic, isClosed: true },
+    reserveForAnnouncements: { topic },
+    setGroupDescription: { text: 'We sing' },
+    restrictInfo: { isOn: true },
+    renameGroup: { name: 'Choir' },
+  });
+  const commands = {
+    ...MESSAGE_REQUESTS,
+    ...LIST_REQUESTS,
+    ...TOPIC_REQUESTS,
+    ...GROUP_INFO_REQUESTS,
+    ...MEMBERSHIP_REQUESTS,
+  };
+  expect(taps.map(([name]) => name).sort()).toEqual(
+    namesWith('journalled')
+      .filter((name) => name in commands)
+      .sort(),
+  );
+  async function tapAll() {
+    const answers = [];
+    for (const [name, args] of taps) answers.push([name, await ask(name, { ...args, tap: name })]);
+    return answers;
+  }
+  const first = await tapAll();
+  expect(first.filter(([, answer]) => !answer.ok)).toEqual([]);
+  await ada.kill();
+  await ada.start();
+  expect(await tapAll()).toEqual(first);
 });
 
 test('a repeated end of a draft leaves what was typed since', async () => {
