@@ -355,9 +355,14 @@ async function ringAndResume(ben, mia) {
 /** Closes the page once a relay has the text, while the push is still on its way to the forwarder. */
 async function sayAndClose(sender, text, close) {
   await sender.say(text);
-  await sender.reads(text);
-  const tick = () => [...document.querySelectorAll('.tick')].at(-1)?.dataset.tick;
-  await expect.poll(() => sender.evaluate(tick), { interval: 5 }).not.toBe('sending');
+  // A new row may have no tick at first, and the row above has another message's.
+  const tick = (words) =>
+    [...document.querySelectorAll('article')]
+      .findLast((row) => row.innerText.includes(words))
+      ?.querySelector('.tick')?.dataset.tick ?? 'none';
+  await expect
+    .poll(() => sender.evaluate(tick, text), { interval: 5 })
+    .toMatch(/^(sent|delivered|read)$/);
   await close();
 }
 
