@@ -109,6 +109,8 @@ test('rapidly repeated commands each take effect, even before the main process a
     if (command === 'larger-text') fake.change({ ...before });
   }
   chat.actions.chooseSettings({ ...chat.store.getState().app.settings, spelling: false });
+  // The journal sends its taps in a microtask.
+  await Promise.resolve();
   expect(asked(fake, 'saveSettings')).toMatchObject([
     { textSize: 110 },
     { textSize: 125 },

@@ -71,7 +71,7 @@ function brokenPromises(expected: End, { facts, rings }: End): string {
 function isAcceptedAt({ isAcceptedWhenDone }: Tap, cut: Cut): boolean {
   if (cut.looksDone) return true;
   if (cut.isWarned || cut.refusal !== null) return false;
-  return cut.isOnScreen || (cut.answer !== undefined && isAcceptedWhenDone !== true);
+  return (cut.isOnScreen || cut.answer !== undefined) && isAcceptedWhenDone !== true;
 }
 
 /** What was told as unsaved may be lost, and nothing else: all that the tap leaves alone must be there, and nothing new. */

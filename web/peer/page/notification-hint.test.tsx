@@ -114,7 +114,11 @@ test.each([
   const card = groupCard(mute);
   const setLevel = await invite('on', { app: appView({ groups: [card] }) });
   await userEvent.click(screen.getByRole('button', { name: accept }));
-  expect(setLevel).toHaveBeenCalledWith({ group: card.ref, notificationLevel });
+  expect(setLevel).toHaveBeenCalledWith({
+    group: card.ref,
+    tap: expect.any(String),
+    notificationLevel,
+  });
 });
 
 test.each([

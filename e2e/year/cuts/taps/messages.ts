@@ -47,7 +47,7 @@ async function newestSeq(visit: Visit): Promise<{ group: GroupRef; seq: number }
 const byAda = { by: 'Ada', prepare: withHistory };
 const byBen = { by: 'Ben', prepare: withHistory };
 const byCleo = { by: 'Cleo', prepare: withHistory };
-/** The screen says nothing of a read receipt, so it may be lost with its read mark. */
+/** The screen says nothing of a read receipt, so after a kill it may wait for the next letter. */
 const reading = { ...byCleo, looksDone: () => false, isAcceptedWhenDone: true } as const;
 const text = {
   by: 'Ben',
