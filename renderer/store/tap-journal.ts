@@ -16,8 +16,8 @@ import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
 import type { PeerError, TopicId } from '../../shared/model.ts';
 import type { TapId, TapStorage } from '../../shared/taps.ts';
 import type { Result } from '../../shared/util/result.ts';
-import { type Entry, entriesIn, textOf } from './tap-entries.ts';
-import { typedTextOf } from './typed-text.ts';
+import { type Entry, entriesIn, textOf } from './taps/tap-entries.ts';
+import { typedTextOf } from './taps/typed-text.ts';
 
 /** Sends a request. A journalled one must not reject. */
 export type Ask = (name: RequestName, args: object) => Promise<unknown>;

@@ -132,7 +132,7 @@ function groupRequest<Kind extends Effect, Fields extends v.ObjectEntries, Answe
   effect: Kind,
   fields: Fields,
   fallback: (why: string) => Answer,
-) {
+): Request<ArgsOf<Kind, { group: typeof group } & Fields>, Answer, Kind> {
   return { ...appRequest(effect, { group, ...fields }, fallback), isInGroup: true };
 }
 

@@ -329,7 +329,7 @@ const openPeer = async (options, onEvent) => {
   const peer: Peer = {
     messages: fakeMessages(async () => ok(MESSAGE)),
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
-    once: (_tap, command) => command(),
+    outbox: { once: (_tap, command) => command() },
     approvals: NO_APPLICANTS,
     membership: fakeMembership(() => link),
     history: {

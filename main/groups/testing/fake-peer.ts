@@ -93,7 +93,7 @@ export class FakePeer {
     return ok({
       messages: fakeMessages(() => this.outcome, this.sentTexts),
       ...fakeListsAndTopics(() => this.outcome),
-      once: (_tap, command) => command(),
+      outbox: { once: (_tap, command) => command() },
       approvals: NO_APPLICANTS,
       membership: fakeMembership(() => this.invite),
       history: {

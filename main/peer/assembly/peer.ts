@@ -3,12 +3,11 @@
  * assemble.ts wires the components around the replica.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import type { PeerError, PeerId, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
 import type { Rulings } from '../../../shared/record/roster/roster.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { TapId } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { reportBug } from '../../util/guard.ts';
@@ -153,6 +152,7 @@ interface PublicParts extends Pick<
     | 'setHidden'
     | 'setOptedOut'
   >;
+  readonly outbox: Only<'outbox', 'once'>;
   readonly pushSender: Only<'pushSender', 'notifyDirect'>;
   readonly reach: Only<
     'reach',
@@ -196,6 +196,7 @@ function publicApiOf(parts: AssembledPeer) {
     devices: parts.devices,
     history: parts.history,
     mailbox: parts.mailbox,
+    outbox: parts.outbox,
     pushSender: parts.pushSender,
     reach: parts.reach,
     ownSubscription: parts.ownSubscription,
@@ -206,11 +207,6 @@ function publicApiOf(parts: AssembledPeer) {
   };
   return {
     ...publicParts,
-
-    /** Runs a command unless this tap has written its record before. The command must get the same `tap`. */
-    once(tap: TapId | undefined, command: () => Promise<SendOutcome>): Promise<SendOutcome> {
-      return parts.outbox.once(tap, command);
-    },
 
     /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
     sendEphemeral(frame: Exclude<EphemeralFrame, ReadReceipt>, to?: PeerId): void {

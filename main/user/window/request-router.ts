@@ -155,7 +155,7 @@ function toPeer<Table, Commands extends HandlersInGroup<Table>>(
 ): RequestRoute<Table> {
   const answer = withOpenGroup((open, name, args) =>
     runCommand(open.peerHandle, (peer) =>
-      peer.once((args as Tapped).tap, () => call(handlerOf(peer), name, args) as never),
+      peer.outbox.once((args as Tapped).tap, () => call(handlerOf(peer), name, args) as never),
     ),
   );
   return { table, answer };

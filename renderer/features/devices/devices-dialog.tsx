@@ -11,7 +11,7 @@ import type {
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';

@@ -7,7 +7,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';

@@ -11,7 +11,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isAdmin, rivalNames } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 
 export function ConflictNotice() {

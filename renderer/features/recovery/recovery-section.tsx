@@ -7,7 +7,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { noteDismissal } from './offer-dismissals.ts';
 import { useCanMakePasskey } from './passkey-support.ts';
 import { useMakePasskey } from './use-make-passkey.ts';

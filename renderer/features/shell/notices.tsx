@@ -21,7 +21,7 @@ import {
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { RequestButton } from '../../ui/request-button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
 import { ConflictNotice } from '../groups/conflict-notice.tsx';

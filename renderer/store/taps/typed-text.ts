@@ -1,7 +1,7 @@
 /** What the user has typed into the form of a journalled request, as lines for a draft. */
-import { describeEventTime } from '../../shared/i18n/event-text.ts';
-import { type Args, checkArgs, type RequestName } from '../../shared/ipc/requests.ts';
-import type { Schedule } from '../../shared/record/schedule.ts';
+import { describeEventTime } from '../../../shared/i18n/event-text.ts';
+import { type Args, checkArgs, type RequestName } from '../../../shared/ipc/requests.ts';
+import type { Schedule } from '../../../shared/record/schedule.ts';
 import type { Entry } from './tap-entries.ts';
 
 const LINES: { readonly [Name in RequestName]?: (args: Args<Name>) => readonly string[] } = {

@@ -1,6 +1,6 @@
 /** The stored form of the journal of taps: a JSON array of entries, or an empty text. */
-import { namesWith } from '../../shared/ipc/requests.ts';
-import { base64Of, bytesOfBase64 } from '../../shared/util/base64.ts';
+import { namesWith } from '../../../shared/ipc/requests.ts';
+import { base64Of, bytesOfBase64 } from '../../../shared/util/base64.ts';
 import * as v from 'valibot';
 
 const callSchema = v.object({
