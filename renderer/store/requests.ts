@@ -22,7 +22,7 @@ interface OptionalGroup {
 type RequestArgs<Name extends RequestName> =
   Args<Name> extends { readonly group: GroupRef }
     ? keyof Args<Name> extends 'group' | 'tap'
-      ? [args?: OptionalGroup]
+      ? [args?: OptionalGroup & Omit<Args<Name>, 'group'>]
       : [args: OptionalGroup & Omit<Args<Name>, 'group'>]
     : keyof Args<Name> extends never
       ? // Makes it a type error to use the request as an event handler, which would send the event.
