@@ -158,6 +158,7 @@ function savingMembershipFirst(
       void afterSave(() => log.erase(deletion));
     },
     restore: (message) => void afterSave(() => log.restore(message)),
+    replace: (entries) => afterSave(() => log.replace(entries)),
     findIds: (ids) => afterSave(() => log.findIds(ids)),
     readEntries: (range) => afterSave(() => log.readEntries(range)),
     readPacked: (range) => afterSave(() => log.readPacked(range)),
