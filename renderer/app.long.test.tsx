@@ -279,7 +279,7 @@ test('a joining user can queue messages and delete them', async () => {
   await screen.findByDisplayValue('Hel');
   await userEvent.keyboard('lo{Enter}{Enter}And');
   expect(asked(fake, 'queueEarlyMessage')).toEqual([{ group: 'here', text: 'Hello' }]);
-  expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
+  await expect.poll(() => asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
   act(() =>
     fake.change(
       appView({ groups: [groupCard({ earlyMessages: [{ kind: 'queued', text: 'Hello' }] })] }),
@@ -512,8 +512,8 @@ describe('the conversation', () => {
     const region = await screen.findByRole('region', { name: 'Sending…' });
     expect(within(region).getByRole('listitem').textContent).toBe('hello');
     const error = { code: 'NOT_READY', message: 'It was not sent.', fatal: false } as const;
-    await act(async () => refuse(err(error)));
-    expect(screen.queryByRole('region', { name: 'Sending…' })).toBeNull();
+    refuse(err(error));
+    await waitFor(() => expect(screen.queryByRole('region', { name: 'Sending…' })).toBeNull());
     expect((composer as HTMLTextAreaElement).value).toBe('hello\nand');
   });
 

@@ -73,7 +73,9 @@ function Layout() {
   useKeptFocus();
   const sides = useSidebars();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
-  const isOpen = useChat((state) => state.phase.kind === 'open');
+  const isOpen = useChat(
+    (state) => state.phase.kind === 'open' || state.phase.kind === 'switching',
+  );
   const hasHeader =
     useChat((state) => state.phase.kind === 'joining' || chatAwaitingAdmissionId(state) !== null) ||
     isOpen;
@@ -116,6 +118,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const [typed, setTyped] = useState<Partial<StartFormValues>>(
     location.hash === START_GROUP_FRAGMENT ? { mode: 'start' } : {},
   );
+  const windowKey = useChat((state) => state.windowKey);
   const earlyChat = useChat(chatAwaitingAdmissionId);
   const isLinking = useChat(({ app }) => (app.devices?.responder ?? null) !== null);
   // An invite link opened through the OS overwrites the form's invite field.
@@ -147,8 +150,11 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
       return isLinking ? null : <StartCard start={start} typed={typed} onType={setTyped} />;
     case 'joining':
       return <JoiningWindow key={selected} phase={phase} sides={sides} />;
+    case 'switching':
     case 'open':
-      return <ChatWindow key={selected} phase={phase} sides={sides} />;
+      return (
+        <ChatWindow key={windowKey} phase={phase.kind === 'open' ? phase : null} sides={sides} />
+      );
     case 'ended':
       return <EndedCard error={phase.error} onJoin={() => setTyped({ mode: 'invite' })} />;
     default:

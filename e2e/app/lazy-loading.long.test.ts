@@ -23,7 +23,7 @@ const ON_DEMAND = {
   'code grammars': /node_modules\/highlight\.js/,
   TeX: /node_modules\/temml/,
   'CSV parser': /papaparse/,
-  threads: /thread\/thread-panel/,
+  threads: /thread\/thread-replies/,
   iCalendar: /ical-generator|timezones-ical-library/,
   updater: /electron-updater/,
 };

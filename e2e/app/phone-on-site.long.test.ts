@@ -17,6 +17,7 @@ import { PLANT_BUG, POISON } from './damage.ts';
 import { PROVOKED_BUG } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
 import type { Phone } from './phone.ts';
+import { switchAndWrite, throttle } from './switch-and-write.ts';
 import { button } from './window-steps.ts';
 
 const GROUP = 'Lake weekend';
@@ -97,10 +98,9 @@ async function writesToOneMember(ada: TestApp): Promise<void> {
   await phone.tap(button(ben, 'Ada'));
   await ben.page.getByRole('button', { name: t.direct.write('Ada'), disabled: false }).waitFor();
   await ben.saveScreenshots('direct-card');
-  await phone.tap(button(ben, t.direct.write('Ada')));
-  await ben.page.getByRole('heading', { name: t.direct.empty.title('Ada') }).waitFor();
-  await ben.saveScreenshots('direct-begun');
-  await phone.say('Is it a surprise for Cleo?');
+  const endThrottling = await throttle(phone);
+  await switchAndWrite(phone, button(ben, t.direct.write('Ada')), 'Is it a surprise for Cleo?');
+  await endThrottling();
 
   await expect.poll(() => invitersAt(ada)).toEqual(['Ben']);
   valueOf(await answer(ada, 'accept'));
@@ -109,6 +109,7 @@ async function writesToOneMember(ada: TestApp): Promise<void> {
   await expect
     .poll(() => shownTexts(phone))
     .toEqual(['Is it a surprise for Cleo?', 'It is. Not a word!']);
+  expect(ada.texts(GROUP)).toEqual([POISON]);
   // Ada has just written, by mail.
   await ben.page.getByRole('banner').getByText(t.people.lastSeen.justNow).waitFor();
   await ben.saveScreenshots('direct-chat-phone');

@@ -3,14 +3,18 @@ import { type RefObject, useRef } from 'react';
 import { useListener } from './use-listener.ts';
 import { IS_MAC, isTyping } from './use-shortcuts.ts';
 
-/** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
-export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
+/** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. `isForField` limits where. */
+export function useTypeToFocus(
+  field: RefObject<HTMLTextAreaElement | null>,
+  isForField?: (target: EventTarget | null) => boolean,
+): void {
   const isAccentPending = useRef(false);
   useListener(window, 'keydown', (event) => {
     const followsAccent = isAccentPending.current;
     isAccentPending.current = false;
     const isText = isTyping(event) || (followsAccent && event.key === ' ');
     if (event.defaultPrevented || !isText || handlesOwnKeys(event.target)) return;
+    if (isForField?.(event.target) === false) return;
     // Moving the focus would drop a dead key's accent, so the next key does it. A Mac composes only inside a field.
     isAccentPending.current = event.key === 'Dead' && !followsAccent && !IS_MAC;
     if (isAccentPending.current) return;

@@ -1,8 +1,10 @@
 /** The store's actions: IPC requests and changes of UI state, implemented in chat-store.ts. None of them throws. */
 import type { UiCommand } from '../../shared/ui-commands.ts';
-import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.ts';
-import type { MessageId, Seq } from '../../shared/model.ts';
+import type { GroupRef, Settings } from '../../shared/ipc/contract.ts';
+import type { MessageId, Seq, TopicId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
+import type { ComposerActions } from './composer-actions.ts';
+import type { PlaceActions } from './place-switcher.ts';
 import type { IpcRequests } from './requests.ts';
 import type { DialogState, GroupListSearchState, GroupProposal } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
@@ -10,24 +12,22 @@ import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { ShownText } from './conversation/rows.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';
 
+/** A final row, and its topic if that is known. */
+export interface RowAddress {
+  readonly seq: Seq;
+  readonly topic?: TopicId | undefined;
+}
+
 export interface ChatActions
-  extends IpcRequests, SelectionActions, DraftAttachmentActions, AttachmentActions {
+  extends
+    Omit<IpcRequests, keyof PlaceActions | 'editMessage' | 'sendText'>,
+    PlaceActions,
+    ComposerActions,
+    SelectionActions,
+    DraftAttachmentActions,
+    AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly ensureFileState: (messageId: MessageId) => void;
-  /** Sets the composer's reply or edit target; null for a plain message. It asks before another target replaces a changed edit. */
-  readonly setDraftTarget: (draftTarget: DraftTarget | null) => void;
-  /** Sets the text of the edit in progress. */
-  readonly changeEdit: (typed: string) => void;
-  /** Whether a text for the selected group would wait for files. */
-  readonly isSendingFiles: () => boolean;
-  /** Lets the selected group's {@link ChatState.heldTexts} overtake their files. */
-  readonly sendHeldTexts: () => void;
-  /** Starts editing the user's last message, if there is one near the end. */
-  readonly editLast: () => void;
-  /** Saves the draft text after a short delay, or at once if it is empty. */
-  readonly scheduleDraftSave: (text: string) => void;
-  /** Has the composer append a text to its draft. */
-  readonly setTextToAppend: (text: string) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: ShownText) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
@@ -41,17 +41,16 @@ export interface ChatActions
   readonly proposeGroup: (proposal: GroupProposal | null) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
-   * Jumps to the row with this sequence number and highlights it briefly. With `keepsReturnPosition` the jump continues a series,
+   * Jumps to a row and highlights it briefly. With `keepsReturnPosition` the jump continues a series,
    * and `goBack` returns to the position before the first one.
    */
-  readonly goTo: (seq: Seq, keepsReturnPosition?: boolean) => void;
+  readonly goTo: (row: RowAddress, keepsReturnPosition?: boolean) => void;
   readonly goBack: () => void;
   /** Opens the search panel, optionally with a query. */
   readonly openSearch: (query?: string | null) => void;
   readonly endSearch: () => void;
   /** Opens a message's thread in place of the search; null closes it. */
   readonly openThread: (root: MessageId | null) => void;
-  readonly setThreadDraft: (root: MessageId, text: string) => void;
   /** Highlights a query's matches in the conversation. */
   readonly highlightMatches: (query: string) => void;
   /** Replaces the open dialog; null closes it. */
@@ -65,6 +64,8 @@ export interface ChatActions
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
   /** Marks the rows up to `rowIndex` as read. Call when the user has seen these rows, but not the end of the conversation. */
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
+  /** Marks as read what the user has seen in a thread. */
+  readonly readInThread: (seen: ReadonlySet<MessageId>) => Promise<void>;
   /** Call when the user enters the conversation, or leaves it for another screen or window. Updates `cameAt` and `leftAt`. */
   readonly setConversationVisible: (isVisible: boolean) => void;
   /** Shows a warning above the conversation. */

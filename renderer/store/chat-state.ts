@@ -7,6 +7,7 @@ import type {
   DraftTarget,
   GroupPhase,
   GroupRef,
+  GroupSnapshot,
   ListNotice,
   PresenceView,
   TopicUnreadState,
@@ -19,12 +20,15 @@ import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
+import type { Place } from './place.ts';
 import type { HeldText } from './tap-journal.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
-/** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
+/** Renderer-only phases: before a snapshot, after failing to load it, and while no group is selected. */
 export type LocalPhase =
   | { readonly kind: 'loading' }
+  /** The user has gone to an open group or to a person. The composer is there, and the conversation is not yet. */
+  | { readonly kind: 'switching' }
   | { readonly kind: 'start' }
   | { readonly kind: 'unreachable'; readonly message: string };
 
@@ -84,12 +88,12 @@ export type DialogState =
   /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly messageId: MessageId }
   /** Confirmation before `next` replaces an edit that has changes. */
-  | { readonly kind: 'discard-edit'; readonly next: DraftTarget }
+  | { readonly kind: 'discard-edit'; readonly place: Place; readonly next: DraftTarget }
   /** Confirmation before attaching many files. */
   | {
       readonly kind: 'many-files';
       readonly files: readonly File[];
-      readonly to: GroupRef;
+      readonly to: Place;
     }
   /** The messages to forward, in order. */
   | { readonly kind: 'forward'; readonly messages: readonly ForwardedMessage[] }
@@ -183,6 +187,10 @@ export interface ChatState {
   readonly unsavedSettingsCount: number;
   /** The selected group's state comes from a cache of the last visit; false once the first snapshot has arrived. */
   readonly isCached: boolean;
+  /** The place to which the user has gone, until its snapshot arrives. */
+  readonly destination: Place | null;
+  /** Changes with the group on screen, but not when a chat of two gets its ref, so that its composer keeps the focus. */
+  readonly windowKey: string;
   readonly phase: GroupPhase | LocalPhase;
   readonly status: PeerStatus | null;
   readonly topicUnread: TopicUnreadState;
@@ -196,12 +204,8 @@ export interface ChatState {
   readonly attention: AttentionState;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;
-  /** The draft at the time its group or topic was selected; the composer owns it from then on. */
-  readonly draft: string;
-  /** Text to append to the draft. The composer clears this field once it has done so. */
-  readonly textToAppend: string;
-  /** The composer's reply or edit target; null for a plain message. */
-  readonly draftTarget: DraftTarget | null;
+  /** The drafts of the last snapshot, which drafts.ts takes over. Null while they are unknown. */
+  readonly storedDrafts: Pick<GroupSnapshot, 'draft' | 'draftTarget' | 'threadDrafts'> | null;
   /** Download states of the visible files, by digest. */
   readonly files: ReadonlyMap<string, FileState>;
   /** Draft attachments of all groups. */
@@ -220,8 +224,6 @@ export interface ChatState {
   readonly searchRequest: OpenSearchRequest | null;
   /** The message whose thread is open. */
   readonly threadRoot: MessageId | null;
-  /** The unsent answers in the threads of all groups, by their root. */
-  readonly threadDrafts: ReadonlyMap<MessageId, string>;
   readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;

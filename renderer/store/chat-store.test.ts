@@ -19,6 +19,9 @@ import {
 } from '../testing/samples.ts';
 import { createChatStore } from './chat-store.ts';
 import { finalRowAt } from './conversation/conversation.ts';
+import { draftAt } from './drafts.ts';
+
+const HERE = { group: 'here' };
 
 /** An open group with only its last row loaded. */
 function endingWith(last: number): GroupSnapshot {
@@ -72,7 +75,7 @@ test('opening or selecting a group requests its snapshot', async () => {
   fake.emit('status-changed', status({ commit: 2 }));
   await settle();
   // One group is never shown with another group's conversation.
-  expect(new Set(seen.map(String))).toEqual(new Set(['other,2']));
+  expect(new Set(seen.map(String))).toEqual(new Set(['other,0', 'other,2']));
   expect(asked(fake, 'getSnapshot')).toEqual([
     { group: 'here' },
     { group: 'here' },
@@ -82,17 +85,17 @@ test('opening or selecting a group requests its snapshot', async () => {
 
 test('deleting a message cancels its edit', async () => {
   const fake = openFake(1);
-  const { actions, store } = createChatStore(fake.bridge);
+  const { actions, drafts } = createChatStore(fake.bridge);
   await settle();
   const [other, message] = [
     '01900000-0000-7000-8000-000000000001',
     '01900000-0000-7000-8000-000000000002',
   ];
-  actions.setDraftTarget({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
+  actions.setDraftTarget(HERE, { kind: 'edit', message, text: 'pin', typed: 'pin 2' });
   void actions.deleteMessage({ message: other });
-  expect(store.getState().draftTarget).toMatchObject({ kind: 'edit' });
+  expect(draftAt(drafts.getState(), HERE).target).toMatchObject({ kind: 'edit' });
   void actions.deleteMessage({ message });
-  expect(store.getState().draftTarget).toBeNull();
+  expect(draftAt(drafts.getState(), HERE).target).toBeNull();
   await settle();
   expect(asked(fake, 'deleteMessage')).toHaveLength(2);
 });
@@ -264,18 +267,18 @@ test('the draft is saved after a delay, and at once when it is emptied or the st
   const chat = createChatStore(fake.bridge);
   await settle();
   vi.useFakeTimers();
-  chat.actions.scheduleDraftSave('a');
-  chat.actions.scheduleDraftSave('ab');
+  chat.actions.changeDraft(HERE, 'a');
+  chat.actions.changeDraft(HERE, 'ab');
   expect(asked(fake, 'saveDraft')).toEqual([]);
   vi.advanceTimersByTime(1000);
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'ab' }]);
-  chat.actions.scheduleDraftSave('abc');
-  chat.actions.scheduleDraftSave('');
+  chat.actions.changeDraft(HERE, 'abc');
+  chat.actions.changeDraft(HERE, '');
   expect(asked(fake, 'saveDraft')).toEqual([
     { group: 'here', text: 'ab' },
     { group: 'here', text: '' },
   ]);
-  chat.actions.scheduleDraftSave('last words');
+  chat.actions.changeDraft(HERE, 'last words');
   chat.close();
   vi.useRealTimers();
   expect(asked(fake, 'saveDraft')).toContainEqual({ group: 'here', text: 'last words' });
@@ -302,7 +305,7 @@ test('writing marks the unread messages as read first, so that one letter tells 
   await settle();
   fake.emit('rows-changed', changeTo(textRow(6, { writtenAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([]);
-  void chat.actions.sendText({ text: 'Me too', replyTo: null });
+  void chat.actions.sendDraft(HERE, 'Me too');
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 6 }]);
 });
 
@@ -380,13 +383,13 @@ test('pagehide saves the draft', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
-  chat.actions.scheduleDraftSave('last words');
+  chat.actions.changeDraft(HERE, 'last words');
   window.dispatchEvent(new Event('pagehide'));
   await settle();
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'last words' }]);
   // A closed store no longer listens for `pagehide`.
   chat.close();
-  chat.actions.scheduleDraftSave('more');
+  chat.actions.changeDraft(HERE, 'more');
   window.dispatchEvent(new Event('pagehide'));
   await settle();
   expect(asked(fake, 'saveDraft')).toHaveLength(1);
@@ -403,7 +406,7 @@ test.each([
   chat.actions.retry();
   await settle();
   const shown: string[] = [];
-  chat.store.subscribe(({ draft }) => shown.push(draft));
+  chat.store.subscribe(({ storedDrafts }) => shown.push(storedDrafts.draft));
   for (const which of order) {
     answers[which]?.(snapshot({ draft: which === 0 ? 'old' : 'new' }));
     await settle();

@@ -1,14 +1,14 @@
 /**
- * Feeds IPC events into the store, and builds its actions. It decides when to request a snapshot or a page of
- * rows; reducer.ts interprets the events. Closing the store ends all subscriptions.
+ * Connects the store to a bridge, and builds its actions. It decides when to request a page of rows; feed.ts handles snapshots and
+ * events. Closing the store ends all subscriptions.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { AppView, GroupRef, GroupSnapshot, RendererEvent } from '../../shared/ipc/contract.ts';
-import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
-import type { MessageId, Seq } from '../../shared/model.ts';
+import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract.ts';
+import type { LockstepBridge } from '../../shared/ipc/requests.ts';
+import type { MessageId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
-import type { ChatActions } from './chat-actions.ts';
+import type { ChatActions, RowAddress } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { createComposerActions } from './composer-actions.ts';
 import {
@@ -20,16 +20,23 @@ import {
   VIEWPORT_SLACK,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { messageById, pendingIndexOf, rowIndexOf } from './conversation/references.ts';
+import {
+  hasLoadedSeq,
+  messageById,
+  pendingIndexOf,
+  rowIndexOf,
+} from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
-import { createDraftSaver } from './draft-saver.ts';
+import { Drafts, type DraftsState } from './drafts.ts';
+import { createFeed } from './feed.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
 import { SendOrder } from './files/send-order.ts';
-import { type OpenJournal, openJournal } from './open-journal.ts';
-import { reportReadMark, reportReadUpTo } from './read-mark.ts';
-import { type ChatEvent, INITIAL_STATE } from './reducer.ts';
-import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
+import { openJournal } from './open-journal.ts';
+import { type PlaceActions, PlaceSwitcher } from './place-switcher.ts';
+import { reportReadInThread, reportReadMark, reportReadUpTo } from './read-mark.ts';
+import { INITIAL_STATE } from './reducer.ts';
+import { createIpcRequests, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
 import { createStateStore, type StateStore } from './state-store.ts';
 
@@ -38,6 +45,7 @@ const LOOKUP_BATCH_MAX = 100;
 
 export interface ChatStore {
   readonly store: StoreApi<ChatState>;
+  readonly drafts: StoreApi<DraftsState>;
   readonly actions: ChatActions;
   readonly close: () => void;
 }
@@ -56,29 +64,28 @@ export function createChatStore(
     });
     store.setFields({ isCached: true });
   }
-  const sendOrder = new SendOrder(store);
+  const sendOrder = new SendOrder(store, (place, text) => drafts.restore(place, text));
   const { getSnapshot, journal } = openJournal(bridge, store, sendOrder);
   const feed = createFeed(bridge, store, getSnapshot);
   const loader = createPageLoader(bridge, store);
   const requests = createIpcRequests(journal.ask, () => store.getState().app.selected);
   const stopReadReports = reportReadMark(requests, store);
-  const draft = createDraftSaver(journal, store);
-  const files = new DraftAttachments(requests, store, sendOrder);
+  const drafts: Drafts = new Drafts(journal, store);
+  const stopDrafts = drafts.start();
+  const switcher = new PlaceSwitcher({ bridge, drafts, feed, journal, requests, store });
+  const files = new DraftAttachments({ drafts, journal, order: sendOrder, requests, store });
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,
     ...createActions(requests, store),
     forwardMessage: createForwarding(requests, store),
-    ...createNavigation(bridge, store),
+    ...switcher.actions,
+    ...createNavigation(bridge, store, switcher.actions),
     ...createSelectionActions(store),
     ...fileActions,
     ...createAttachmentActions(requests, store),
     ensureMessageLoaded: createMessageLoader(bridge, store),
-    ...createComposerActions(requests, journal, store, {
-      sendOrder,
-      saveDraftTarget: draft.saveDraftTarget,
-    }),
-    scheduleDraftSave: draft.save,
+    ...createComposerActions({ drafts, files, journal, requests, sendOrder, store, switcher }),
     showRange: loader.showRange,
     retry: feed.refresh,
   };
@@ -90,10 +97,11 @@ export function createChatStore(
   const stopFiles = files.start();
   return {
     store,
+    drafts: drafts.store,
     actions: { ...actions, run },
     close: () => {
       feed.close();
-      draft.close();
+      stopDrafts();
       loader.close();
       stopFiles();
       stopReadReports();
@@ -142,10 +150,8 @@ function createActions(requests: IpcRequests, store: StateStore) {
     setGroupListSearch: (change) =>
       store.setFields({ groupListSearch: { ...store.getState().groupListSearch, ...change } }),
     setViewingEnd: (isViewingEnd) => store.apply({ kind: 'attention-changed', isViewingEnd }),
-    readUpTo: async (rowIndex) => {
-      const unread = await reportReadUpTo(requests, store, rowIndex);
-      if (unread !== null) store.apply({ kind: 'partly-read', unread });
-    },
+    readUpTo: (rowIndex) => reportReadUpTo(requests, store, rowIndex),
+    readInThread: (seen) => reportReadInThread(requests, store, seen),
     setConversationVisible: (isVisible) =>
       store.apply({ kind: 'visibility-changed', isVisible, now: Date.now() }),
     openDialog: (dialog) => {
@@ -162,7 +168,7 @@ function createActions(requests: IpcRequests, store: StateStore) {
 }
 
 /** Search and navigation actions for the selected conversation. */
-function createNavigation(bridge: LockstepBridge, store: StateStore) {
+function createNavigation(bridge: LockstepBridge, store: StateStore, places: PlaceActions) {
   const selected = (): GroupRef | null => store.getState().app.selected;
   let latestJump = 0;
 
@@ -170,22 +176,22 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
     store.setFields({ scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition } });
   }
 
-  /** Clears the topic filter, and resolves once that has taken effect. */
-  async function clearTopicFilter(group: GroupRef): Promise<void> {
-    await bridge.selectTopic({ group, topic: null });
-    await store.waitFor(
-      ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
-    );
+  /** Resolves once the conversation on screen has its rows. */
+  function whenLoaded(): Promise<void> {
+    return store.waitFor(({ destination }) => destination === null);
   }
 
-  async function goTo(seq: Seq, keepsReturnPosition: boolean): Promise<void> {
+  /** Leaves the topic on screen unless the row is known to be in it. */
+  async function goTo({ seq, topic }: RowAddress, keepsReturnPosition: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
     latestJump += 1;
     const generation = latestJump;
-    const { topic } = store.getState().conversation;
-    if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
-      await clearTopicFilter(group);
+    const { conversation } = store.getState();
+    const shown = conversation.topic;
+    const isInTopic = shown === undefined || shown === topic || hasLoadedSeq(conversation, seq);
+    if (!isInTopic) void places.selectTopic({ topic: null });
+    if (store.getState().destination !== null) await whenLoaded();
     const rowIndex = await bridge.findRowIndex({
       group,
       seq,
@@ -196,34 +202,29 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
     scrollToRow(Math.min(rowIndex, store.getState().conversation.rowCount), keepsReturnPosition);
   }
 
-  /** Selects the group, and leaves its topic if necessary. */
+  /** The place must be chosen in the tap, so it is the view of all topics, unless the message is among the rows on screen. */
   async function openMessage(group: GroupRef, messageId: MessageId): Promise<void> {
     latestJump += 1;
     const generation = latestJump;
-    const isSuperseded = (): boolean => generation !== latestJump;
-    await bridge.selectGroup({ group });
-    await store.waitFor(
-      ({ app }) =>
-        app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
-    );
-    if (isSuperseded() || selected() !== group) return;
+    const isSuperseded = (): boolean => generation !== latestJump || group !== selected();
     const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, messageId);
-    if (loaded() === null && store.getState().conversation.topic !== undefined)
-      await clearTopicFilter(group);
+    if (group !== selected() || loaded() === null) void places.selectTopic({ group, topic: null });
+    await whenLoaded();
+    if (isSuperseded()) return;
     const rowIndex =
       loaded() ??
       (await bridge.findMessages({ group, messages: [messageId] }))[0]?.rowIndex ??
       null;
-    if (rowIndex !== null && !isSuperseded() && group === selected()) scrollToRow(rowIndex, false);
+    if (rowIndex !== null && !isSuperseded()) scrollToRow(rowIndex, false);
   }
 
   return {
     openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
-    goTo: (seq, keepsReturnPosition = false) => ignoreFailure(goTo(seq, keepsReturnPosition)),
+    goTo: (row, keepsReturnPosition = false) => ignoreFailure(goTo(row, keepsReturnPosition)),
     goToMessage: (message, keepsReturnPosition = false) => {
       const pendingIndex = pendingIndexOf(store.getState().conversation, message);
-      const seq = messageById(store.getState(), message)?.seq;
-      if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsReturnPosition));
+      const { seq, topic } = messageById(store.getState(), message) ?? {};
+      if (typeof seq === 'number') ignoreFailure(goTo({ seq, topic }, keepsReturnPosition));
       if (pendingIndex === null) return;
       latestJump += 1;
       scrollToRow(pendingIndex, keepsReturnPosition);
@@ -244,21 +245,6 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
-}
-
-/** Whether the entry at `seq` has a row in the topic. */
-async function isInTopic(
-  bridge: LockstepBridge,
-  position: Required<Args<'findRowIndex'>>,
-): Promise<boolean> {
-  const { group, seq, topic } = position;
-  const [row] = await bridge.loadRows({
-    group,
-    topic,
-    from: await bridge.findRowIndex(position),
-    limit: 1,
-  });
-  return row?.seq === seq;
 }
 
 /** Loads messages that other messages refer to, such as the original of a reply. */
@@ -286,89 +272,6 @@ function createMessageLoader(
   };
 }
 
-/** The events that change the store's state. */
-type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
-
-/**
- * Feeds IPC events into the store. While a snapshot is in flight, events are buffered and applied after it: the
- * snapshot may already include them, but they are idempotent. A group switch takes effect together with its snapshot,
- * so that no empty conversation is shown in between.
- */
-function createFeed(
-  bridge: LockstepBridge,
-  store: StateStore,
-  getSnapshot: OpenJournal['getSnapshot'],
-): { readonly refresh: () => void; readonly close: () => void } {
-  let buffered: StateEvent[] | null = null;
-  let latestGeneration = 0;
-  let closed = false;
-
-  function handleEvent(event: StateEvent): void {
-    if (closed) return;
-    if (buffered !== null) {
-      buffered.push(event);
-      return;
-    }
-    const { app, conversation } = store.getState();
-    if (event.kind === 'app-changed') {
-      if (event.payload.selected === app.selected) store.apply(event);
-      else refresh();
-      return;
-    }
-    // Ignore late events of a group that is no longer selected.
-    if (event.group !== app.selected) return;
-    if (
-      event.kind === 'rows-changed' &&
-      event.payload.rowGeneration !== conversation.rowGeneration
-    ) {
-      // The rows were renumbered: the old row indexes are invalid, and the snapshot has the new ones.
-      if (event.payload.rowGeneration > conversation.rowGeneration) refresh();
-      return;
-    }
-    const hasOpened = event.kind === 'phase-changed' && event.payload.kind === 'open';
-    store.apply(event);
-    // Changes from before the group was reported open reach the renderer only through a new snapshot.
-    if (hasOpened) refresh();
-  }
-
-  function refresh(): void {
-    latestGeneration += 1;
-    const generation = latestGeneration;
-    buffered ??= [];
-    const settle = (outcome: ChatEvent): void => {
-      if (closed || generation !== latestGeneration) return;
-      store.apply(outcome);
-      const events = buffered ?? [];
-      buffered = null;
-      for (const event of events) handleEvent(event);
-    };
-    loadSnapshot(bridge, getSnapshot).then(settle, (error: unknown) =>
-      settle({ kind: 'snapshot-failed', message: describeFailure(error) }),
-    );
-  }
-
-  const unsubscribe = bridge.subscribe((event) => {
-    if (event.kind !== 'command-chosen') handleEvent(event);
-  });
-  return {
-    refresh,
-    close: () => {
-      closed = true;
-      unsubscribe();
-    },
-  };
-}
-
-/** Requests the app state and the selected group's snapshot. */
-async function loadSnapshot(
-  bridge: LockstepBridge,
-  getSnapshot: OpenJournal['getSnapshot'],
-): Promise<ChatEvent> {
-  const app = await bridge.getApp({});
-  const snapshot = app.selected === null ? null : await getSnapshot(app, app.selected);
-  return { kind: 'snapshot-loaded', app, snapshot };
-}
-
 /** The pages near the viewport, for one row generation of one group. */
 interface PageRange {
   readonly group: GroupRef;
@@ -391,8 +294,10 @@ function createPageLoader(
   let range: PageRange | null = null;
 
   function isShown({ group, rowGeneration }: PageRange): boolean {
-    const { app, conversation } = store.getState();
-    return app.selected === group && conversation.rowGeneration === rowGeneration;
+    const { app, conversation, destination } = store.getState();
+    return (
+      app.selected === group && destination === null && conversation.rowGeneration === rowGeneration
+    );
   }
 
   function showRange(from: RowIndex, to: RowIndex): void {

@@ -1,101 +1,164 @@
-/** The actions that send a text, or change a draft or its reply or edit target. */
+/** The actions of a composer. Each takes its place as an argument, and none sends to what happens to be on screen. */
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
-import type { ChatActions } from './chat-actions.ts';
-import { topicFilterOf } from './conversation/conversation.ts';
-import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
+import type { MessageId } from '../../shared/model.ts';
+import type { LinkPreview } from '../../shared/record/link-preview.ts';
+import { joinLines } from '../../shared/util/join-lines.ts';
+import { editTargetFor, isEditable, lastMessage } from './conversation/references.ts';
+import type { Drafts } from './drafts.ts';
+import type { DraftAttachments } from './files/draft-attachments.ts';
 import type { SendOrder } from './files/send-order.ts';
+import { draftArgsOf, type Place } from './place.ts';
+import type { PlaceSwitcher } from './place-switcher.ts';
 import { reportReadByWriting } from './read-mark.ts';
 import type { IpcRequests } from './requests.ts';
+import type { StateStore } from './state-store.ts';
 import type { TapJournal } from './tap-journal.ts';
 import { topicFor } from './topics.ts';
-import type { StateStore } from './state-store.ts';
 
-export function createComposerActions(
-  requests: IpcRequests,
-  journal: TapJournal,
-  store: StateStore,
-  {
-    saveDraftTarget,
-    sendOrder,
-  }: {
-    readonly sendOrder: SendOrder;
-    readonly saveDraftTarget: (draftTarget: DraftTarget | null) => void;
-  },
-): Pick<
-  ChatActions,
-  | 'changeEdit'
-  | 'isSendingFiles'
-  | 'sendHeldTexts'
-  | 'deleteMessage'
-  | 'editLast'
-  | 'editMessage'
-  | 'sendText'
-  | 'setTextToAppend'
-  | 'setThreadDraft'
-  | 'setDraftTarget'
-> {
-  function setDraftTarget(draftTarget: DraftTarget | null): void {
-    store.setFields({ draftTarget });
-    saveDraftTarget(draftTarget);
-  }
+export interface ComposerActions extends Pick<IpcRequests, 'deleteMessage'> {
+  /** Sets the text in the field: that of the edit in progress, or else that of the new message. */
+  readonly changeDraft: (place: Place, text: string) => void;
+  readonly appendToDraft: (place: Place, text: string) => void;
+  readonly showDraftError: (place: Place, error: string) => void;
+  /** Sets the reply or edit target; null for a plain message. It asks before another target replaces a changed edit. */
+  readonly setDraftTarget: (place: Place, target: DraftTarget | null) => void;
+  /** Starts editing the user's last message, if there is one near the end. In a thread that is the last direct reply. */
+  readonly editLast: (place: Place) => void;
+  /** Sends the draft with its attachments, and empties it. `text` is the stored form of its text. If it is refused, it returns. */
+  readonly sendDraft: (place: Place, text: string, preview?: LinkPreview | null) => Promise<void>;
+  /** Saves the edit in progress as `text`, and ends it. If it is refused, it returns. */
+  readonly saveEdit: (place: Place, text: string) => Promise<void>;
+  /** Lets the held texts of the place's group overtake their files. */
+  readonly sendHeldTexts: (place: Place) => void;
+}
 
+interface ComposerDeps {
+  readonly requests: IpcRequests;
+  readonly journal: TapJournal;
+  readonly store: StateStore;
+  readonly drafts: Drafts;
+  readonly files: Pick<DraftAttachments, 'sendFiles' | 'unsentAt'>;
+  readonly sendOrder: SendOrder;
+  readonly switcher: Pick<PlaceSwitcher, 'writeToPerson'>;
+}
+
+/** The message that a new one answers: the one that the user has chosen, or else the thread's root. */
+export function replyToAt({ thread }: Place, target: DraftTarget | null): MessageId | null {
+  return target?.kind === 'reply' ? target.message : (thread ?? null);
+}
+
+export function createComposerActions(deps: ComposerDeps): ComposerActions {
+  const { drafts, requests, sendOrder, store } = deps;
   return {
-    sendText: (args) => {
-      const state = store.getState();
-      const group = args.group ?? state.app.selected;
-      if (group === null) return requests.sendText(args);
-      reportReadByWriting(requests, state);
-      // In the view of all topics a reply is sent to its parent's topic, but its text belongs to that view's draft.
-      return journal.sendText(
-        { ...args, group, ...topicFor(state, args.replyTo) },
-        state.conversation.topic,
-        sendOrder.lastBatchIn(group),
-      );
+    changeDraft: (place, text) => {
+      const { target } = drafts.at(place);
+      if (target?.kind === 'edit') drafts.setTarget(place, { ...target, typed: text });
+      else drafts.setText(place, text);
     },
-    editMessage: (args) => {
-      const { app, conversation, draftTarget } = store.getState();
-      if (
-        app.selected === null ||
-        draftTarget?.kind !== 'edit' ||
-        draftTarget.message !== args.message
-      )
-        return requests.editMessage(args);
-      const group = app.selected;
-      const edited = journal.keep(
-        { name: 'editMessage', args: { group, ...args } },
-        { name: 'saveDraftTarget', args: { group, ...topicFilterOf(conversation), draftTarget } },
-      );
-      // The tap consumes the stored edit. The composer shows it until the answer.
-      saveDraftTarget(null);
-      return edited;
-    },
-    setTextToAppend: (textToAppend) => store.setFields({ textToAppend }),
-    setThreadDraft: (root, text) =>
-      store.setFields({ threadDrafts: new Map(store.getState().threadDrafts).set(root, text) }),
-    isSendingFiles: () => sendOrder.lastBatchIn(store.getState().app.selected) !== undefined,
-    sendHeldTexts: () => sendOrder.releaseAll(store.getState().app.selected),
-    setDraftTarget: (next) => {
-      const { draftTarget: edit } = store.getState();
+    appendToDraft: (place, text) => drafts.setText(place, joinLines(drafts.at(place).text, text)),
+    showDraftError: (place, error) => drafts.setError(place, error),
+    setDraftTarget: (place, next) => {
+      const { target: edit } = drafts.at(place);
       const hasChanges = edit?.kind === 'edit' && edit.typed !== withoutSpoilerMarks(edit.text);
-      if (next === null || !hasChanges) setDraftTarget(next);
+      if (next === null || !hasChanges) drafts.setTarget(place, next);
       else if (next.kind !== 'edit' || next.message !== edit.message)
-        store.setFields({ dialog: { kind: 'discard-edit', next } });
+        store.setFields({ dialog: { kind: 'discard-edit', place, next } });
     },
-    changeEdit: (typed) => {
-      const { draftTarget } = store.getState();
-      if (draftTarget?.kind === 'edit') setDraftTarget({ ...draftTarget, typed });
+    editLast: (place) => {
+      const { conversation, status } = store.getState();
+      const last = lastMessage(
+        conversation,
+        (message) =>
+          isEditable(status, message) &&
+          (place.thread === undefined || message.content.replyTo === place.thread),
+      );
+      if (last !== null) drafts.setTarget(place, editTargetFor(status, last));
     },
+    sendDraft: (place, text, preview = null) => sendDraft(deps, place, text, preview),
+    saveEdit: (place, text) => saveEdit(deps, place, text),
+    sendHeldTexts: ({ group }) => sendOrder.releaseAll(group),
     deleteMessage: (args) => {
-      const { draftTarget } = store.getState();
-      // Cancel an edit of this message in the composer.
-      if (draftTarget?.kind === 'edit' && draftTarget.message === args.message)
-        setDraftTarget(null);
+      for (const place of drafts.edits())
+        if (drafts.at(place).target?.message === args.message) drafts.setTarget(place, null);
       return requests.deleteMessage(args);
     },
-    editLast: () => {
-      const last = lastEditableMessage(store.getState());
-      if (last !== null) setDraftTarget(editTargetFor(store.getState().status, last));
-    },
   };
+}
+
+async function sendDraft(
+  deps: ComposerDeps,
+  place: Place,
+  text: string,
+  preview: LinkPreview | null,
+): Promise<void> {
+  const { drafts, files } = deps;
+  const { target } = drafts.at(place);
+  const replyTo = replyToAt(place, target);
+  // Submit first: the journal then stores the end of the draft together with the tap.
+  const submitting =
+    files.unsentAt(place).length > 0
+      ? files.sendFiles(place, { text: text.trim(), replyTo }).then((unsent) => unsent === '')
+      : submitText(deps, place, { text, replyTo }, preview);
+  if (target !== null) drafts.setTarget(place, null);
+  drafts.setText(place, '');
+  if (await submitting) return;
+  const { error, target: chosenSince } = drafts.at(place);
+  if (target === null || chosenSince !== null || !drafts.isLoaded(place)) return;
+  drafts.setTarget(place, target);
+  drafts.setError(place, error);
+}
+
+/** Resolves to whether the text was accepted. */
+async function submitText(
+  { drafts, journal, requests, sendOrder, store, switcher }: ComposerDeps,
+  place: Place,
+  message: { readonly text: string; readonly replyTo: MessageId | null },
+  preview: LinkPreview | null,
+): Promise<boolean> {
+  const { group, person } = place;
+  const { text: typed } = drafts.at(place);
+  if (person !== undefined) return switcher.writeToPerson(place, message.text, typed);
+  const state = store.getState();
+  reportReadByWriting(requests, state, place);
+  // `SendOrder` shows a text that waits for a file, and restores it if it is refused: the wait may outlast this window.
+  const batch = sendOrder.lastBatchIn(group);
+  const hide = batch === undefined ? drafts.showSubmitted(place, typed) : null;
+  // In the view of all topics a reply is sent to its parent's topic, but its text belongs to that view's draft.
+  const args = { group, ...message, ...topicFor(state, place, message.replyTo) };
+  const sent = await journal.sendText(args, draftArgsOf(place), batch);
+  hide?.();
+  // The text is already sent. If this fails, the link just has no preview.
+  if (sent.ok && preview !== null)
+    void requests.addLinkPreview({ group, message: sent.value, preview });
+  if (!sent.ok && batch === undefined) {
+    drafts.restore(place, typed);
+    drafts.setError(place, sent.error.message);
+  }
+  return sent.ok;
+}
+
+async function saveEdit(
+  { drafts, journal }: ComposerDeps,
+  place: Place,
+  text: string,
+): Promise<void> {
+  const { target: edit } = drafts.at(place);
+  if (edit?.kind !== 'edit') return;
+  const saving =
+    edit.typed === withoutSpoilerMarks(edit.text)
+      ? null
+      : journal.keep(
+          { name: 'editMessage', args: { group: place.group, message: edit.message, text } },
+          { name: 'saveDraftTarget', args: { ...draftArgsOf(place), draftTarget: edit } },
+        );
+  drafts.setTarget(place, null);
+  const saved = await saving;
+  // If the user has left, the journal has put the edit back into the stored draft.
+  if (saved === null || saved.ok || !drafts.isLoaded(place)) return;
+  const { target: chosenSince } = drafts.at(place);
+  // A text that was typed since stays in the draft, behind the edit. Another reply or edit keeps the field.
+  drafts.setTarget(place, chosenSince ?? edit);
+  if (chosenSince !== null) drafts.restore(place, edit.typed);
+  drafts.setError(place, saved.error.message);
 }

@@ -65,7 +65,7 @@ test('a snapshot replaces the state', () => {
   const state = after(final(7), opened(2));
   expect(state).toMatchObject({
     phase: openPhase(),
-    draft: 'half a',
+    storedDrafts: { draft: 'half a' },
     conversation: { rowCount: 2 },
     attention: { lastSeenRow: 2, unreadCount: 0, dividerIndex: null },
   });
@@ -440,7 +440,7 @@ describe('phases', () => {
       app: { selected: null },
       phase: { kind: 'start' },
       status: null,
-      draft: '',
+      storedDrafts: null,
       conversation: { rowCount: 0 },
     });
   });

@@ -43,6 +43,7 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
+import { type Place, placeIn, placeKey } from './place.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 
@@ -57,6 +58,10 @@ export type ChatEvent =
       /** The selected group's snapshot; null if no group is selected. */
       readonly snapshot: GroupSnapshot | null;
     }
+  /** Null stands for the start screen. */
+  | { readonly kind: 'place-chosen'; readonly place: Place | null }
+  /** The chat with the chosen person has this ref. */
+  | { readonly kind: 'chat-made'; readonly app: AppView; readonly group: GroupRef }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
   | { readonly kind: 'viewport-moved'; readonly rowIndex: RowIndex }
@@ -78,12 +83,10 @@ export type ChatEvent =
 export type PlainFields = Partial<Pick<ChatState, PlainField>>;
 
 type PlainField =
-  | 'draftTarget'
   | 'verifiedKeys'
   | 'scrollRequest'
   | 'dialog'
   | 'discardedRecording'
-  | 'textToAppend'
   | 'groupListSearch'
   | 'groupProposal'
   | 'highlightedQuery'
@@ -93,7 +96,6 @@ type PlainField =
   | 'heldTexts'
   | 'searchRequest'
   | 'threadRoot'
-  | 'threadDrafts'
   | 'listNotice';
 
 /** The values of the selected group's fields while no group is selected. */
@@ -108,9 +110,8 @@ const NO_GROUP = {
   bookmarks: new Set<MessageId>(),
   attention: INITIAL_ATTENTION,
   lastSent: null,
-  draft: '',
-  textToAppend: '',
-  draftTarget: null,
+  destination: null,
+  storedDrafts: null,
   selection: null,
   referencedRows: new Map<MessageId, Row | null>(),
   files: new Map<string, FileState>(),
@@ -126,7 +127,7 @@ export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
   heldTexts: [],
-  threadDrafts: new Map(),
+  windowKey: '',
   discardedRecording: null,
   unsavedSettingsCount: 0,
   groupListSearch: { query: '', isFocusRequested: false },
@@ -186,6 +187,12 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'fields-set': {
       const { kind: _, ...fields } = event;
       return { ...state, ...fields };
+    }
+    case 'place-chosen':
+      return applyPlace(state, event.place);
+    case 'chat-made': {
+      const known = { ...state, app: appAfter(state, { ...event.app, selected: null }) };
+      return { ...applyPlace(known, placeIn(known, event.group)), windowKey: state.windowKey };
     }
     case 'snapshot-loaded':
       return applySnapshot(state, event);
@@ -293,6 +300,43 @@ function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
   return { ...state, ...NO_GROUP, phase };
 }
 
+/** Leaves the place on screen at once. The next snapshot fills the new one. */
+function applyPlace(state: ChatState, place: Place | null): ChatState {
+  const { shownInvitation: _, ...app } = withShownTopic(state);
+  const left = { ...state, ...NO_GROUP, app: { ...app, selected: null } };
+  if (place === null) return { ...left, phase: { kind: 'start' } };
+  const { group, person, topic } = place;
+  const chosen = { destination: place, windowKey: placeKey(place) };
+  if (person !== undefined) return { ...left, ...chosen, phase: { kind: 'switching' } };
+  const conversation = { ...EMPTY_CONVERSATION, ...(topic !== undefined && { topic }) };
+  if (group === state.app.selected) {
+    const cleared = { selection: null, scrollRequest: null, storedDrafts: null, threadRoot: null };
+    const attention = { ...INITIAL_ATTENTION, cameAt: state.attention.cameAt };
+    return { ...state, ...cleared, attention, conversation, destination: place };
+  }
+  if (app.direct?.invitations.some(({ chat }) => chat === group) === true)
+    return { ...left, app: { ...left.app, shownInvitation: group }, phase: { kind: 'start' } };
+  const isOpen = app.groups.some(({ phase, ref }) => ref === group && phase === 'open');
+  return {
+    ...left,
+    ...chosen,
+    app: { ...app, selected: group },
+    conversation,
+    phase: { kind: isOpen ? 'switching' : 'loading' },
+  };
+}
+
+/** The card of the group that the user leaves names the topic on screen, even if the main process has not reported that yet. */
+function withShownTopic({ app, conversation: { topic }, destination }: ChatState): AppView {
+  if (destination === null) return app;
+  const groups = app.groups.map((card) => {
+    const { shownTopic, ...rest } = card;
+    if (card.ref !== app.selected || shownTopic === topic) return card;
+    return topic === undefined ? rest : { ...rest, shownTopic: topic };
+  });
+  return { ...app, groups };
+}
+
 /** Replaces the group's state, since a snapshot is complete. */
 function applySnapshot(
   state: ChatState,
@@ -301,19 +345,22 @@ function applySnapshot(
   const { snapshot } = incoming;
   const app = appAfter(state, incoming.app);
   const cleared = { ...state, ...NO_GROUP, app };
-  if (snapshot === null) return { ...cleared, phase: { kind: 'start' } };
-  const { deliveries = [], draft, phase, presence, status, verifiedKeys, warning } = snapshot;
+  // While a chat of two is being made, the main process has no group selected.
+  const awaitsChat = state.destination?.person !== undefined && app.shownInvitation === undefined;
+  if (snapshot === null)
+    return awaitsChat ? { ...state, app } : { ...cleared, phase: { kind: 'start' } };
+  const { draft, draftTarget, threadDrafts = [] } = snapshot;
+  const { deliveries = [], phase, presence, status, verifiedKeys, warning } = snapshot;
   const order = pendingOrderOf(status);
   const conversation = conversationFromSnapshot(snapshot.conversation, snapshot.pending, order);
-  // Within the same group, the composer and the search keep their state.
+  // Within the same group, the thread and the search keep their state.
   const isSameGroup = state.app.selected === app.selected;
-  const isSameDraft = isSameGroup && state.conversation.topic === conversation.topic;
+  const isSamePlace = isSameGroup && state.conversation.topic === conversation.topic;
   const searchRequest = isSameGroup ? state.searchRequest : null;
   return {
     ...cleared,
     conversation,
     deliveries,
-    draft,
     phase,
     presence,
     status,
@@ -326,9 +373,13 @@ function applySnapshot(
     },
     bookmarks: new Set(snapshot.bookmarks),
     searchRequest,
-    threadRoot: isSameDraft ? state.threadRoot : null,
+    threadRoot: isSamePlace ? state.threadRoot : null,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
-    draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
+    storedDrafts:
+      phase.kind === 'open' || phase.kind === 'joining'
+        ? { draft, draftTarget, threadDrafts }
+        : null,
+    windowKey: isSameGroup ? state.windowKey : (app.selected ?? ''),
   };
 }
 

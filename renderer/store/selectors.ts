@@ -412,9 +412,9 @@ export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard
   return groups.find(({ ref }) => ref === selected);
 }
 
-/** The selected group's title; empty if no group is selected. */
-export function groupTitle({ app }: ChatState): string {
-  return sanitizeLine(selectedGroup(app)?.name ?? '');
+/** The selected group's title, or the name of the person whose chat is being made; otherwise empty. */
+export function groupTitle({ app, destination }: ChatState): string {
+  return sanitizeLine(destination?.person?.name ?? selectedGroup(app)?.name ?? '');
 }
 
 /** The open groups, except the selected one. */
@@ -439,11 +439,13 @@ export const groupColours = lazyFor(
 
 /** A group's unread count. The renderer keeps that of the selected group itself. */
 export function unreadIn(
-  { app, attention, conversation }: ChatState,
+  { app, attention, conversation, destination }: ChatState,
   { ref, unread }: GroupCard,
 ): number {
   // In a topic view the renderer does not see other topics' messages, so use the main process's count.
-  return ref === app.selected && conversation.topic === undefined ? attention.unreadCount : unread;
+  return ref === app.selected && conversation.topic === undefined && destination === null
+    ? attention.unreadCount
+    : unread;
 }
 
 /** Whether a group's own notification level is below “all”, regardless of the app's settings. */

@@ -8,6 +8,7 @@ import { createChatStore } from './chat-store.ts';
 import { TapJournal } from './tap-journal.ts';
 
 const REFUSAL = err({ code: 'BAD_COMMAND', message: 'That topic is closed.', fatal: false });
+const HERE = { group: 'here' };
 const HELLO = { group: 'here', text: 'Hello', replyTo: null };
 const never = () => new Promise(() => undefined);
 
@@ -149,7 +150,7 @@ test('the texts that an older page has held are replayed', async () => {
 test('the draft is shown after the replay, with the reason of a refusal', async () => {
   const storage = memory();
   const before = await openChat(storage, { sendText: never });
-  void before.actions.sendText({ text: 'Hello', replyTo: null });
+  void before.actions.sendDraft(HERE, 'Hello');
   await Promise.resolve();
 
   let draft = '';
@@ -159,15 +160,18 @@ test('the draft is shown after the replay, with the reason of a refusal', async 
     returnToDraft: async ({ text }) => (draft = text) && null,
     getSnapshot: async () => ({ ...snapshot, draft }),
   });
-  expect(store.getState()).toMatchObject({ draft: 'Hello', warning: REFUSAL.error });
+  expect(store.getState()).toMatchObject({
+    storedDrafts: { draft: 'Hello' },
+    warning: REFUSAL.error,
+  });
 });
 
 test('an edit consumes its stored draft, which returns if it is refused', async () => {
   const storage = memory();
   const { actions } = await openChat(storage, { editMessage: never, saveDraftTarget: never });
   const draftTarget = { kind: 'edit', message: 'm1', text: 'Helo', typed: 'Hello' };
-  actions.setDraftTarget(draftTarget);
-  void actions.editMessage({ message: 'm1', text: 'Hello' });
+  actions.setDraftTarget(HERE, draftTarget);
+  void actions.saveEdit(HERE, 'Hello');
   await Promise.resolve();
   expect(entriesIn(storage)).toMatchObject([
     { name: 'editMessage', ifRefused: { args: { draftTarget } } },
@@ -178,8 +182,8 @@ test('an edit consumes its stored draft, which returns if it is refused', async 
 test('a caption is journalled with its file', async () => {
   const storage = memory();
   const { actions } = await openChat(storage, { saveDraftFile: never, beginFileImport: never });
-  actions.attachFiles([new File(['pegs'], 'list.txt')]);
-  void actions.sendFiles({ text: 'For the tent', replyTo: null });
+  actions.attachFiles(HERE, [new File(['pegs'], 'list.txt')]);
+  void actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   await Promise.resolve();
   const sending = { text: 'For the tent', tap: expect.any(String) };
   expect(entriesIn(storage)).toMatchObject([{ name: 'saveDraftFile', args: { sending } }]);
@@ -189,7 +193,7 @@ test('a closing page journals the draft that its worker has not answered', async
   const storage = memory();
   const saveDraft = vi.fn(never);
   const { actions } = await openChat(storage, { saveDraft });
-  actions.scheduleDraftSave('');
+  actions.changeDraft(HERE, '');
   expect([saveDraft.mock.calls.length, storage.read()]).toEqual([1, '']);
   window.dispatchEvent(new Event('pagehide'));
   await Promise.resolve();
@@ -199,7 +203,7 @@ test('a closing page journals the draft that its worker has not answered', async
 test('the taps of a group end with the group', async () => {
   const storage = memory();
   const { actions, fake } = await openChat(storage, { sendText: never });
-  void actions.sendText({ text: 'Hello', replyTo: null });
+  void actions.sendDraft(HERE, 'Hello');
   await expect.poll(storage.read).toContain('Hello');
   fake.change({ ...fake.answers.app, groups: [], selected: null });
   await expect.poll(storage.read).toBe('');

@@ -4,7 +4,7 @@
  *
  * It uses no DOM, so that the checker of cuts can drive it.
  */
-import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { DraftScope, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   type Args,
   type NameWith,
@@ -26,12 +26,10 @@ type JournalledName = NameWith<'journalled' | 'draft'>;
 
 export type Call = { [Name in JournalledName]: { name: Name; args: Args<Name> } }[JournalledName];
 
-/** A text that is journalled, and waits for a batch of files. */
-export interface HeldText {
+/** A text that is journalled, and waits for a batch of files. Its scope is that of the draft in which it was typed. */
+export interface HeldText extends DraftScope {
   readonly tap: TapId;
   readonly group: GroupRef;
-  /** The topic of the draft in which it was typed. */
-  readonly topic?: TopicId | undefined;
   readonly text: string;
   readonly after: number;
 }
@@ -103,7 +101,7 @@ export class TapJournal {
    */
   readonly ask: Ask = (name, args) => {
     const call = { name, args } as Call;
-    if (call.name === 'sendText') return this.sendText(call.args, call.args.topic);
+    if (call.name === 'sendText') return this.sendText(call.args, call.args);
     const { effect } = REQUESTS[name];
     const isTap =
       effect === 'journalled' || (call.name === 'saveDraftFile' && call.args.sending !== undefined);
@@ -115,16 +113,17 @@ export class TapJournal {
     return this.#deps.ask(name, args);
   };
 
-  /** The text waits for the batch of files `after`. If it is refused, it returns to the draft of `draftTopic`. */
+  /** The text waits for the batch of files `after`. If it is refused, it returns to the draft of this topic or thread. */
   sendText(
     args: Args<'sendText'>,
-    draftTopic: Args<'saveDraft'>['topic'],
+    { thread, topic }: DraftScope = {},
     after?: number,
   ): Promise<ResponseTo<'sendText'>> {
     const draft = {
       group: args.group,
       text: withoutSpoilerMarks(args.text),
-      ...(draftTopic && { topic: draftTopic }),
+      ...(topic && { topic }),
+      ...(thread && { thread }),
     };
     return this.#add({
       ...this.#withId({ name: 'sendText', args }),

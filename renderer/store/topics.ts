@@ -1,9 +1,9 @@
 /** Selectors for the selected group's topics. Pure. */
-import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import { mayWriteIn } from '../../shared/topic-rights.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
+import type { Place } from './place.ts';
 import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
@@ -32,42 +32,20 @@ export function isClosedToUser(status: PeerStatus | null, topic: TopicView | und
 }
 
 export function isInClosedTopic(state: ChatState): boolean {
-  const writing = state.draftTarget?.kind === 'edit' ? 'rewording' : 'message';
-  return !mayWriteIn(shownTopic(state), writing, isAdmin(state.status));
+  return isClosedToUser(state.status, shownTopic(state));
 }
 
-/** The topic for a new message: the visible topic, or else that of the message being replied to, if the user may write there. */
+/** The topic for a new message: that of its place, or else that of the message being replied to, if the user may write there. */
 export function topicFor(
   state: ChatState,
+  place: Place,
   replyTo: MessageId | null,
 ): { readonly topic?: TopicId } {
   const repliedTopic =
     replyTo === null ? undefined : topicById(state, messageById(state, replyTo)?.topic);
   const topic =
-    state.conversation.topic ??
-    (isClosedToUser(state.status, repliedTopic) ? undefined : repliedTopic?.id);
+    place.topic ?? (isClosedToUser(state.status, repliedTopic) ? undefined : repliedTopic?.id);
   return topic === undefined ? {} : { topic };
-}
-
-export interface DraftScope {
-  readonly group: GroupRef;
-  /** Missing for the view of all topics. */
-  readonly topic?: TopicId | undefined;
-}
-
-/** The group's draft that is visible, or will be when the group is selected. */
-export function draftScopeIn({ app, conversation }: ChatState, group: GroupRef): DraftScope {
-  const topic =
-    group === app.selected
-      ? conversation.topic
-      : app.groups.find(({ ref }) => ref === group)?.shownTopic;
-  return { group, topic };
-}
-
-/** Drafts of topics that no longer exist appear in the view of all topics. */
-export function isDraftShown(state: ChatState, { group, topic }: DraftScope): boolean {
-  const shown = state.conversation.topic;
-  return group === state.app.selected && (topic === shown || topicById(state, topic)?.id === shown);
 }
 
 /** Whether a topic that is not visible has a draft with text or files. Null stands for the view of all topics. */
@@ -76,7 +54,10 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
   if (topic === (conversation.topic ?? null)) return false;
   return (
     selectedGroup(app)?.draftTopics?.includes(topic) === true ||
-    draftAttachments.some((file) => file.group === app.selected && (file.topic ?? null) === topic)
+    draftAttachments.some(
+      (file) =>
+        file.group === app.selected && file.thread === undefined && (file.topic ?? null) === topic,
+    )
   );
 }
 

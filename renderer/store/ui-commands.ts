@@ -23,17 +23,18 @@ import type { StateStore } from './state-store.ts';
 
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
+  // A command that follows a switch at once is meant for the new group.
+  const isOpen = phase.kind === 'open' || (phase.kind === 'switching' && app.selected !== null);
   switch (command) {
     case 'search':
     case 'gallery':
     case 'pins':
     case 'export':
-      return phase.kind === 'open';
+      return isOpen;
     case 'group-info':
       // A direct chat has nothing to show there, except a description.
       return (
-        phase.kind === 'open' &&
-        (state.status?.direct === undefined || state.status.description !== undefined)
+        isOpen && (state.status?.direct === undefined || state.status.description !== undefined)
       );
     case 'larger-text':
     case 'smaller-text':
@@ -49,7 +50,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'name-group':
       return isCommandEnabled(state, 'name-self') && state.status?.direct === undefined;
     case 'name-self':
-      return phase.kind === 'open' && removerName(state.status) === null;
+      return isOpen && removerName(state.status) === null;
     case 'import':
     case 'poll':
     case 'event':
@@ -57,18 +58,16 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'list':
     case 'queue':
       return (
-        phase.kind === 'open' &&
-        canSendToGroup(state.status) &&
-        !isClosedToUser(state.status, shownTopic(state))
+        isOpen && canSendToGroup(state.status) && !isClosedToUser(state.status, shownTopic(state))
       );
     case 'topic':
-      return phase.kind === 'open' && canSendToGroup(state.status);
+      return isOpen && canSendToGroup(state.status);
     case 'diagnostics':
-      return app.capabilities.listens && (phase.kind === 'open' || phase.kind === 'joining');
+      return app.capabilities.listens && (isOpen || phase.kind === 'joining');
     case 'forward':
       return newestMessage(state) !== null && otherGroups(state).length > 0;
     case 'select-messages':
-      return phase.kind === 'open' && newestMessage(state) !== null && state.selection === null;
+      return isOpen && newestMessage(state) !== null && state.selection === null;
     case 'mute':
     case 'leave-group':
       return app.selected !== null;
@@ -104,22 +103,8 @@ export function createCommandRunner(
 ): (command: UiCommand) => void {
   const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;
 
-  /** The most recently requested group, until the selection changes. The next command starts from it. */
-  let requestedSelection: { readonly group: GroupRef | null } | null = null;
-  store.subscribe(({ app }, before) => {
-    if (app.selected !== before.app.selected) requestedSelection = null;
-  });
-
-  /** The state as it will be once the requested group is selected. */
-  function withRequestedGroup(state: ChatState): ChatState {
-    return requestedSelection === null
-      ? state
-      : { ...state, app: { ...state.app, selected: requestedSelection.group } };
-  }
-
   /** Selects a group and closes any dialog, which would cover it. */
   function show(group: GroupRef | null): void {
-    requestedSelection = { group };
     openDialog(null);
     void selectGroup({ group });
   }
@@ -133,13 +118,13 @@ export function createCommandRunner(
         show(null);
         return;
       case 'next-group':
-        show(adjacentGroup(withRequestedGroup(state).app, 1));
+        show(adjacentGroup(state.app, 1));
         return;
       case 'previous-group':
-        show(adjacentGroup(withRequestedGroup(state).app, -1));
+        show(adjacentGroup(state.app, -1));
         return;
       case 'next-unread':
-        show(nextUnread(withRequestedGroup(state)));
+        show(nextUnread(state));
         return;
       case 'search':
         openSearch();

@@ -9,6 +9,7 @@ import type {
   FormError,
   SearchResult,
   GroupEvent,
+  GroupRef,
   InviteLinkInfo,
   MessageDetails,
   RendererEvent,
@@ -54,6 +55,8 @@ export interface FakeAnswers {
   start: Result<null, FormError>;
   join: Result<null, FormError>;
   invite: Result<InviteLinkInfo, FormError>;
+  /** The chat with any person. */
+  directChat: Result<GroupRef, PeerError>;
   /** The open invites. */
   invites: readonly InviteView[];
   profile: ProfileView;
@@ -106,6 +109,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     listing: EMPTY_LISTING,
     start: ok(null),
     join: ok(null),
+    directChat: ok('here'),
     findings: [],
     probes: [],
     relayChoice: ok(null),
@@ -164,6 +168,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       return null;
     },
     getSnapshot: () => answers.snapshot,
+    openDirectChat: () => answers.directChat,
+    writeToPerson: () => answers.directChat,
     startGroup: () => answers.start,
     joinGroup: () => answers.join,
     getInvites: () => answers.invites,

@@ -52,7 +52,9 @@ export function useSidebars(): Sidebars {
   );
 
   // In touch mode, close the overlay on any change of selection: a notification or an invite link selects without a tap on the list.
-  const selected = useChat(({ app }) => app.selected ?? app.shownInvitation);
+  const selected = useChat(({ app, destination, windowKey }) =>
+    (app.selected ?? destination) === null ? app.shownInvitation : windowKey,
+  );
   const invite = useChat((state) => state.app.start.inviteLink);
   useEffect(() => {
     if (isTouch) setOverlay(null);

@@ -514,6 +514,18 @@ export interface LastSeen {
 /** The target of a draft: a message that it replies to or edits. */
 export type DraftTarget = Inferred<typeof draftTarget>;
 
+/** Which of a group's drafts is meant: that of a thread, else that of a topic, else that of the view of all topics. */
+export interface DraftScope {
+  readonly topic?: TopicId | undefined;
+  /** The message that the thread begins with. */
+  readonly thread?: MessageId | undefined;
+}
+
+export interface StoredDraft {
+  readonly text: string;
+  readonly target: DraftTarget | null;
+}
+
 /** Everything that a window needs to draw one group, also after a reload. */
 export interface GroupSnapshot {
   readonly phase: GroupPhase;
@@ -532,6 +544,8 @@ export interface GroupSnapshot {
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly draftTarget: DraftTarget | null;
+  /** Absent if no thread has a draft. */
+  readonly threadDrafts?: readonly (StoredDraft & { readonly thread: MessageId })[];
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
   /** Missing while the group has no topics. */

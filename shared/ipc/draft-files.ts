@@ -2,6 +2,7 @@
 import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
 import {
+  draftScope,
   integer,
   shortString,
   listOf,
@@ -41,7 +42,7 @@ export type PendingSend = v.InferOutput<typeof sending>;
 export const draftFile = {
   /** Chosen by the renderer. Later files have higher keys. */
   key: positiveInteger,
-  topic: v.optional(topic),
+  ...draftScope,
   name: shortString,
   type: shortString,
   size: integer(0, FILE_BYTES_MAX),

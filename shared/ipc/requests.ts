@@ -34,6 +34,7 @@ import type {
   AppView,
   FileUsage,
   FormError,
+  GroupRef,
   GroupSnapshot,
   InviteLinkInfo,
   LinkPreviewData,
@@ -60,6 +61,7 @@ import {
   type SavedBackup,
 } from './recovery.ts';
 import {
+  draftScope,
   draftTarget,
   notificationLevel,
   bytes,
@@ -256,8 +258,21 @@ export const BOOKMARK_REQUESTS = {
 
 /** Direct chats; handled by main/user/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
-  /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. In a chat that has ended, null stands for its other person. */
-  openDirectChat: groupRequest('awaited', { who: v.nullable(key) }, orError<null>),
+  /**
+   * Answers the direct chat with a member of this group, and selects it unless `inBackground`. If none exists, accepts that member's
+   * invitation or starts a new chat. In a chat that has ended, null stands for its other person.
+   */
+  openDirectChat: groupRequest(
+    'awaited',
+    { who: v.nullable(key), inBackground: v.optional(v.boolean()) },
+    orError<GroupRef>,
+  ),
+  /** Opens that chat in the background, and sends a text to it or adds the text to its draft. It serves a window that has no ref for the chat yet. */
+  writeToPerson: groupRequest(
+    'journalled',
+    { who: v.nullable(key), text, isDraft: v.boolean() },
+    orError<GroupRef>,
+  ),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
   answerChatInvitation: appRequest(
     'awaited',
@@ -720,15 +735,15 @@ export const COMPOSER_REQUESTS = {
     { index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) },
     noResult,
   ),
-  /** Each topic has its own draft, and so has the all-topics view. */
-  saveDraft: groupRequest('draft', { text, topic: v.optional(topic), tap }, noResult),
+  /** Each topic and each thread has its own draft, and so has the all-topics view. */
+  saveDraft: groupRequest('draft', { text, ...draftScope, tap }, noResult),
   saveDraftTarget: groupRequest(
     'draft',
-    { draftTarget: v.nullable(draftTarget), topic: v.optional(topic), tap },
+    { draftTarget: v.nullable(draftTarget), ...draftScope, tap },
     noResult,
   ),
   /** Prepends a refused text or caption to a draft. */
-  returnToDraft: groupRequest('journalled', { text, topic: v.optional(topic) }, noResult),
+  returnToDraft: groupRequest('journalled', { text, ...draftScope }, noResult),
 };
 
 /** What the window shows; handled by main/user/window/window-controller.ts. */

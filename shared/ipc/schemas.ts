@@ -119,6 +119,9 @@ export const linkPreview = v.strictObject({
   picture: bytes(THUMBNAIL_BYTES_MAX),
 });
 
+/** The fields of a `DraftScope`. */
+export const draftScope = { topic: v.optional(topic), thread: v.optional(message) };
+
 export const draftTarget = v.variant('kind', [
   v.strictObject({ kind: v.literal('reply'), message }),
   v.strictObject({

@@ -58,6 +58,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   withdrawInvitation: cutBy('withdraw'),
   answerGroupInvitation: cutBy('accept-group'),
   openDirectChat: cutBy('open-chat'),
+  writeToPerson: cutBy('first-text'),
   answerChatInvitation: cutBy('accept-chat'),
   block: cutBy('block'),
   unblock: cutBy('unblock'),

@@ -1,9 +1,14 @@
 /**
- * The user's unsent text: the draft of each group and topic, and early messages, which the user writes before being
+ * The user's unsent text: the draft of each group, topic and thread, and early messages, which the user writes before being
  * admitted. Between Send and the peer's answer, a text is in the renderer's journal, and not in the draft.
  */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import type {
+  DraftScope,
+  GroupCard,
+  GroupRef,
+  GroupSnapshot,
+} from '../../../shared/ipc/contract.ts';
 import {
   type ResponseTo,
   type Handlers,
@@ -12,7 +17,7 @@ import {
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import type { QueuedText } from '../../../shared/mailbox/early-message.ts';
-import type { TopicId, TopicView } from '../../../shared/model.ts';
+import type { TopicView } from '../../../shared/model.ts';
 import { joinLines } from '../../../shared/util/join-lines.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
@@ -107,55 +112,66 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   }
 
   /** Persists a draft, even while its group is closing. */
-  saveDraft({ group: ref, tap, text, topic }: Args<'saveDraft'>): null {
+  saveDraft({ group: ref, tap, text, ...scope }: Args<'saveDraft'>): null {
     const { manager, settingsStore } = this.#deps;
     const session = manager.get(ref);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
     session.presence.setTyping(text !== '');
     settingsStore.once(tap, () => {
-      this.#returned.delete(draftKey(ref, topic));
-      settingsStore.saveDraft(ref, text, topic);
+      this.#returned.delete(draftKey(ref, scope));
+      settingsStore.saveDraft(ref, text, scope);
     });
     for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
   }
 
-  returnToDraft({ group: ref, tap, text, topic }: Args<'returnToDraft'>): null {
+  returnToDraft({ group: ref, tap, text, ...scope }: Args<'returnToDraft'>): null {
     const { manager, settingsStore } = this.#deps;
-    if (manager.get(ref) !== null) settingsStore.once(tap, () => this.#prepend(ref, topic, text));
+    if (manager.get(ref) !== null) settingsStore.once(tap, () => this.#prepend(ref, scope, text));
     for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
   }
 
   /** Texts that return one after the other keep their order, above what the user has typed. */
-  #prepend(ref: GroupRef, topic: TopicId | undefined, text: string): void {
-    const key = draftKey(ref, topic);
-    const draft = this.textOf(ref, topic);
+  #prepend(ref: GroupRef, scope: DraftScope, text: string): void {
+    const key = draftKey(ref, scope);
+    const draft = this.textOf(ref, scope);
     const last = this.#returned.get(key) ?? '';
     const above = draft.startsWith(last) ? last : '';
     const typed = draft.slice(above.length).replace(/^\n/, '');
     const returned = joinLines(above, text);
     this.#returned.set(key, returned);
-    this.#deps.settingsStore.saveDraft(ref, joinLines(returned, typed), topic);
+    this.#deps.settingsStore.saveDraft(ref, joinLines(returned, typed), scope);
   }
 
   /** Persists the draft's target: the message that it replies to or edits. */
-  saveDraftTarget({ draftTarget, group: ref, tap, topic }: Args<'saveDraftTarget'>): null {
+  saveDraftTarget({ draftTarget, group: ref, tap, ...scope }: Args<'saveDraftTarget'>): null {
     const { manager, settingsStore } = this.#deps;
     const session = manager.get(ref);
     if (session === null) return null;
     session.presence.setTyping(
       draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
-    settingsStore.once(tap, () => settingsStore.saveDraftTarget(ref, draftTarget, topic));
+    settingsStore.once(tap, () => settingsStore.saveDraftTarget(ref, draftTarget, scope));
     void dropDeletedEdits(settingsStore, session);
     return null;
   }
 
-  /** The text in the composer of a group or topic. */
-  textOf(ref: GroupRef, topic: TopicId | undefined): string {
-    return this.#deps.settingsStore.draft(ref, topic);
+  /** The text in the composer of a group, topic or thread. */
+  textOf(ref: GroupRef, scope?: DraftScope): string {
+    return this.#deps.settingsStore.draft(ref, scope);
+  }
+
+  /** The drafts of a group's threads, as its snapshot has them. */
+  threadDraftsOf(ref: GroupRef): Pick<GroupSnapshot, 'threadDrafts'> {
+    const { settingsStore } = this.#deps;
+    const threadDrafts = settingsStore.draftScopes(ref).flatMap(({ thread }) => {
+      if (thread === undefined) return [];
+      const target = settingsStore.draftTarget(ref, { thread });
+      return { thread, text: this.textOf(ref, { thread }), target };
+    });
+    return threadDrafts.length > 0 ? { threadDrafts } : {};
   }
 
   /** The draft state and the early messages that a group's card shows. */
@@ -163,14 +179,16 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     session: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'earlyAuthor' | 'earlyMessages' | 'hasDraft' | 'shownTopic'> {
     const { ref, settings } = session;
-    const draftTopics = this.#deps.settingsStore
-      .draftTopics(ref)
-      .filter((topic) => this.textOf(ref, topic) !== '')
-      .map((topic) => topic ?? null);
+    const scopes = this.#deps.settingsStore
+      .draftScopes(ref)
+      .filter((scope) => this.textOf(ref, scope) !== '');
+    const draftTopics = scopes
+      .filter(({ thread }) => thread === undefined)
+      .map(({ topic }) => topic ?? null);
     const earlyMessages = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
     const earlyAuthor = session.opener.prefill?.name ?? '';
     return {
-      hasDraft: draftTopics.length > 0,
+      hasDraft: scopes.length > 0,
       ...(draftTopics.length > 0 && { draftTopics }),
       ...(settings?.topic && { shownTopic: settings.topic }),
       ...(earlyMessages.length > 0 && { earlyMessages, earlyAuthor }),
@@ -190,12 +208,12 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */
   #moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
     const { settingsStore } = this.#deps;
-    for (const topic of settingsStore.draftTopics(ref)) {
-      if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
-      this.#prepend(ref, undefined, this.textOf(ref, topic));
-      this.#returned.delete(draftKey(ref, topic));
-      settingsStore.saveDraft(ref, '', topic);
-      settingsStore.saveDraftTarget(ref, null, topic);
+    for (const scope of settingsStore.draftScopes(ref)) {
+      if (scope.topic === undefined || topics.some(({ id }) => id === scope.topic)) continue;
+      this.#prepend(ref, {}, this.textOf(ref, scope));
+      this.#returned.delete(draftKey(ref, scope));
+      settingsStore.saveDraft(ref, '', scope);
+      settingsStore.saveDraftTarget(ref, null, scope);
     }
   }
 }

@@ -14,7 +14,7 @@ export function mayIncludeDeletion(event: GroupEvent): boolean {
 }
 
 /**
- * Removes drafts that edit a deleted message from all topics of a group. They are erased from disk when this resolves.
+ * Removes drafts that edit a deleted message from all topics and threads of a group. They are erased from disk when this resolves.
  */
 export async function dropDeletedEdits(
   settingsStore: SettingsStore,
@@ -22,12 +22,12 @@ export async function dropDeletedEdits(
 ): Promise<void> {
   if (session === null) return;
   const { ref } = session;
-  for (const topic of settingsStore.draftTopics(ref)) {
-    const draftTarget = settingsStore.draftTarget(ref, topic);
+  for (const scope of settingsStore.draftScopes(ref)) {
+    const draftTarget = settingsStore.draftTarget(ref, scope);
     if (draftTarget?.kind !== 'edit' || !(await isDeleted(session, draftTarget.message))) continue;
     // Meanwhile the user may have started editing another message.
-    if (settingsStore.draftTarget(ref, topic)?.message !== draftTarget.message) continue;
-    settingsStore.saveDraftTarget(ref, null, topic);
+    if (settingsStore.draftTarget(ref, scope)?.message !== draftTarget.message) continue;
+    settingsStore.saveDraftTarget(ref, null, scope);
     settingsStore.flush();
   }
 }

@@ -137,5 +137,5 @@ test('the draft of a topic that no longer exists moves to the view of all topics
   writeReleased(TRIP, { drafts: { club: 'the tent' } });
   await start([FOOD]);
   expect(await draftIn(null)).toEqual(['the tent', null]);
-  expect(store.draftTopics(group)).toEqual([undefined]);
+  expect(store.draftScopes(group)).toEqual([{}]);
 });

@@ -6,6 +6,7 @@ import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
 import {
   DEFAULT_SETTINGS,
+  type DraftScope,
   type DraftTarget,
   type GroupRef,
   type Settings,
@@ -18,7 +19,7 @@ import type { Logger } from '../../util/logger.ts';
 import type { DamageWarnings } from '../store/damage-warnings.ts';
 import type { UserStore } from '../store/user-store.ts';
 import { type DataRoot, openDataRoot } from './data-root.ts';
-import { draftKey, topicsWithEntry } from './draft-keys.ts';
+import { draftKey, scopesWithEntry } from './draft-keys.ts';
 import type { GroupListCopy } from './group-list-copy.ts';
 import type {
   Bookmark,
@@ -112,20 +113,20 @@ export class SettingsStore {
     return this.#tables.windowBounds.get(ONLY) ?? null;
   }
 
-  /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
-  draft(ref: GroupRef, topic?: TopicId): string {
-    return this.#tables.drafts.get(draftKey(ref, topic)) ?? '';
+  /** The draft of a topic or thread, or of the view of all topics if `scope` is omitted; empty if there is none. */
+  draft(ref: GroupRef, scope?: DraftScope): string {
+    return this.#tables.drafts.get(draftKey(ref, scope)) ?? '';
   }
 
   /** The message that a draft replies to or edits; null for a plain draft. */
-  draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
-    return this.#tables.draftTargets.get(draftKey(ref, topic)) ?? null;
+  draftTarget(ref: GroupRef, scope?: DraftScope): DraftTarget | null {
+    return this.#tables.draftTargets.get(draftKey(ref, scope)) ?? null;
   }
 
-  /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
-  draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
+  /** The scopes of a group with a draft text or target. */
+  draftScopes(ref: GroupRef): readonly DraftScope[] {
     const { draftTargets, drafts } = this.#tables;
-    return topicsWithEntry(
+    return scopesWithEntry(
       Object.fromEntries([...drafts.entries(), ...draftTargets.entries()]),
       ref,
     );
@@ -196,9 +197,9 @@ export class SettingsStore {
   /** Removes a group with its drafts and bookmarks. Writes synchronously. */
   forgetGroup(ref: GroupRef): void {
     this.#changeWithCopy(() => {
-      for (const topic of this.draftTopics(ref)) {
-        this.saveDraft(ref, '', topic);
-        this.saveDraftTarget(ref, null, topic);
+      for (const scope of this.draftScopes(ref)) {
+        this.saveDraft(ref, '', scope);
+        this.saveDraftTarget(ref, null, scope);
       }
       this.saveEarlyMessages(ref, []);
       if (this.group(ref) === null) return false;
@@ -260,14 +261,14 @@ export class SettingsStore {
   }
 
   /** An emptied draft leaves the disk at once: a page closes without a last write, and a sent text would come back. */
-  saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
-    const [{ drafts }, key] = [this.#tables, draftKey(ref, topic)];
+  saveDraft(ref: GroupRef, text: string, scope?: DraftScope): void {
+    const [{ drafts }, key] = [this.#tables, draftKey(ref, scope)];
     const isUrgent = text === '' && this.store.isCommitted(drafts.name, key);
     this.store.later(isUrgent ? 0 : WRITE_DELAY_MS, () => drafts.set(key, text || undefined));
   }
 
-  saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
-    const key = draftKey(ref, topic);
+  saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, scope?: DraftScope): void {
+    const key = draftKey(ref, scope);
     this.store.later(WRITE_DELAY_MS, () =>
       this.#tables.draftTargets.set(key, draftTarget ?? undefined),
     );

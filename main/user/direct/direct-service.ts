@@ -122,20 +122,36 @@ export class DirectService {
     return this.#isMerging;
   }
 
-  openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
+  openDirectChat({ inBackground, ...person }: Args<'openDirectChat'>): Promise<ChatOutcome> {
     return this.#command(async (finder) => {
-      const chat = finder.allChats.find(({ session }) => session.ref === group);
-      const contact = chat ? finder.partnersIn(chat)[0] : contactAt(finder, group, who);
-      if (contact === undefined)
-        return notReady(chat ? t.direct.noSharedGroup(chat.session.card().name) : t.errors.notOpen);
-      const [existingChat = finder.closedChatWith(contact)] = finder.chatsWith(contact);
-      if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
-      if (finder.book.isBlocked(contact)) return notReady(t.direct.isBlocked(nameOf(contact)));
-      const invited = finder.usableInvitationsOf(contact).at(-1);
-      return this.#show(
-        await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
-      );
+      const chat = await this.#chatWith(finder, person);
+      if (inBackground !== true) this.#show(chat);
+      return chat;
     });
+  }
+
+  writeToPerson({ isDraft, tap, text, ...person }: Args<'writeToPerson'>): Promise<ChatOutcome> {
+    return this.#command(async (finder) => {
+      const chat = await this.#chatWith(finder, person);
+      const request = isDraft ? 'returnToDraft' : 'queueEarlyMessage';
+      if (chat.ok) this.#deps.drafts[request]({ group: chat.value, text, tap });
+      return chat;
+    });
+  }
+
+  async #chatWith(
+    finder: ChatFinder,
+    { group, who }: Args<'openDirectChat'>,
+  ): Promise<ChatOutcome> {
+    const chat = finder.allChats.find(({ session }) => session.ref === group);
+    const contact = chat ? finder.partnersIn(chat)[0] : contactAt(finder, group, who);
+    if (contact === undefined)
+      return notReady(chat ? t.direct.noSharedGroup(chat.session.card().name) : t.errors.notOpen);
+    const [existingChat = finder.closedChatWith(contact)] = finder.chatsWith(contact);
+    if (existingChat !== undefined) return ok(existingChat.session.ref);
+    if (finder.book.isBlocked(contact)) return notReady(t.direct.isBlocked(nameOf(contact)));
+    const invited = finder.usableInvitationsOf(contact).at(-1);
+    return invited === undefined ? this.#begin(contact) : this.#accept(invited);
   }
 
   answerChatInvitation({ answer, chat }: Args<'answerChatInvitation'>): Promise<Outcome> {
@@ -260,7 +276,7 @@ export class DirectService {
     return (this.#lastFinder = new ChatFinder(deps, this.#lastFinder));
   }
 
-  #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
+  #command<Answer>(work: (finder: ChatFinder) => Answer | Promise<Answer>): Promise<Answer> {
     return this.reconciler.command(async () => {
       await afterRestarts(this.#deps.manager);
       const outcome = await work(this.#finder());
@@ -510,7 +526,7 @@ export class DirectService {
     if (to === null) return;
     const { drafts, windows } = this.#deps;
     const { ref } = from.session;
-    const draft = (): string => drafts.textOf(ref, undefined);
+    const draft = (): string => drafts.textOf(ref);
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);

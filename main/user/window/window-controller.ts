@@ -204,9 +204,10 @@ export class WindowController
     if (view === undefined) return null;
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
-    const draft = isOpen || view.phase.kind === 'joining' ? this.drafts.textOf(ref, topic) : '';
-    const draftTarget = isOpen ? settingsStore.draftTarget(ref, topic) : null;
-    return { ...view, draft, draftTarget, warning: null };
+    const draft = isOpen || view.phase.kind === 'joining' ? this.drafts.textOf(ref, { topic }) : '';
+    const draftTarget = isOpen ? settingsStore.draftTarget(ref, { topic }) : null;
+    const threads = isOpen && this.drafts.threadDraftsOf(ref);
+    return { ...view, ...threads, draft, draftTarget, warning: null };
   }
 
   /** Accepts a ref or an origin: a push notification names a direct chat by its origin, since the sender does not know the ref. */
@@ -263,9 +264,10 @@ export class WindowController
 
   /** Selects a group and jumps to a message in it. */
   async showMessage(ref: GroupRef, messageId: MessageId): Promise<void> {
+    // The message may be in a topic other than the selected one. This comes first, so that the window never offers that topic's composer.
+    const selecting = this.#deps.manager.get(ref)?.selectTopic({ topic: null });
     this.selectGroup({ group: ref });
-    // The message may be in a topic other than the selected one.
-    await this.#deps.manager.get(ref)?.selectTopic({ topic: null });
+    await selecting;
     this.onGroupEvent(ref, { kind: 'notification-clicked', payload: messageId });
   }
 

@@ -1,5 +1,6 @@
 /** Preview of a parsed export, which the user confirms before it is sent. Asks if the timestamps are ambiguous. */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import {
   type Archive,
   ARCHIVE_BYTES_MAX,
@@ -11,7 +12,8 @@ import type { ImportedChat } from '../../../shared/archive/imported-chat.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { shownPlace } from '../../store/place.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -29,6 +31,7 @@ export function ImportPreview(props: {
 }) {
   const { readings } = props;
   const { sendFileAsMessage } = useActions();
+  const [place] = useState(useChat(useShallow(shownPlace)));
   const [chosen, setChosen] = useState(readings.length === 1 ? readings[0] : undefined);
   const [title, setTitle] = useState(
     readings[0]?.archive.title || (readings[0]?.archive.source ?? ''),
@@ -44,7 +47,7 @@ export function ImportPreview(props: {
     const file = await packArchive({ ...archive, title: archivedName(title) || archive.source });
     if (!mounted.current) return;
     if (file.size > ARCHIVE_BYTES_MAX) return setState('too-large');
-    void sendFileAsMessage(file);
+    if (place !== null) void sendFileAsMessage(place, file);
     props.onClose();
   }
 

@@ -1,12 +1,12 @@
-/** The composer's only menu in touch mode: camera, photos and files, and then everything that `CreateMenu` offers. */
+/** The composer's only menu in touch mode: camera, photos and files, and then its children. */
 import { Camera, Image, Paperclip, Plus } from 'lucide-react';
-import { useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { Place } from '../../store/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
-import { CreateMenuItems } from './create-menu.tsx';
 
 /** `accept` and `capture` decide which picker the phone opens. */
 const SOURCES = [
@@ -15,7 +15,7 @@ const SOURCES = [
   { source: 'file', Icon: Paperclip, picker: { multiple: true } },
 ] as const;
 
-export function AttachSheet() {
+export function AttachSheet(props: { readonly place: Place; readonly children: ReactNode }) {
   const { attachFiles } = useActions();
   // The inputs are outside the sheet, which closes before the picker answers.
   const inputs = useRef(new Map<string, HTMLInputElement | null>());
@@ -27,7 +27,7 @@ export function AttachSheet() {
           ref={(input) => void inputs.current.set(source, input)}
           aria-label={t.touch.sources[source]}
           {...picker}
-          onFiles={attachFiles}
+          onFiles={(files) => attachFiles(props.place, files)}
         />
       ))}
       <MenuButton
@@ -43,7 +43,7 @@ export function AttachSheet() {
             onClick={() => inputs.current.get(source)?.click()}
           />
         ))}
-        <CreateMenuItems />
+        {props.children}
       </MenuButton>
     </>
   );

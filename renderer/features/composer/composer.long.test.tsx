@@ -58,8 +58,8 @@ test('refused texts are restored in order, above the text typed since', async ()
   renderApp({ ...fake, bridge: { ...fake.bridge, sendText } });
   const composer = await field();
   await userEvent.type(composer, 'one{Enter}two{Enter}three');
-  for (const refuse of refusals) await act(async () => refuse());
-  expect(composer.value).toBe('one\ntwo\nthree');
+  for (const refuse of refusals) refuse();
+  await waitFor(() => expect(composer.value).toBe('one\ntwo\nthree'));
 });
 
 test('an emoji is inserted at the cursor, which moves after it', async () => {
@@ -145,7 +145,7 @@ test('a leading slash suggests commands, and other text with one is sent unchang
   });
 });
 
-test('a draft that loads late does not overwrite typed text', async () => {
+test('a draft that loads late is joined with the typed text', async () => {
   const opening = snapshot({ phase: { kind: 'opening' }, status: null });
   const fake = createFakeBridge({ snapshot: opening });
   let arrive: (late: GroupSnapshot) => void = () => undefined;
@@ -163,7 +163,7 @@ test('a draft that loads late does not overwrite typed text', async () => {
   const composer = await field();
   await userEvent.type(composer, 'new words');
   await act(async () => arrive({ ...conversation, draft: 'old words' }));
-  expect(composer.value).toBe('new words');
+  expect(composer.value).toBe('old words\nnew words');
 });
 
 describe('keys typed outside the composer', () => {

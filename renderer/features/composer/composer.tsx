@@ -16,14 +16,18 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { type PersonKey, TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { mayWriteIn } from '../../../shared/topic-rights.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { replyToAt } from '../../store/composer-actions.ts';
+import type { SubmittedText } from '../../store/drafts.ts';
 import { isImageUrlOnly } from '../../store/files/dropped-files.ts';
-import { describeNamesake, describeTyping, groupTitle } from '../../store/selectors.ts';
+import type { Place } from '../../store/place.ts';
+import { describeNamesake, describeTyping, groupTitle, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
+import { topicById } from '../../store/topics.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor, TextArea } from '../../ui/text-area.tsx';
@@ -39,13 +43,14 @@ import { OfferedLinkPreview } from '../link-preview/link-preview.tsx';
 import { Quote } from '../message-text/quote.tsx';
 import { AttachSheet } from './attach-sheet.tsx';
 import type { Completion } from './completions.ts';
-import { CreateMenu } from './create-menu.tsx';
+import { CreateMenu, CreateMenuItems } from './create-menu.tsx';
 import { FileButton } from './file-button.tsx';
 import { FileCards, useDraftAttachments } from './file-cards.tsx';
 import { HeldTexts } from './held-texts.tsx';
+import { isForThread } from './input-target.ts';
 import { PastedLink } from './pasted-link.tsx';
 import { useCompletion } from './use-completion.ts';
-import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
+import { LENGTH_WARNING_BYTES, useCompose } from './use-compose.ts';
 import { useContentHeight } from './use-content-height.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
@@ -57,11 +62,21 @@ const NOT_SENT_DELAY_MS = 300;
 /** Longest group title that fits into the placeholder, UTF-16 units. */
 const TITLE_LENGTH_MAX = 32;
 
-/** The composer of one topic. `hint` says why new messages stay on this device; empty if they don't. */
-export function Composer({ hint }: { readonly hint: string }) {
-  const files = useDraftAttachments();
+/** Mount it anew for each place. It stays mounted when a chat of two gets its ref. */
+export function Composer(props: {
+  readonly place: Place;
+  /** Why new messages stay on this device; empty if they don't. */
+  readonly hint: string;
+  /** Called when a new message is submitted. */
+  readonly onSend?: () => void;
+}) {
+  const { hint, onSend, place } = props;
+  const isThread = place.thread !== undefined;
+  // Files are stored in their group's folder, which a chat that is being made lacks.
+  const takesFiles = place.person === undefined;
+  const files = useDraftAttachments(place);
   const hasFiles = files.some(({ sending }) => sending === null);
-  const compose = useCompose(hasFiles);
+  const compose = useCompose(place, hasFiles, onSend);
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const completion = useCompletion(field, compose.text);
@@ -70,15 +85,19 @@ export function Composer({ hint }: { readonly hint: string }) {
   const isRecording = recording !== null;
   // A non-empty draft stays accessible when its topic is closed.
   const isEmpty = text === '' && files.length === 0;
+  const writing = draftTarget?.kind === 'edit' ? 'rewording' : 'message';
   const isHidden = useChat(
-    (state) => state.selection !== null || (isEmpty && isInClosedTopic(state)),
+    ({ selection, status }) =>
+      selection !== null ||
+      (isEmpty && !mayWriteIn(topicById({ status }, place.topic), writing, isAdmin(status))),
   );
 
   const isTouch = useIsTouch();
   const { records } = useCapabilities();
-  const offersVoice = records && text === '' && !hasFiles && draftTarget?.kind !== 'edit';
+  const offersVoice =
+    records && takesFiles && text === '' && !hasFiles && draftTarget?.kind !== 'edit';
 
-  useTypeToFocus(field);
+  useTypeToFocus(field, (target) => isForThread(target) === isThread);
   // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
   const targetKey = draftTarget?.kind === 'edit' ? draftTarget.message : draftTarget;
   // Focus the input when it appears, and when the user starts or ends a reply, an edit or a recording.
@@ -93,7 +112,7 @@ export function Composer({ hint }: { readonly hint: string }) {
   return (
     <form
       className="composer"
-      aria-label={t.composer.title}
+      aria-label={isThread ? t.thread.answer : t.composer.title}
       // Never hide the composer while the microphone is recording.
       hidden={isHidden && !isRecording}
       onSubmit={(event) => {
@@ -104,49 +123,31 @@ export function Composer({ hint }: { readonly hint: string }) {
     >
       <NotSentYet texts={compose.submitted} />
       <Completions id={`${id}-offers`} {...completion} />
-      {draftTarget !== null && <DraftTargetLine draftTarget={draftTarget} />}
-      <DiscardedRecording refocus={() => field.current?.focus()} />
-      <FileCards files={files} />
-      <HeldTexts />
+      {draftTarget !== null && <DraftTargetLine place={place} draftTarget={draftTarget} />}
+      <DiscardedRecording place={place} refocus={() => field.current?.focus()} />
+      <FileCards place={place} files={files} />
+      <HeldTexts place={place} />
       {draftTarget?.kind !== 'edit' && <PastedLink text={text} change={compose.change} />}
       <OfferedLinkPreview offer={compose.link} refocus={() => field.current?.focus()} />
       {isRecording && (
         <VoiceRecorder
           isHeld={recording === 'held'}
-          replyTo={draftTarget?.kind === 'reply' ? draftTarget.message : null}
+          place={place}
+          replyTo={replyToAt(place, draftTarget)}
           onEnd={() => setRecording(null)}
         />
       )}
       <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
-        {isTouch ? (
-          <AttachSheet />
-        ) : (
-          <>
-            <FileButton />
-            <CreateMenu />
-          </>
-        )}
-        <ComposerField field={field} id={id} compose={compose} completion={completion} />
+        {takesFiles && <AddButtons place={place} />}
+        <ComposerField
+          place={place}
+          field={field}
+          id={id}
+          compose={compose}
+          completion={completion}
+        />
         {/* No emoji button in touch mode, because the on-screen keyboard has its own emoji. */}
-        {!isTouch && (
-          <PopoverButton
-            Icon={Smile}
-            label={t.emoji.title}
-            className="composer-emoji"
-            popupClassName="menu reaction-choice"
-            side="top"
-            field={field}
-          >
-            {(close) => (
-              <QuickReactions
-                onChoose={(emoji) => {
-                  insertAtCursor(field.current, emoji);
-                  close();
-                }}
-              />
-            )}
-          </PopoverButton>
-        )}
+        {!isTouch && <EmojiButton field={field} />}
         {/* Both stay mounted: Chromium ends a step of undo when an element is removed, which would split off the first letter. */}
         <VoiceButton hidden={!offersVoice} start={setRecording} />
         <SendButton hidden={offersVoice} isReady={text.trim() !== '' || hasFiles} />
@@ -159,28 +160,65 @@ export function Composer({ hint }: { readonly hint: string }) {
   );
 }
 
+function EmojiButton({ field }: { readonly field: RefObject<HTMLTextAreaElement | null> }) {
+  return (
+    <PopoverButton
+      Icon={Smile}
+      label={t.emoji.title}
+      className="composer-emoji"
+      popupClassName="menu reaction-choice"
+      side="top"
+      field={field}
+    >
+      {(close) => (
+        <QuickReactions
+          onChoose={(emoji) => {
+            insertAtCursor(field.current, emoji);
+            close();
+          }}
+        />
+      )}
+    </PopoverButton>
+  );
+}
+
+/** Polls, lists and topics are no replies, so a thread offers only files. */
+function AddButtons({ place }: { readonly place: Place }) {
+  const creates = place.thread === undefined;
+  if (useIsTouch())
+    return <AttachSheet place={place}>{creates && <CreateMenuItems />}</AttachSheet>;
+  return (
+    <>
+      <FileButton place={place} />
+      {creates && <CreateMenu />}
+    </>
+  );
+}
+
 function ComposerField(props: {
+  readonly place: Place;
   readonly field: RefObject<HTMLTextAreaElement | null>;
   /** Prefix for the DOM ids of the suggestions and of the status line. */
   readonly id: string;
   readonly compose: ReturnType<typeof useCompose>;
   readonly completion: ReturnType<typeof useCompletion>;
 }) {
-  const { completion, compose, field, id } = props;
+  const { completion, compose, field, id, place } = props;
   const group = useChat(
-    (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
+    (state) => sanitizeLine(topicById(state, place.topic)?.name ?? '') || groupTitle(state),
   );
   const { draftTarget, send, text } = compose;
   const { editLast, showWarning, setDraftTarget } = useActions();
   useContentHeight(field, text);
   const isTouch = useIsTouch();
+  const label = place.thread === undefined ? t.composer.field : t.thread.answer;
 
   /** The suggestion list gets each key first. */
   function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {
     if (completion.handleKey(event)) return;
     if (handleFormatKey(event.nativeEvent, event.currentTarget)) return;
-    if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(null);
-    else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
+    if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(place, null);
+    else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast(place);
     else if (isSendKey(event, isTouch)) send();
     else return;
     event.preventDefault();
@@ -201,7 +239,7 @@ function ComposerField(props: {
       className="composer-field"
       rows={1}
       dir="auto"
-      aria-label={t.composer.field}
+      aria-label={label}
       aria-describedby={`${id}-line`}
       aria-invalid={compose.error === null ? undefined : true}
       aria-autocomplete="list"
@@ -209,7 +247,7 @@ function ComposerField(props: {
       aria-activedescendant={
         completion.selectedIndex < 0 ? undefined : `${id}-offers-${completion.selectedIndex}`
       }
-      placeholder={isTouch ? t.composer.field : placeholderIn(group)}
+      placeholder={isTouch || place.thread !== undefined ? label : placeholderIn(group)}
       value={text}
       onChange={({ target }) => {
         compose.change(target.value);
@@ -252,7 +290,8 @@ export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
 }
 
 /** Banner that shows which message is being replied to or edited. */
-function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget }) {
+function DraftTargetLine(props: { readonly place: Place; readonly draftTarget: DraftTarget }) {
+  const { draftTarget, place } = props;
   const { setDraftTarget } = useActions();
   return (
     <div className="composer-target">
@@ -266,14 +305,14 @@ function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget })
         size={16}
         label={draftTarget.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
         title={t.composer.cancelHint}
-        onClick={() => setDraftTarget(null)}
+        onClick={() => setDraftTarget(place, null)}
       />
     </div>
   );
 }
 
 /** The suggestion list. The focus stays in the input. */
-export function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
+function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
   const { choose, id, selectedIndex, suggestions } = props;
   const [first] = suggestions;
   return (
@@ -363,8 +402,8 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
     <section className="composer-sending" aria-label={t.delivery.sending}>
       <p>{t.delivery.sending}</p>
       <ul>
-        {shown.map(({ key, text }) => (
-          <li key={key}>
+        {shown.map(({ text }, index) => (
+          <li key={index}>
             <Hourglass size={12} aria-hidden />
             <span dir="auto">{text}</span>
           </li>

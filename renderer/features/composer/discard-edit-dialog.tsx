@@ -1,10 +1,12 @@
 /** Confirmation before a reply or another edit replaces an edit that has changes. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DraftTarget } from '../../../shared/ipc/contract.ts';
+import type { Place } from '../../store/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function DiscardEditDialog(props: {
+  readonly place: Place;
   readonly next: DraftTarget;
   readonly onClose: () => void;
 }) {
@@ -17,8 +19,8 @@ export function DiscardEditDialog(props: {
       cancelLabel={texts.keep}
       isDestructive
       onConfirm={() => {
-        setDraftTarget(null);
-        setDraftTarget(props.next);
+        setDraftTarget(props.place, null);
+        setDraftTarget(props.place, props.next);
       }}
       onClose={props.onClose}
     >

@@ -1,20 +1,23 @@
 /**
- * Handles drops and pasted files anywhere in the window. The target is the selected group, or the group list
+ * Handles drops and pasted files anywhere in the window. The target is the conversation, its thread, or the group list
  * entry under the pointer. While a dialog is open, it is that dialog's file input; a dialog without one takes no files.
  */
 import { Ban, Upload } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { isFormField } from '../../hooks/input-method.ts';
 import type { ChatState } from '../../store/chat-state.ts';
+import { type Place, placeIn } from '../../store/place.ts';
 import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import { insertAtCursor } from '../../ui/text-area.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
+import { composerFieldFor, isForThread } from './input-target.ts';
 import './drop-zone.css';
 
 interface DragPosition {
@@ -27,6 +30,14 @@ export function DropZone() {
   const group = useChat(({ app }) => drag?.listedGroup ?? app.selected);
   const rejection = useChat((state) => rejectionIn(state, group));
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
+  const conversation = useChat(
+    useShallow((state) => (group === null ? null : placeIn(state, group))),
+  );
+  const thread = useChat((state) => (group === state.app.selected ? state.threadRoot : null));
+  const placeAt = (target: EventTarget | null): Place | null =>
+    conversation !== null && thread !== null && isForThread(target)
+      ? { ...conversation, thread }
+      : conversation;
   const acceptsFiles = rejection === null;
   const { attachFiles, endSelection, showWarning, selectGroup } = useActions();
   const isOwnDrag = useOwnDrag();
@@ -60,13 +71,14 @@ export function DropZone() {
       return;
     }
     event.preventDefault();
-    if (group === null || !acceptsFiles) return;
+    const place = placeAt(event.target);
+    if (place === null || !acceptsFiles) return;
     const { files, hasFolder } = droppedFilesIn(transfer);
     if (hasFolder) showWarning(t.files.noFolders);
     else if (files.length === 0) showWarning(t.files.noFile);
     // Attachments appear above the composer, which is hidden in selection mode.
     endSelection();
-    attachFiles(files, group);
+    attachFiles(place, files);
     if (groupAt(event.target) !== null) void selectGroup({ group });
   });
   // Files are attached to the draft even if they are pasted into the search.
@@ -75,10 +87,11 @@ export function DropZone() {
     if (clipboard === null || event.defaultPrevented) return;
     const { files, hasFolder } = pastedFilesIn(clipboard);
     if (dialog !== null) return chooseIn(dialog, files);
-    if (!acceptsFiles || (files.length === 0 && !hasFolder)) return;
+    const place = placeAt(event.target);
+    if (place === null || !acceptsFiles || (files.length === 0 && !hasFolder)) return;
     event.preventDefault();
     if (hasFolder) showWarning(t.files.noFolders);
-    attachFiles(files);
+    attachFiles(place, files);
   });
 
   if (drag === null) return null;
@@ -92,12 +105,16 @@ export function DropZone() {
 }
 
 /** Why a group cannot accept files now; null if it can. */
-function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
+function rejectionIn(
+  { app, destination, phase, status }: ChatState,
+  ref: GroupRef | null,
+): string | null {
+  if (ref === null && destination !== null) return t.files.notOpenYet;
   const group = app.groups.find((card) => card.ref === ref);
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;
   if (isShown && removerName(status) !== null) return t.files.closed;
-  const state = isShown ? phase.kind : group.phase;
+  const state = isShown && destination === null ? phase.kind : group.phase;
   if (state === 'open') return null;
   return state === 'ended' ? t.files.closed : t.files.notOpenYet;
 }
@@ -134,8 +151,7 @@ function chooseIn(dialog: HTMLElement, [file]: readonly File[]): void {
 /** Inserts dropped text into the composer, wherever it was dropped. */
 function insertDroppedText(event: DragEvent, text: string): void {
   event.preventDefault();
-  const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
-  if (text !== '') insertAtCursor(field, text);
+  if (text !== '') insertAtCursor(composerFieldFor(event.target), text);
 }
 
 function groupAt(target: EventTarget | null): GroupRef | null {

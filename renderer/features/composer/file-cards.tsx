@@ -8,21 +8,26 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
+import { belongsTo, type Place } from '../../store/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isDraftShown } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
 import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
 
-/** The unsent attachments of the visible draft. */
-export function useDraftAttachments(): readonly DraftAttachment[] {
+/** The unsent attachments of a draft. */
+export function useDraftAttachments(place: Place): readonly DraftAttachment[] {
   return useChat(
-    useShallow((state) => state.draftAttachments.filter((file) => isDraftShown(state, file))),
+    useShallow((state) => state.draftAttachments.filter((file) => belongsTo(state, file, place))),
   );
 }
 
-export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
+interface DraftFilesProps {
+  readonly place: Place;
+  readonly files: readonly DraftAttachment[];
+}
+
+export function FileCards({ files, place }: DraftFilesProps) {
   const waiting = files.filter(({ sending }) => sending === null);
   const outgoing = files.filter(({ sending }) => sending !== null);
   return (
@@ -31,7 +36,7 @@ export function FileCards({ files }: { readonly files: readonly DraftAttachment[
       {waiting.length > 0 && (
         <>
           <CardList files={waiting} />
-          <LocationHint files={waiting} />
+          <LocationHint place={place} files={waiting} />
           {waiting.some(({ file }) => file.size > MAILED_FILE_BYTES_MAX) && <TooLargeNote />}
         </>
       )}
@@ -70,7 +75,7 @@ function SendingFiles({ files }: { readonly files: readonly DraftAttachment[] })
 }
 
 /** Says whether the files carry location metadata, and offers to send photos with it. */
-function LocationHint({ files }: { readonly files: readonly DraftAttachment[] }) {
+function LocationHint({ files, place }: DraftFilesProps) {
   const { setSendUnchanged } = useActions();
   const hasPictures = files.some(({ fileMetadata }) => fileMetadata?.media === 'picture');
   const strippedFiles = files.filter(
@@ -88,7 +93,7 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
           <input
             type="checkbox"
             checked={isUnchanged}
-            onChange={({ target }) => setSendUnchanged(target.checked)}
+            onChange={({ target }) => setSendUnchanged(place, target.checked)}
           />
           {hasPictures ? t.files.unchanged : t.files.allUnchanged}
         </label>

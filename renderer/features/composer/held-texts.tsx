@@ -1,14 +1,15 @@
-/** The selected group's texts that wait for an earlier file, with a way to send them first. */
+/** A place's texts that wait for an earlier file, with a way to send them first. */
 import { Hourglass } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
+import { belongsTo, type Place } from '../../store/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 
-export function HeldTexts() {
+export function HeldTexts({ place }: { readonly place: Place }) {
   const { sendHeldTexts } = useActions();
   const texts = useChat(
-    useShallow(({ app, heldTexts }) => heldTexts.filter(({ group }) => group === app.selected)),
+    useShallow((state) => state.heldTexts.filter((held) => belongsTo(state, held, place))),
   );
   if (texts.length === 0) return null;
   const { sendNow, title } = t.composer.held;
@@ -16,7 +17,7 @@ export function HeldTexts() {
     <section className="composer-sending" aria-label={title}>
       <p role="status">
         {title}{' '}
-        <Button look="link" onClick={sendHeldTexts}>
+        <Button look="link" onClick={() => sendHeldTexts(place)}>
           {sendNow}
         </Button>
       </p>

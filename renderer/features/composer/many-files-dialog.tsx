@@ -1,12 +1,12 @@
 /** Confirmation before attaching many files: a whole folder is easily dropped by accident. */
-import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { Place } from '../../store/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function ManyFilesDialog(props: {
   readonly files: readonly File[];
-  readonly to: GroupRef;
+  readonly to: Place;
   readonly onClose: () => void;
 }) {
   const { files, onClose, to } = props;
@@ -16,7 +16,7 @@ export function ManyFilesDialog(props: {
     <ConfirmDialog
       title={t.files.many.title(files.length)}
       label={t.files.many.add}
-      onConfirm={() => attachFiles(files, to, true)}
+      onConfirm={() => attachFiles(to, files, true)}
       onClose={onClose}
     >
       <p>{t.files.many.body(bytes)}</p>

@@ -3,9 +3,11 @@
  * exported chat opens in the import preview.
  */
 import { useEffect, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { shownPlace } from '../../store/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -23,24 +25,26 @@ interface Props {
 }
 
 export function ShareDialog({ files, onClose, text }: Props) {
-  const { attachFiles, openDialog, selectGroup, setTextToAppend } = useActions();
+  const { appendToDraft, attachFiles, openDialog, selectGroup } = useActions();
   const groups = useChat(({ app }) => app.groups).filter(
     ({ closing, phase }) => phase === 'open' && closing === undefined,
   );
   const [chosen, setChosen] = useState<GroupRef | null>(null);
   const [imports, setImports] = useState(false);
   const exported = files.find(({ name }) => EXPORT_NAME.test(name));
-  // Waits for the group's snapshot, so that the share does not overwrite the saved draft.
-  const isShown = useChat(
-    ({ app, phase, status }) => app.selected === chosen && phase.kind === 'open' && status !== null,
+  // Waits for the group's snapshot, which the import needs.
+  const place = useChat(
+    useShallow((state) =>
+      state.app.selected === chosen && state.status !== null ? shownPlace(state) : null,
+    ),
   );
   useEffect(() => {
-    if (!isShown) return;
+    if (place === null) return;
     if (imports && exported !== undefined) return openDialog({ kind: 'import', file: exported });
     onClose();
-    setTextToAppend(text);
-    attachFiles(files);
-  }, [attachFiles, exported, files, imports, isShown, onClose, openDialog, setTextToAppend, text]);
+    appendToDraft(place, text);
+    attachFiles(place, files);
+  }, [appendToDraft, attachFiles, exported, files, imports, onClose, openDialog, place, text]);
 
   const sharedSummary = [...files.map(({ name }) => sanitizeLine(name)), text]
     .filter(Boolean)

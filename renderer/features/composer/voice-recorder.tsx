@@ -8,8 +8,8 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
 import { LEVELS_PER_SECOND, recordVoice } from '../media/audio/recording.ts';
 import { onBeforeUnload } from '../../store/before-unload.ts';
+import { belongsTo, draftArgsOf, type Place } from '../../store/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isDraftShown } from '../../store/topics.ts';
 import { formatMediaDuration } from '../../text/duration.ts';
 import { ComposerHint } from './composer-hint.tsx';
 import './voice-recorder.css';
@@ -40,6 +40,7 @@ export function VoiceButton(props: {
 }
 
 interface VoiceRecorderProps {
+  readonly place: Place;
   /** The mouse button is still down on the microphone button. */
   readonly isHeld: boolean;
   readonly replyTo: MessageId | null;
@@ -92,11 +93,10 @@ type Outcome =
   | { readonly kind: 'kept' | 'discarded' }
   | { readonly kind: 'sent'; readonly replyTo: MessageId | null };
 
-/** Records while mounted. A recording that is neither sent nor discarded is attached to its topic's draft. */
-function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
+/** Records while mounted. A recording that is neither sent nor discarded is attached to its place's draft. */
+function useRecording({ isHeld, onEnd, place, replyTo }: VoiceRecorderProps) {
   const actions = useActions();
-  const group = useChat(({ app }) => app.selected) ?? '';
-  const topic = useChat(({ conversation }) => conversation.topic);
+  const { group, thread, topic } = place;
   const [levels, setLevels] = useState<readonly number[]>([]);
   const recording = useRef<AbortController | null>(null);
   const outcome = useRef<Outcome>({ kind: 'kept' });
@@ -110,7 +110,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
       end.current();
       if (!ended.ok) actions.showWarning(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
-      const recorded = { group, topic, ...ended.value };
+      const recorded = { ...draftArgsOf({ group, thread, topic }), ...ended.value };
       const decision = outcome.current;
       if (decision.kind === 'sent')
         void actions.sendRecording({ ...recorded, replyTo: decision.replyTo });
@@ -125,7 +125,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
       stopBeforeUnload();
       started.abort();
     };
-  }, [actions, group, topic]);
+  }, [actions, group, thread, topic]);
   const finish = (decision: Outcome): void => {
     // The first decision wins: the mouse may be released after Escape.
     if (outcome.current.kind === 'kept') outcome.current = decision;
@@ -133,7 +133,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
   };
   const send = (): void => {
     finish({ kind: 'sent', replyTo });
-    if (replyTo !== null) actions.setDraftTarget(null);
+    if (replyTo !== null) actions.setDraftTarget(place, null);
   };
   useSendOnRelease(isHeld, send);
   return {
@@ -145,10 +145,11 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
 }
 
 /** Offers to restore the last discarded recording. */
-export function DiscardedRecording({ refocus }: { readonly refocus: () => void }) {
+export function DiscardedRecording(props: { readonly place: Place; readonly refocus: () => void }) {
+  const { place, refocus } = props;
   const { attachRecording, setDiscardedRecording } = useActions();
   const recorded = useChat((state) =>
-    state.discardedRecording !== null && isDraftShown(state, state.discardedRecording)
+    state.discardedRecording !== null && belongsTo(state, state.discardedRecording, place)
       ? state.discardedRecording
       : null,
   );

@@ -57,7 +57,7 @@ test('the search and the start card open a chat of two', async () => {
     t.common.newGroup,
     t.direct.write('Edda'),
   );
-  expect(asked('openDirectChat')).toEqual([inChoir(2), inChoir(5)]);
+  expect(asked('openDirectChat')).toMatchObject([inChoir(2), inChoir(5)]);
 });
 
 test('the search and the list of people find a person by their name in any group', async () => {

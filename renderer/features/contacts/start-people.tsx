@@ -2,9 +2,7 @@
 import { MessageCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonInGroup } from '../../../shared/ipc/people.ts';
-import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { FieldError } from '../../ui/field-error.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { ContactPicker } from './contact-picker.tsx';
 import { placeOf, useContacts } from './use-contacts.ts';
@@ -14,7 +12,6 @@ export function StartPeople(props: {
   readonly onChange: (ticked: readonly PersonInGroup[]) => void;
 }) {
   const { openDirectChat } = useActions();
-  const { problem, run } = useCommand();
   const contacts = useContacts(null);
   if (contacts === null || contacts.length === 0) return null;
   return (
@@ -27,11 +24,10 @@ export function StartPeople(props: {
           <IconButton
             Icon={MessageCircle}
             label={t.direct.write(contact.name)}
-            onClick={() => void run(() => openDirectChat(placeOf(contact)))}
+            onClick={() => void openDirectChat({ ...placeOf(contact), name: contact.name })}
           />
         )}
       />
-      <FieldError message={problem} />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import type { RowIndex } from '../../../shared/view/row.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** A row counts as read once its end has been on screen for this long. */
-const DWELL_MS = 500;
+export const DWELL_MS = 500;
 
 /** `rowIndex` is the last row whose end is on screen; null unless the list has the focus and rests above its end. */
 export function useReadProgress(rowIndex: RowIndex | null): void {

@@ -33,7 +33,7 @@ export function ClosedNotice() {
         </Button>
       )}
       {(closing === 'ended' || closing === 'left') && (
-        <Button onClick={() => void run(() => openDirectChat({ who: null }))}>{texts.begin}</Button>
+        <Button onClick={() => void openDirectChat({ who: null, name })}>{texts.begin}</Button>
       )}
       {closing === 'succeeded' && (
         <Button

@@ -32,7 +32,10 @@ export function DirectChatButton(props: {
   // This device cannot start a direct chat. A chat that the other person has started is in the group list.
   if (obstacle !== null && obstacle !== 'gone' && obstacle !== 'server' && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
-  const write = () => run(() => openDirectChat({ who }), onClose);
+  const write = (): Promise<void> => {
+    onClose();
+    return openDirectChat({ who, name });
+  };
   return (
     <div className="write-to">
       <Button

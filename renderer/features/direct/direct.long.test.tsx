@@ -36,17 +36,22 @@ function show(part: Partial<PeerStatus>, app = appView()) {
   return { ...fake, asked };
 }
 
-test('a slow answer to a closed dialog leaves the next dialog open', async () => {
-  const { bridge } = show({ members: [ann, ben, chiara] });
+test('the chat with a member has its own field at once, which stays while the chat is made', async () => {
+  const groups = [groupCard(), groupCard({ ref: 'ben', name: ben.name, isDirect: true })];
+  const { asked, bridge } = show({ members: [ann, ben, chiara] }, appView({ groups }));
   const answer = Promise.withResolvers();
   bridge.openDirectChat = () => answer.promise;
+  const clubField = await screen.findByRole('textbox', { name: t.composer.field });
   await userEvent.click(await button(ben.name));
   await userEvent.click(await button(t.direct.write(ben.name)));
-  await userEvent.keyboard('{Escape}');
-  await userEvent.click(await button(chiara.name));
-  await button(t.direct.write(chiara.name));
-  await act(async () => answer.resolve({ ok: true, value: null }));
-  expect(screen.queryByRole('dialog')).not.toBeNull();
+  expect([clubField.isConnected, screen.queryByRole('dialog')]).toEqual([false, null]);
+  screen.getByRole('heading', { name: ben.name, level: 1 });
+  const field = screen.getByRole('textbox', { name: t.composer.field });
+  await userEvent.keyboard('Hi ');
+  await act(async () => answer.resolve({ ok: true, value: 'ben' }));
+  expect(document.activeElement).toBe(field);
+  await userEvent.keyboard('Ben{Enter}');
+  expect(asked('sendText')).toMatchObject([{ group: 'ben', text: 'Hi Ben' }]);
 });
 
 test('the button on a card writes to that member', async () => {
@@ -187,7 +192,7 @@ test('a chat with a replaced person says so, and offers the new one in place of 
   await screen.findByText(/^Ada confirmed Ben’s new device/);
   expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
   await userEvent.click(await button(t.direct.replaced.write));
-  expect(asked('openDirectChat')).toEqual([contact]);
+  expect(asked('openDirectChat')).toMatchObject([contact]);
 });
 
 test('a member is blocked from their card, after a question', async () => {

@@ -50,7 +50,7 @@ export function ReplacedPartner() {
           </Button>
         )
       ) : (
-        <Button look="primary" onClick={() => void run(() => openDirectChat({ group, who }))}>
+        <Button look="primary" onClick={() => void openDirectChat({ group, who, name })}>
           {t.direct.replaced.write}
         </Button>
       )}

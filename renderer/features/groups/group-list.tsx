@@ -57,7 +57,9 @@ const NAME_LENGTH = 14;
 
 /** The left sidebar; renders nothing until there is a group. */
 export function GroupList({ sides }: { readonly sides: Sidebars }) {
-  const isAdding = useChat(({ app }) => app.selected === null && app.shownInvitation === undefined);
+  const isAdding = useChat(
+    ({ app, phase }) => phase.kind === 'start' && app.shownInvitation === undefined,
+  );
   const { run, selectGroup } = useActions();
   const { isOverlay } = sides.groups;
   // As a screen of its own, the list needs a heading.

@@ -60,7 +60,8 @@ export function useOpenLists() {
 export function ListLinks({ lists }: { readonly lists: ReturnType<typeof useOpenLists>['open'] }) {
   const { goTo, goToMessage } = useActions();
   const { mounted, refAt } = useIncrementalList(lists);
-  const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
+  const show = ({ id, seq, topic }: ShownText): void =>
+    seq === null ? goToMessage(id) : goTo({ seq, topic });
   return (
     <ul className="open-lists">
       {mounted.map(({ list, row }, at) => (

@@ -228,9 +228,9 @@ function NumberLink(props: { readonly seq: Seq; readonly children: ReactNode }) 
       className="number-link"
       role="link"
       tabIndex={0}
-      onClick={() => goTo(props.seq)}
+      onClick={() => goTo({ seq: props.seq })}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') goTo(props.seq);
+        if (event.key === 'Enter') goTo({ seq: props.seq });
       }}
     >
       {props.children}

@@ -16,8 +16,7 @@ export function ForwardDialog(props: {
   readonly onClose: () => void;
 }) {
   const { messages, onClose } = props;
-  const { addLinkPreview, forwardFile, forwardText, getFile, selectGroup, selectTopic } =
-    useActions();
+  const { addLinkPreview, forwardFile, forwardText, getFile, selectTopic } = useActions();
   const { problem, run } = useCommand();
   const mounted = useMounted();
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
@@ -34,7 +33,6 @@ export function ForwardDialog(props: {
       onClose();
       // A forwarded message has no topic, so the topic that was last open there would hide it.
       void selectTopic({ group, topic: null });
-      void selectGroup({ group });
     };
     void run(() => forwardAll(group), showGroup);
   }

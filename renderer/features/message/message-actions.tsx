@@ -4,7 +4,7 @@ import { useLayoutEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions, useChat, usePlace } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useMessagePopups } from './message-popups.tsx';
@@ -12,6 +12,7 @@ import './message-actions.css';
 
 export function MessageActions({ message }: { readonly message: ShownText }) {
   const { setDraftTarget } = useActions();
+  const place = usePlace();
   const { closeAnchoredTo, open } = useMessagePopups();
   const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
@@ -34,7 +35,7 @@ export function MessageActions({ message }: { readonly message: ShownText }) {
               Icon={CornerUpLeft}
               size={16}
               label={t.message.reply}
-              onClick={() => setDraftTarget({ kind: 'reply', message: message.id })}
+              onClick={() => setDraftTarget(place, { kind: 'reply', message: message.id })}
             />
           )}
         </>

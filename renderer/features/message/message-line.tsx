@@ -387,9 +387,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
 function repliesButtonOf(row: MessageLineProps & { readonly isActive: boolean }) {
   const { columns, id, isActive, replies } = row;
   return (
-    replies > 0 && (
-      <RepliesButton messageId={id} count={replies} isTabbable={isActive} isTile={columns > 1} />
-    )
+    <RepliesButton messageId={id} count={replies} isTabbable={isActive} isTile={columns > 1} />
   );
 }
 

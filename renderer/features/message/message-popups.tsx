@@ -47,7 +47,7 @@ import {
 } from '../../store/conversation/references.ts';
 import type { ShownMessage, ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions, useChat, usePlace } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
@@ -171,6 +171,7 @@ interface PopupProps {
 function OpenedPopup(props: PopupProps) {
   const { container, onClose, onOpen, opened } = props;
   const { setDraftTarget, react } = useActions();
+  const composerPlace = usePlace();
   const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
   const isTouch = useIsTouch();
@@ -209,7 +210,9 @@ function OpenedPopup(props: PopupProps) {
                     <MenuItem
                       Icon={CornerUpLeft}
                       label={t.message.reply}
-                      onClick={() => setDraftTarget({ kind: 'reply', message: message.id })}
+                      onClick={() =>
+                        setDraftTarget(composerPlace, { kind: 'reply', message: message.id })
+                      }
                     />
                   )}
                   {!isTouch && (
@@ -256,6 +259,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 /** Three groups of items: edit and forward, copy and save, delete and hide. Touch mode moves the rarer ones to a submenu. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { setDraftTarget, copyText, forwardMessage } = useActions();
+  const place = usePlace();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { content } = message;
   const status = useChat((state) => state.status);
@@ -274,7 +278,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           <MenuItem
             Icon={PenLine}
             label={t.message.edit}
-            onClick={() => setDraftTarget(editTargetFor(status, message))}
+            onClick={() => setDraftTarget(place, editTargetFor(status, message))}
           />
         )}
         {canForward && (

@@ -4,7 +4,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions, useChat, usePlace } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { SHEET_ANCHOR, useMessagePopups } from './message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
@@ -12,12 +12,13 @@ import { useRowGestures } from './use-row-gestures.ts';
 /** A long press opens the message's menu as a bottom sheet, and a swipe replies. Both are off for a null message. */
 export function useMessageTouch(message: ShownText | null) {
   const { setDraftTarget } = useActions();
+  const place = usePlace();
   const { open } = useMessagePopups();
   const canRespond = useChat(
     (state) => message !== null && canSendToGroup(state.status) && !isInClosedTopic(state),
   );
   const openSheet = message && (() => open({ kind: 'menu', message, anchor: SHEET_ANCHOR }));
-  const reply = message && (() => setDraftTarget({ kind: 'reply', message: message.id }));
+  const reply = message && (() => setDraftTarget(place, { kind: 'reply', message: message.id }));
   const { isSwiped, ...gestures } = useRowGestures(openSheet, canRespond ? reply : null);
   return { isSwiped, openSheet, gestures: message === null ? {} : gestures };
 }

@@ -1,8 +1,8 @@
-/** A message's reply count, which opens its thread. */
-import { MessagesSquare } from 'lucide-react';
+/** A message's reply count, which opens its thread. A thread whose replies are gone stays in reach while it has a draft. */
+import { MessagesSquare, PenLine } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { useActions, useChat, useDraft, usePlace } from '../../store/store-context.tsx';
 import './replies-button.css';
 
 export function RepliesButton(props: {
@@ -14,6 +14,13 @@ export function RepliesButton(props: {
 }) {
   const { count, isTabbable, isTile, messageId } = props;
   const { openThread } = useActions();
+  const thread = { ...usePlace(), thread: messageId };
+  const hasText = useDraft(thread, ({ text }) => text !== '');
+  const hasFiles = useChat(({ draftAttachments }) =>
+    draftAttachments.some((file) => file.thread === messageId),
+  );
+  const hasDraft = hasText || hasFiles;
+  if (count === 0 && !hasDraft) return null;
   return (
     <button
       type="button"
@@ -24,6 +31,7 @@ export function RepliesButton(props: {
     >
       <MessagesSquare size={14} aria-hidden />
       {isTile ? count : t.thread.replies(count)}
+      {hasDraft && <PenLine size={12} role="img" aria-label={t.groups.draft} />}
     </button>
   );
 }

@@ -11,7 +11,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { GUEST_COLOUR, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions, useChat, useDraft } from '../../store/store-context.tsx';
 import { dayOf, formatDay } from '../../text/dates.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { TextArea } from '../../ui/text-area.tsx';
@@ -115,9 +115,10 @@ function useEarlyMessages(): readonly EarlyMessage[] {
 /** A text-only composer: files and lists need an open group. */
 export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const wantsInvitation = needsInvitation(phase);
-  const { openLink, saveDraft, queueEarlyMessage } = useActions();
+  const { changeDraft, openLink, queueEarlyMessage } = useActions();
   const group = useChat(groupTitle);
-  const [text, setText] = useState(useChat((state) => state.draft));
+  const [place] = useState({ group: useChat(({ app }) => app.selected ?? '') });
+  const text = useDraft(place, (draft) => draft.text);
   const [wantsFiles, setWantsFiles] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const statusLineId = useId();
@@ -136,24 +137,18 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
   }, [isTouch]);
 
-  /** Saves without debouncing: the group may open at any moment, and its composer takes over the draft. */
-  function change(next: string): void {
-    setText(next);
-    void saveDraft({ text: next });
-  }
-
   /** Opens a pasted invite link instead of treating it as a message. */
   function type(next: string): void {
     const invite = inviteIn(next);
     if (invite !== null) void openLink({ url: invite.link });
-    else change(next);
+    else changeDraft(place, next);
   }
 
   function send(event: { readonly preventDefault: () => void }): void {
     event.preventDefault();
     if (!isReady) return;
-    void queueEarlyMessage({ text: storedText(text) });
-    change('');
+    void queueEarlyMessage({ ...place, text: storedText(text) });
+    changeDraft(place, '');
   }
 
   return (

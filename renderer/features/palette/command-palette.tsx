@@ -1,20 +1,12 @@
 /** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PersonKey } from '../../../shared/model.ts';
 import { type PaletteItem, paletteSectionsFor } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Combobox } from './combobox.tsx';
 
 export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
-  const { openDialog, openDirectChat, openSearch, run, selectGroup, setGroupListSearch } =
-    useActions();
+  const { openDirectChat, openSearch, run, selectGroup, setGroupListSearch } = useActions();
   const state = useChat((now) => now);
-
-  /** The person's card says why no chat can begin. */
-  async function writeTo(who: PersonKey): Promise<void> {
-    const opened = await openDirectChat({ who });
-    if (!opened.ok) openDialog({ kind: 'person', who });
-  }
 
   function choose(item: PaletteItem): void {
     // Close first, because a command may open another dialog.
@@ -24,7 +16,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
         void selectGroup({ group: item.group });
         return;
       case 'person':
-        void writeTo(item.who);
+        void openDirectChat({ who: item.who, name: item.label });
         return;
       case 'command':
         run(item.command);

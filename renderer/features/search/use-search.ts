@@ -51,7 +51,7 @@ export function goToRow(
   row: AnyHit['row'],
   keepsReturnPosition = false,
 ): void {
-  if ('seq' in row) actions.goTo(row.seq, keepsReturnPosition);
+  if ('seq' in row) actions.goTo(row, keepsReturnPosition);
   else actions.goToMessage(row.id, keepsReturnPosition);
 }
 

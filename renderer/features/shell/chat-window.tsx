@@ -1,14 +1,17 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
 import { createContext, type ReactNode, use, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
-import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { shownPlace } from '../../store/place.ts';
+import { describePartnerLastSeen, removerName, selectedGroup } from '../../store/selectors.ts';
+import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { BannerPlace } from '../../ui/banner.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -28,7 +31,7 @@ import { SoleAdminPrompt } from '../recovery/sole-admin-prompt.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
 import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
-import { ThreadOutlet } from '../thread/thread-outlet.tsx';
+import { ThreadPanel } from '../thread/thread-panel.tsx';
 import { TopicBar, TopicNotice } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
@@ -47,7 +50,8 @@ export const HostHint = createContext<ReactNode>(null);
 export const IsConversationCovered = createContext(false);
 
 export function ChatWindow(props: {
-  readonly phase: Extract<GroupPhase, { readonly kind: 'open' }>;
+  /** Null from the tap that leads here until the snapshot arrives. */
+  readonly phase: Extract<GroupPhase, { readonly kind: 'open' }> | null;
   readonly sides: Sidebars;
 }) {
   const { phase, sides } = props;
@@ -57,28 +61,20 @@ export function ChatWindow(props: {
   const { endSearch } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
-  const hasThread = useChat((state) => state.threadRoot !== null);
+  const thread = useChat((state) => state.threadRoot);
+  const hasThread = thread !== null;
   const isSelecting = useChat((state) => state.selection !== null);
-  const topic = useChat(({ conversation }) => conversation.topic);
-  const status = useChat((state) => state.status);
-  const minute = useMinute();
-  const isWritable = removerName(status) === null && status?.closed === undefined;
+  const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
+  const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
+  const isWritable = useChat((state) => {
+    const { closing, replacement } = selectedGroup(state.app) ?? {};
+    if (state.status === null) return (closing ?? replacement) === undefined;
+    return removerName(state.status) === null && state.status.closed === undefined;
+  });
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();
-  const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostHint = use(HostHint);
-  const isOffline = useIsOffline();
-  const currentHealth = useMemo(
-    () =>
-      status === null
-        ? null
-        : describeGroupHealth(isOffline ? withoutRelays(status) : status, partnerSeen),
-    // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
-    [isOffline, language, partnerSeen, status],
-  );
-  const health = useDelayedValue(currentHealth, (next, shown) =>
-    healthDisplayDelay(next?.state ?? null, shown?.state ?? null),
-  );
+  const health = useHealth();
   useBackGesture(isSearching, endSearch);
   const hint = useComposerHint(health);
   return (
@@ -94,45 +90,82 @@ export function ChatWindow(props: {
         <TopicBar />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
-          {/* Protocol rows and the language change row heights, so they remount the list. */}
-          <MessageList
-            key={`${language} ${showsProtocol} ${hidesElections}`}
-            selfPerson={personKeyOf(phase)}
-            isCovered={sides.isCovering || (hasThread && isNarrow)}
-          />
+          {isLoaded ? (
+            <PlaceContext value={place}>
+              {/* Protocol rows and the language change row heights, so they remount the list. */}
+              <MessageList
+                key={`${language} ${showsProtocol} ${hidesElections}`}
+                selfPerson={personKeyOf(phase)}
+                isCovered={sides.isCovering || (hasThread && isNarrow)}
+              />
+            </PlaceContext>
+          ) : (
+            <div className="conversation" />
+          )}
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
           <ReplacedPartner />
-          <ClosedNotice key={`closed ${phase.origin}`} />
-          <BannerPlace isCovered={isOverlaid || sides.isCovering}>
-            <Notices health={health} />
-            {!sides.groups.shown && <ReceivedInvitationBanner />}
-            {isWritable && (
-              <>
-                <AlwaysOnPrompt health={health} />
-                <ConsentQuestion key={`consent ${phase.origin}`} />
-                <ReachQuestion key={phase.origin} />
-                <FileServerPrompt key={`files ${phase.origin}`} />
-                <ClubNamePrompt key={`name ${phase.origin}`} />
-                <AlwaysOnForPhonesPrompt />
-                <SoleAdminPrompt />
-                <RecoveryPrompt />
-                <IsConversationCovered
-                  value={sides.isCovering && sides.groups.isOverlay && sides.groups.shown}
-                >
-                  {hostHint}
-                </IsConversationCovered>
-              </>
-            )}
-          </BannerPlace>
-          {isWritable && <Composer key={topic} hint={hint} />}
+          <ClosedNotice key={`closed ${phase?.origin}`} />
+          {phase !== null && (
+            <BannerPlace isCovered={isOverlaid || sides.isCovering}>
+              <Notices health={health} />
+              {!sides.groups.shown && <ReceivedInvitationBanner />}
+              {isWritable && (
+                <>
+                  <AlwaysOnPrompt health={health} />
+                  <ConsentQuestion key={`consent ${phase.origin}`} />
+                  <ReachQuestion key={phase.origin} />
+                  <FileServerPrompt key={`files ${phase.origin}`} />
+                  <ClubNamePrompt key={`name ${phase.origin}`} />
+                  <AlwaysOnForPhonesPrompt />
+                  <SoleAdminPrompt />
+                  <RecoveryPrompt />
+                  <IsConversationCovered
+                    value={sides.isCovering && sides.groups.isOverlay && sides.groups.shown}
+                  >
+                    {hostHint}
+                  </IsConversationCovered>
+                </>
+              )}
+            </BannerPlace>
+          )}
+          {isWritable && <Composer key={place.topic} place={place} hint={hint} />}
         </main>
       </div>
-      <ThreadOutlet selfPerson={personKeyOf(phase)} isCovering={isNarrow} />
+      {isLoaded && hasThread && (
+        <ThreadPanel
+          key={thread}
+          conversation={place}
+          root={thread}
+          selfPerson={personKeyOf(phase)}
+          isCovering={isNarrow}
+          isCovered={sides.isCovering}
+        />
+      )}
       {details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
         <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
       )}
     </div>
+  );
+}
+
+/** The group's health, without the states that pass too quickly to be read. */
+function useHealth(): GroupHealth | null {
+  const status = useChat((state) => state.status);
+  const minute = useMinute();
+  const language = useLanguage();
+  const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
+  const isOffline = useIsOffline();
+  const currentHealth = useMemo(
+    () =>
+      status === null
+        ? null
+        : describeGroupHealth(isOffline ? withoutRelays(status) : status, partnerSeen),
+    // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
+    [isOffline, language, partnerSeen, status],
+  );
+  return useDelayedValue(currentHealth, (next, shown) =>
+    healthDisplayDelay(next?.state ?? null, shown?.state ?? null),
   );
 }
 

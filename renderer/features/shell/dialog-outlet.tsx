@@ -148,7 +148,7 @@ function OpenDialog() {
     case 'share':
       return <ShareDialog {...dialog} onClose={close} />;
     case 'discard-edit':
-      return <DiscardEditDialog next={dialog.next} onClose={close} />;
+      return <DiscardEditDialog {...dialog} onClose={close} />;
     case 'many-files':
       return <ManyFilesDialog {...dialog} onClose={close} />;
     case 'poll':

@@ -187,7 +187,7 @@ function ListNoticeBanner() {
 
   function show(seq: number): void {
     dismissListNotice();
-    goTo(seq);
+    goTo({ seq });
   }
 
   const isNews = notice.event.kind !== 'unseated';

@@ -1,12 +1,13 @@
 /** Reply counts, and reading and answering in a thread. */
-import { act, cleanup, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts';
+import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
+  changeTo,
   conversationOf,
   groupCard,
   keyOf,
@@ -28,8 +29,13 @@ function start(part: Partial<FakeAnswers> = {}, width?: number) {
   return fake;
 }
 
+const asked = (fake: FakeBridge, name: string) =>
+  fake.requests.filter((request) => request.name === name).map(({ args }) => args);
+
 async function openThread(replies = 2) {
-  await userEvent.click(await screen.findByRole('button', { name: t.thread.replies(replies) }));
+  await userEvent.click(
+    await screen.findByRole('button', { name: new RegExp(`^${t.thread.replies(replies)}`) }),
+  );
   return within(await screen.findByRole('complementary', { name: t.thread.title }));
 }
 
@@ -60,11 +66,66 @@ test('an answer outlasts Escape, and is sent as a reply to the root', async () =
   expect(field.value).toBe('');
 });
 
-test('a refused answer returns to the composer, which a covering thread makes room for', async () => {
-  start({ refusal: { code: 'DISK', message: 'Full', fatal: false } }, 400);
-  await userEvent.type((await openThread()).getByRole('textbox'), 'Good{Enter}');
-  await expect.poll(() => screen.queryByRole('complementary', { name: t.thread.title })).toBeNull();
-  expect(screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Message' }).value).toBe('Good');
+test('a refused answer returns to the thread’s field and its stored draft', async () => {
+  const fake = start({ refusal: { code: 'DISK', message: 'Full', fatal: false } }, 400);
+  const panel = await openThread();
+  await userEvent.type(panel.getByRole('textbox'), 'Good{Enter}');
+  expect((await panel.findByRole('alert')).textContent).toBe('Full');
+  expect(panel.getByRole<HTMLTextAreaElement>('textbox').value).toBe('Good');
+  expect(asked(fake, 'returnToDraft')).toEqual([{ group: 'here', thread: 'm1', text: 'Good' }]);
+});
+
+test('a stored answer is marked, shown in its thread only, and saved for it', async () => {
+  const threadDrafts = [{ thread: 'm1', text: 'June is', target: null }];
+  const fake = start({ snapshot: snapshot({ conversation, threadDrafts }) });
+  const name = new RegExp(`${t.thread.replies(2)} ?${t.groups.draft}`);
+  await userEvent.click(await screen.findByRole('button', { name }));
+  await userEvent.keyboard(' bad');
+  await expect
+    .poll(() => asked(fake, 'saveDraft').at(-1))
+    .toEqual({ group: 'here', thread: 'm1', text: 'June is bad' });
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Message' }).value).toBe('');
+});
+
+test('a file that is pasted into a thread is sent there, and not with another message', async () => {
+  const fake = start();
+  const field = (await openThread()).getByRole('textbox');
+  const clipboardData = new DataTransfer();
+  clipboardData.items.add(new File(['roads'], 'map.txt'));
+  fireEvent.paste(field, { clipboardData });
+  await userEvent.type(screen.getByRole('textbox', { name: 'Message' }), 'The fee{Enter}');
+  await userEvent.type(field, 'The map{Enter}');
+  await expect
+    .poll(() => asked(fake, 'sendFile'))
+    .toMatchObject([{ name: 'map.txt', text: 'The map', replyTo: 'm1' }]);
+  expect(asked(fake, 'sendText')).toMatchObject([{ text: 'The fee', replyTo: null }]);
+  expect(asked(fake, 'saveDraftFile')[0]).toMatchObject({ thread: 'm1' });
+});
+
+test('a covering thread marks its replies as read, up to the first message that it hides', async () => {
+  const unread = { count: 0, first: null };
+  const fake = start({ snapshot: snapshot({ conversation, unread }) }, 400);
+  const panel = await openThread();
+  await panel.findByText('True, I will bring it along.');
+  // The stubbed layout gives only the rows a size.
+  document.querySelector('.thread-list').getBoundingClientRect = () =>
+    new DOMRect(0, 0, 400, 2_000);
+  let { rowCount: last } = conversation;
+  async function arrive(replyTo?: string): Promise<number> {
+    const row = textRow(++last, { author: keyOf(2), writtenAt: Date.now(), replyTo });
+    if (replyTo !== undefined) fake.answers.thread = [...fake.answers.thread, row];
+    await act(async () => fake.emit('rows-changed', changeTo(row)));
+    return row.seq;
+  }
+  const first = await arrive('m1');
+  await expect.poll(() => asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: first });
+  const second = await arrive('m1');
+  await arrive();
+  await panel.findByText(`message ${await arrive('m1')}`);
+  await expect
+    .poll(() => asked(fake, 'markPartlyRead').at(-1))
+    .toEqual({ group: 'here', seq: second });
+  expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: first });
 });
 
 test('a read-only group offers no field, and a blocked member stays folded', async () => {

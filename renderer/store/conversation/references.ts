@@ -1,6 +1,6 @@
 /** Looks up referenced messages among the pending ones, the loaded rows, and those fetched individually. Pure. */
 import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.ts';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, Seq } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { mayWriteIn } from '../../../shared/topic-rights.ts';
@@ -43,6 +43,10 @@ export function loadedRow({ pages }: ConversationState, id: MessageId): Row | un
     if (row !== undefined) return row;
   }
   return undefined;
+}
+
+export function hasLoadedSeq({ pages }: ConversationState, seq: Seq): boolean {
+  return [...pages.values()].some((page) => page.some((row) => row?.seq === seq));
 }
 
 /** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
@@ -98,11 +102,6 @@ export function voiceAbove(
 
 function messageOf(row: ShownRow): ShownMessage | null {
   return row.kind === 'message' ? row : null;
-}
-
-/** The user's last editable message; null if there is none near the end. */
-export function lastEditableMessage({ conversation, status }: ChatState): ShownText | null {
-  return lastMessage(conversation, (message) => isEditable(status, message));
 }
 
 /** A closed list's question cannot be edited, since members have answered it as it is. */

@@ -1,9 +1,8 @@
-/** Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches away. */
-import type { GroupRef } from '../../../shared/ipc/contract.ts';
+/** Draft attachments: files that the user is about to send. They stay with their place when the user switches away. */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { PendingSend, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
+import { assert } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { IpcRequests } from '../requests.ts';
 import {
   type AttachmentMetadata,
   probeAttachment,
@@ -12,12 +11,12 @@ import {
 } from './file-metadata.ts';
 import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
-import { type Caption, FileSender, hasMailbox } from './file-sender.ts';
+import { type Caption, FileSender, type FileSenderDeps, hasMailbox } from './file-sender.ts';
 import type { SendOrder } from './send-order.ts';
-import { type DraftScope, draftScopeIn, isDraftShown } from '../topics.ts';
+import { belongsTo, draftArgsOf, type Place } from '../place.ts';
 import type { StateStore } from '../state-store.ts';
 
-export interface DraftAttachment extends DraftScope {
+export interface DraftAttachment extends Place {
   readonly id: number;
   readonly file: File;
   /** Null until the file has been probed. */
@@ -37,13 +36,13 @@ export interface DraftAttachment extends DraftScope {
 export const MANY_ATTACHMENTS = 20;
 
 /** A voice message recorded in this app. */
-export interface VoiceRecording extends DraftScope {
+export interface VoiceRecording extends Place {
   readonly file: File;
   readonly fileMetadata: AttachmentMetadata;
 }
 
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
-export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
+export type DraftAttachmentActions = Omit<DraftAttachments, 'start' | 'unsentAt'>;
 
 /** Keeps the store's `draftAttachments`: probes each file, persists it, and hands it to the {@link FileSender}. */
 export class DraftAttachments {
@@ -56,14 +55,13 @@ export class DraftAttachments {
   #probeQueue: Promise<unknown> = Promise.resolve();
   #reduceQueue: Promise<unknown> = Promise.resolve();
 
-  constructor(requests: IpcRequests, store: StateStore, order: SendOrder) {
+  constructor(deps: Omit<FileSenderDeps, 'detach' | 'metadataOf' | 'update'>) {
+    const { order, requests, store } = deps;
     this.#store = store;
     this.#order = order;
     this.#storage = new DraftAttachmentStorage(requests);
     this.#sender = new FileSender({
-      requests,
-      store,
-      order,
+      ...deps,
       metadataOf: (id) => this.#metadataById.get(id),
       update: (id, part) => this.#update(id, part),
       detach: (id) => this.#detach(id),
@@ -101,32 +99,26 @@ export class DraftAttachments {
   readonly setDiscardedRecording = (discarded: VoiceRecording | null): void =>
     this.#store.setFields({ discardedRecording: discarded });
 
-  /** Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`. */
-  readonly attachFiles = (
-    all: readonly File[],
-    targetGroup?: GroupRef,
-    isConfirmed = false,
-  ): void => {
-    const group = targetGroup ?? this.#store.getState().app.selected;
-    if (group === null) return;
+  /** Attaches files to a draft. Many files need confirmation, unless `isConfirmed`. */
+  readonly attachFiles = (place: Place, all: readonly File[], isConfirmed = false): void => {
+    assert(place.person === undefined, 'a chat that is not made takes no files');
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#store.showWarning(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
-      this.#store.setFields({ dialog: { kind: 'many-files', files, to: group } });
+      this.#store.setFields({ dialog: { kind: 'many-files', files, to: place } });
       return;
     }
-    const scope = draftScopeIn(this.#store.getState(), group);
-    this.#add(files.map((file) => this.#attach(scope, file, this.#probe(file))));
+    this.#add(files.map((file) => this.#attach(place, file, this.#probe(file))));
     this.#reduceQueue = Promise.all([this.#reduceQueue, this.#probeQueue]).then(() =>
-      this.#reduceAhead(scope),
+      this.#reduceAhead(place),
     );
   };
 
   /** Makes the reduced pictures while the user writes the caption, as they are the slowest part of sending. */
-  async #reduceAhead(scope: DraftScope): Promise<void> {
+  async #reduceAhead(place: Place): Promise<void> {
     const state = this.#store.getState();
-    if (!isDraftShown(state, scope) || !hasMailbox(state, scope.group)) return;
-    const shown = state.draftAttachments.filter((file) => isDraftShown(state, file));
+    if (!hasMailbox(state, place.group)) return;
+    const shown = state.draftAttachments.filter((file) => belongsTo(state, file, place));
     // The size limit depends on the batch's file count, which is unknown for a batch that is already uploading.
     if (shown.some(({ sending }) => sending !== null)) return;
     for (const { fileMetadata, file, id, isUnchanged } of shown) {
@@ -148,17 +140,17 @@ export class DraftAttachments {
   }
 
   #restore(stored: StoredDraftFile, file: File | null): DraftAttachment {
-    const { group, isUnchanged, name, sending, topic, wave } = stored;
-    const scope = { group, topic };
+    const { isUnchanged, name, sending, wave } = stored;
+    const place = draftArgsOf(stored);
     let restored: DraftAttachment;
     if (file === null) {
       const gone = Promise.reject(new Error('the draft attachment has no stored content'));
-      restored = { ...this.#attach(scope, new File([], name), gone), isLost: true };
+      restored = { ...this.#attach(place, new File([], name), gone), isLost: true };
     } else if (wave === null) {
-      restored = { ...this.#attach(scope, file, this.#probe(file)), isUnchanged };
+      restored = { ...this.#attach(place, file, this.#probe(file)), isUnchanged };
     } else {
       restored = this.#recording({
-        ...scope,
+        ...place,
         file,
         fileMetadata: recordingMetadata(name, Uint8Array.from(wave)),
       });
@@ -169,15 +161,15 @@ export class DraftAttachments {
     return restored;
   }
 
-  #recording({ fileMetadata, file, ...scope }: VoiceRecording): DraftAttachment {
+  #recording({ fileMetadata, file, ...place }: VoiceRecording): DraftAttachment {
     return {
-      ...this.#attach(scope, file, Promise.resolve(fileMetadata)),
+      ...this.#attach(place, file, Promise.resolve(fileMetadata)),
       fileMetadata,
       isRecording: true,
     };
   }
 
-  /** Attaches a recording to its group's draft, for playback and sending. */
+  /** Attaches a recording to its draft, for playback and sending. */
   readonly attachRecording = (recording: VoiceRecording): DraftAttachment => {
     const recorded = this.#recording(recording);
     this.#add([recorded]);
@@ -192,23 +184,26 @@ export class DraftAttachments {
     await this.#sender.send(recorded, [this.attachRecording(recorded)], { text: '', replyTo });
   };
 
-  /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
-  readonly sendFileAsMessage = async (file: File): Promise<void> => {
-    const state = this.#store.getState();
-    if (state.app.selected === null) return;
-    const scope = draftScopeIn(state, state.app.selected);
-    const attached = this.#attach(scope, file, this.#probe(file));
+  /** Sends a file as a message of its own, and leaves the draft as it is. */
+  readonly sendFileAsMessage = async (place: Place, file: File): Promise<void> => {
+    const attached = this.#attach(place, file, this.#probe(file));
     this.#add([attached]);
-    await this.#sender.send(scope, [attached], { text: '', replyTo: null });
+    await this.#sender.send(place, [attached], { text: '', replyTo: null });
   };
 
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
-  readonly setSendUnchanged = (isUnchanged: boolean): void => {
-    const state = this.#store.getState();
-    this.#change((file) =>
-      isDraftShown(state, file) && file.sending === null ? { ...file, isUnchanged } : file,
-    );
+  readonly setSendUnchanged = (place: Place, isUnchanged: boolean): void => {
+    const unsent = new Set(this.unsentAt(place));
+    this.#change((file) => (unsent.has(file) ? { ...file, isUnchanged } : file));
   };
+
+  /** The attachments of a draft that the user has not sent yet. */
+  unsentAt(place: Place): readonly DraftAttachment[] {
+    const state = this.#store.getState();
+    return state.draftAttachments.filter(
+      (file) => belongsTo(state, file, place) && file.sending === null,
+    );
+  }
 
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
@@ -216,8 +211,10 @@ export class DraftAttachments {
     if (attachment !== undefined) this.#sender.passCaptionToNextFile(attachment);
     this.#detach(id);
     if (attachment?.isRecording !== true || attachment.fileMetadata === null) return;
-    const { fileMetadata, file, group, topic } = attachment;
-    this.#store.setFields({ discardedRecording: { fileMetadata, file, group, topic } });
+    const { fileMetadata, file } = attachment;
+    this.#store.setFields({
+      discardedRecording: { fileMetadata, file, ...draftArgsOf(attachment) },
+    });
   };
 
   #detach(id: number): void {
@@ -226,21 +223,10 @@ export class DraftAttachments {
   }
 
   /** Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty string. */
-  readonly sendFiles = (caption: Caption): Promise<string> => {
-    const state = this.#store.getState();
-    const group = state.app.selected;
-    if (group === null) return Promise.resolve(caption.text);
-    const files = state.draftAttachments.filter(
-      (file) => isDraftShown(state, file) && file.sending === null,
-    );
-    return this.#sender.send(draftScopeIn(state, group), files, caption);
-  };
+  readonly sendFiles = (place: Place, caption: Caption): Promise<string> =>
+    this.#sender.send(place, this.unsentAt(place), caption);
 
-  #attach(
-    scope: DraftScope,
-    file: File,
-    fileMetadata: Promise<AttachmentMetadata>,
-  ): DraftAttachment {
+  #attach(place: Place, file: File, fileMetadata: Promise<AttachmentMetadata>): DraftAttachment {
     this.#lastId += 1;
     const id = this.#lastId;
     this.#metadataById.set(id, fileMetadata);
@@ -250,7 +236,7 @@ export class DraftAttachments {
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...scope, file, fileMetadata: null, sending: null, uploadedBytes: 0, ...flags };
+    return { id, ...place, file, fileMetadata: null, sending: null, uploadedBytes: 0, ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {

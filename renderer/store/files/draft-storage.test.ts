@@ -7,6 +7,9 @@ import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { saveDrafts } from '../before-unload.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
+import { draftAt } from '../drafts.ts';
+
+const HERE = { group: 'here' };
 
 let chat: ChatStore;
 
@@ -24,14 +27,14 @@ test('a file over the limit is stored by name only, and restored as one to attac
   const video = new File(['frames'], 'trip.bin');
   Object.defineProperty(video, 'size', { value: DRAFT_BYTES_MAX + 1 });
   const before = await open();
-  chat.actions.attachFiles([video]);
+  chat.actions.attachFiles(HERE, [video]);
   await chat.actions.untilFilesStored();
   expect(before('addToDraftFile')).toEqual([]);
   chat.close();
 
   const stored = { ...(before('saveDraftFile')[0] as StoredDraftFile), isWhole: false };
   const asked = await open({ getDraftFiles: async () => [stored] });
-  expect(await chat.actions.sendFiles({ text: 'Look', replyTo: null })).toBe('Look');
+  expect(await chat.actions.sendFiles(HERE, { text: 'Look', replyTo: null })).toBe('Look');
   expect(chat.store.getState().warning?.message).toBe(t.files.unreadable('trip.bin'));
   expect(asked('beginFileImport')).toEqual([]);
   chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
@@ -43,8 +46,8 @@ const captionsIn = (stored) =>
 
 test('a caption is stored with the first file only, also after that one is sent', async () => {
   const asked = await open();
-  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
-  await chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  chat.actions.attachFiles(HERE, [new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
+  await chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   expect(captionsIn(asked('saveDraftFile'))).toEqual([['list.txt', 'For the tent']]);
 });
 
@@ -68,9 +71,9 @@ const HANGS = { beginFileImport: () => new Promise(() => undefined) };
 test('the next start finishes an interrupted send, and leaves the files that were only attached', async () => {
   const replyTo = '01890a5d-ac96-774b-bcce-b302099a8057';
   const before = await open(HANGS);
-  chat.actions.attachFiles(twoFiles());
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo });
-  chat.actions.attachFiles([new File(['soup'], 'later.txt')]);
+  chat.actions.attachFiles(HERE, twoFiles());
+  void chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo });
+  chat.actions.attachFiles(HERE, [new File(['soup'], 'later.txt')]);
   const asked = await restart(before);
   await expect.poll(attached).toEqual(['later.txt']);
   expect(asked('sendFile')).toMatchObject([
@@ -81,8 +84,8 @@ test('the next start finishes an interrupted send, and leaves the files that wer
 
 test('the caption of a file that is removed while it waits survives a restart with the next one', async () => {
   const before = await open(HANGS);
-  chat.actions.attachFiles(twoFiles());
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  chat.actions.attachFiles(HERE, twoFiles());
+  void chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   const [removed] = before('saveDraftFile');
   chat.actions.detachFile(chat.store.getState().draftAttachments[0].id);
   const asked = await restart((name) => before(name).filter(({ key }) => key !== removed.key));
@@ -93,10 +96,10 @@ test('the caption of a file that is removed while it waits survives a restart wi
 
 test('a resumed batch stops at a file that is lost, so that no other goes without the caption', async () => {
   const before = await open(HANGS);
-  chat.actions.attachFiles(twoFiles());
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  chat.actions.attachFiles(HERE, twoFiles());
+  void chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   const asked = await restart(before, 'list.txt');
-  await expect.poll(() => chat.store.getState().textToAppend).toBe('For the tent');
+  await expect.poll(() => draftAt(chat.drafts.getState(), HERE).text).toBe('For the tent');
   expect(chat.store.getState().draftAttachments.map(({ sending }) => sending)).toEqual([
     null,
     null,
@@ -107,22 +110,22 @@ test('a resumed batch stops at a file that is lost, so that no other goes withou
 
 test('a resumed file that is a message already is not sent again, and its caption does not return', async () => {
   const before = await open(HANGS);
-  chat.actions.attachFiles(twoFiles());
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  chat.actions.attachFiles(HERE, twoFiles());
+  void chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   const findSentFile = async ({ tap }) =>
     before('saveDraftFile').find(({ sending }) => sending?.tap === tap).name === 'list.txt'
       ? 'm1'
       : null;
   const asked = await restart(before, 'list.txt', { findSentFile });
   await expect.poll(() => asked('sendFile')).toMatchObject([{ name: 'more.txt', text: '' }]);
-  expect([asked('returnToDraft'), chat.store.getState().textToAppend]).toEqual([[], '']);
+  expect([asked('returnToDraft'), draftAt(chat.drafts.getState(), HERE).text]).toEqual([[], '']);
 });
 
 test('a send that fails because the app is closing is finished by the next start', async () => {
   const begun = Promise.withResolvers();
   const before = await open({ beginFileImport: () => begun.promise });
-  chat.actions.attachFiles(twoFiles());
-  const unsent = chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  chat.actions.attachFiles(HERE, twoFiles());
+  const unsent = chat.actions.sendFiles(HERE, { text: 'For the tent', replyTo: null });
   await saveDrafts();
   begun.resolve(err({ code: 'NOT_READY', message: t.errors.notOpen, fatal: false }));
   expect(await unsent).toBe('');
@@ -139,9 +142,9 @@ test('a quit waits for the files that are being sent, and for no others', async 
     await Promise.all(detail);
     return asked('sendFile').length;
   };
-  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
+  chat.actions.attachFiles(HERE, [new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
   expect(await untilQuit()).toBe(0);
-  void chat.actions.sendFiles({ text: '', replyTo: null });
+  void chat.actions.sendFiles(HERE, { text: '', replyTo: null });
   const sentAtQuit = untilQuit();
   begun.resolve();
   expect(await sentAtQuit).toBe(2);

@@ -78,12 +78,23 @@ export class DraftAttachmentStorage {
   }
 
   #saveMetadata(stored: Stored): void {
-    const { fileMetadata, file, group, id, isRecording, isUnchanged, sending, topic } = stored.file;
+    const { fileMetadata, file, group, id, isRecording, isUnchanged, sending } = stored.file;
+    const { thread, topic } = stored.file;
     this.#stored.set(id, stored);
     const { name, type } = file;
     const wave = isRecording && fileMetadata !== null ? [...fileMetadata.thumbnail] : null;
     const { key, size } = stored;
-    const metadata = { group, key, topic, name, type, size, isUnchanged, wave };
+    const metadata = {
+      group,
+      key,
+      topic,
+      ...(thread && { thread }),
+      name,
+      type,
+      size,
+      isUnchanged,
+      wave,
+    };
     this.#trackWrite(this.#requests.saveDraftFile({ ...metadata, ...(sending && { sending }) }));
   }
 

@@ -9,9 +9,11 @@ import { err, type Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { IpcRequests } from '../requests.ts';
-import { canSendToGroup } from '../selectors.ts';
+import type { Drafts } from '../drafts.ts';
 import { newTapId } from '../open-journal.ts';
-import { type DraftScope, isDraftShown, topicFor } from '../topics.ts';
+import { draftArgsOf, type Place } from '../place.ts';
+import type { TapJournal } from '../tap-journal.ts';
+import { topicFor } from '../topics.ts';
 import type { DraftAttachment } from './draft-attachments.ts';
 import {
   type AttachmentMetadata,
@@ -40,6 +42,8 @@ export interface FileSenderDeps {
   readonly requests: IpcRequests;
   readonly store: StateStore;
   readonly order: SendOrder;
+  readonly journal: Pick<TapJournal, 'sendText'>;
+  readonly drafts: Pick<Drafts, 'restore'>;
   /** Undefined once the user has removed the file. */
   readonly metadataOf: (id: number) => Promise<AttachmentMetadata> | undefined;
   readonly update: (id: number, part: Partial<DraftAttachment>) => void;
@@ -79,14 +83,11 @@ export class FileSender {
     if (next) this.#deps.update(next.id, { sending: { ...next.sending, replyTo, text } });
   }
 
-  /** Returns the caption's text if it was not sent, else an empty string. That text is back in the stored draft. */
-  send(scope: DraftScope, files: readonly DraftAttachment[], caption: Caption): Promise<string> {
-    const { group, topic } = scope;
-    // Capture the topic now: another may be selected by the time the upload starts.
+  /** Returns the caption's text if it was not sent, else an empty string. That text is back in its draft. */
+  send(place: Place, files: readonly DraftAttachment[], caption: Caption): Promise<string> {
+    const { group } = place;
     const state = this.#deps.store.getState();
-    const topicArg = isDraftShown(state, scope)
-      ? topicFor(state, caption.replyTo)
-      : topic && { topic };
+    const topicArg = topicFor(state, place, caption.replyTo);
     const batchSize = hasMailbox(state, group) ? files.length : 0;
     // The time names the batch, so it must differ from those that are still under way.
     const taken = state.draftAttachments.map(({ sending }) => (sending?.at ?? 0) + 1);
@@ -102,7 +103,7 @@ export class FileSender {
     for (const { id, sending } of batch) this.#deps.update(id, { sending });
     this.#deps.order.begin(group, shared.at);
     return this.#enqueue(group, shared.at, () =>
-      this.#sendAll({ group, topic }, batch, { ...caption, ...topicArg }),
+      this.#sendAll(place, batch, { ...caption, ...topicArg }),
     );
   }
 
@@ -125,18 +126,13 @@ export class FileSender {
       ({ app, isCached }) =>
         !isCached && app.groups.some(({ ref, phase }) => ref === group && phase === 'open'),
     );
-    const unsent = await this.#enqueue(group, first.sending.at, async () => {
+    await this.#enqueue(group, first.sending.at, async () => {
       // The window may have closed after the first file became a message. Its caption must not return, even if its bytes are lost.
       const isSent = (await requests.findSentFile({ group, tap: first.sending.tap })) !== null;
       if (isSent) detach(first.id);
       const rest = batch.slice(isSent ? 1 : 0);
       return rest[0] === undefined ? '' : this.#sendAll(first, rest, rest[0].sending);
     });
-    if (unsent === '') return;
-    const state = store.getState();
-    const text = withoutSpoilerMarks(unsent);
-    if (isDraftShown(state, first) && canSendToGroup(state.status))
-      store.setFields({ textToAppend: `${state.textToAppend}\n${text}`.trim() });
   }
 
   #enqueue(group: GroupRef, at: number, work: () => Promise<string>): Promise<string> {
@@ -154,11 +150,12 @@ export class FileSender {
 
   /** The text goes with the first file that the user has not removed meanwhile, or else alone. */
   async #sendAll(
-    { group, topic: draftTopic }: DraftScope,
+    place: Place,
     batch: readonly OutgoingFile[],
     { replyTo, text, topic }: Caption & Pick<PendingSend, 'topic'>,
   ): Promise<string> {
-    const { detach, requests, store, update } = this.#deps;
+    const { detach, drafts, journal, requests, store, update } = this.#deps;
+    const draft = draftArgsOf(place);
     let caption: Caption = { replyTo, text };
     for (const file of batch) {
       const sending = { ...file.sending, ...caption };
@@ -171,22 +168,22 @@ export class FileSender {
         if (performance.now() < this.#unloadingUntil) return '';
         store.showWarning(sent.error.message);
         // First, so that the journal stores the caption's return together with the end of the send.
-        if (caption.text !== '')
-          void requests.returnToDraft({
-            group,
-            text: withoutSpoilerMarks(caption.text),
-            topic: draftTopic,
-          });
+        const typed = withoutSpoilerMarks(caption.text);
+        const returning = typed !== '' && requests.returnToDraft({ ...draft, text: typed });
         for (const { id } of batch) update(id, { sending: null, uploadedBytes: 0 });
+        if (returning !== false) await returning.then(() => drafts.restore(draft, typed));
         return caption.text;
       }
       detach(file.id);
       caption = NO_CAPTION;
     }
     if (caption.text === '') return '';
-    const outcome = await requests.sendText({ group, ...caption, ...(topic && { topic }) });
-    if (!outcome.ok) store.showWarning(outcome.error.message);
-    return outcome.ok ? '' : caption.text;
+    const args = { group: place.group, ...caption, ...(topic && { topic }) };
+    const outcome = await journal.sendText(args, draft);
+    if (outcome.ok) return '';
+    store.showWarning(outcome.error.message);
+    drafts.restore(draft, withoutSpoilerMarks(caption.text));
+    return caption.text;
   }
 
   /** Uploads and sends one file. Returns null if the user removed it meanwhile. */

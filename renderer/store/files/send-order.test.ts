@@ -3,7 +3,9 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { createChatStore } from '../chat-store.ts';
+import { draftAt } from '../drafts.ts';
 
+const HERE = { group: 'here' };
 const REFUSAL = err({ code: 'BAD_COMMAND', message: 'No.', fatal: false });
 
 function memory(text = '') {
@@ -29,10 +31,14 @@ async function openChat(own = {}) {
   return {
     ...{ actions, fake, finishImport, sent, store },
     held: () => store.getState().heldTexts.map(({ text }) => text),
-    say: (text, more = {}) => void actions.sendText({ text, replyTo: null, ...more }),
+    say: (text, place = HERE) => {
+      actions.changeDraft(place, text);
+      void actions.sendDraft(place, text);
+    },
+    typed: () => draftAt(chat.drafts.getState(), HERE).text,
     sendFile: (name, text = '') => {
-      actions.attachFiles([new File(['text'], name)]);
-      void actions.sendFiles({ text, replyTo: null });
+      actions.attachFiles(HERE, [new File(['text'], name)]);
+      void actions.sendFiles(HERE, { text, replyTo: null });
     },
   };
 }
@@ -55,7 +61,7 @@ test('files and texts keep the order of their taps, and another group’s text d
 
 test.each([
   ['the file fails', (chat) => chat.finishImport(REFUSAL), ['one']],
-  ['the user sends it now', (chat) => chat.actions.sendHeldTexts(), ['one']],
+  ['the user sends it now', (chat) => chat.actions.sendHeldTexts(HERE), ['one']],
   [
     'the file is removed, after its caption',
     (chat) => {
@@ -78,9 +84,8 @@ test('a held text that is refused returns to the field', async () => {
   chat.sendFile('a.pdf');
   chat.say('one');
   chat.finishImport(ok(null));
-  await expect
-    .poll(() => chat.store.getState())
-    .toMatchObject({ heldTexts: [], textToAppend: 'one', warning: { message: 'No.' } });
+  await expect.poll(chat.typed).toBe('one');
+  expect(chat.store.getState()).toMatchObject({ heldTexts: [], warning: { message: 'No.' } });
 });
 
 test.each([
@@ -99,7 +104,8 @@ test.each([
     getDraftFiles: async () => [{ ...args, isWhole }],
     readDraftFile: async () => new TextEncoder().encode('text'),
   });
-  second.say('two');
+  // A lost file returns to the group's draft, where this text would become its caption.
+  second.say('two', { ...HERE, thread: 'm1' });
   second.finishImport(ok(null));
   await expect.poll(() => second.sent).toEqual(sent);
   await expect.poll(tapStorage.read).toBe('');

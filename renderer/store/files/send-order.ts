@@ -5,21 +5,21 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { ResponseTo } from '../../../shared/ipc/requests.ts';
-import { joinLines } from '../../../shared/util/join-lines.ts';
-import { canSendToGroup } from '../selectors.ts';
+import type { Drafts } from '../drafts.ts';
 import type { StateStore } from '../state-store.ts';
 import type { HeldText, TextOrder } from '../tap-journal.ts';
-import { isDraftShown } from '../topics.ts';
 
 export class SendOrder implements TextOrder {
   readonly #store: StateStore;
+  readonly #onRefused: Drafts['restore'];
   /** The batches that are neither sent nor given up, oldest first. */
   #batches: readonly { readonly group: GroupRef; readonly at: number }[] = [];
   /** False until the last run's batches are known. */
   #isRestored = false;
   readonly #releases = new Map<HeldText, () => void>();
 
-  constructor(store: StateStore) {
+  constructor(store: StateStore, onRefused: Drafts['restore']) {
+    this.#onRefused = onRefused;
     this.#store = store;
   }
 
@@ -44,7 +44,7 @@ export class SendOrder implements TextOrder {
   }
 
   /** The batch that a new text must wait for. */
-  lastBatchIn(group: GroupRef | null): number | undefined {
+  lastBatchIn(group: GroupRef): number | undefined {
     // Until the batches are known, the replayed texts stand for theirs.
     const held = this.#store.getState().heldTexts.findLast((text) => text.group === group);
     return this.#batches.findLast((batch) => batch.group === group)?.at ?? held?.after;
@@ -64,13 +64,11 @@ export class SendOrder implements TextOrder {
     store.setFields({ heldTexts: state.heldTexts.filter((text) => text !== held) });
     if (outcome.ok) return outcome;
     store.showWarning(outcome.error.message);
-    // The text is back in the stored draft, which a visible composer does not read again.
-    if (isDraftShown(state, held) && canSendToGroup(state.status))
-      store.setFields({ textToAppend: joinLines(state.textToAppend, held.text) });
+    this.#onRefused(held, held.text);
     return outcome;
   }
 
-  releaseAll(group: GroupRef | null): void {
+  releaseAll(group: GroupRef): void {
     this.#release((held) => held.group === group);
   }
 

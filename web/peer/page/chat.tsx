@@ -156,7 +156,8 @@ function ChatPage(props: {
   const title = useChat(groupTitle);
   const retention = useChat(({ app }) => app.capabilities.retention);
   const warnsOfStorage = useChat(
-    ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
+    ({ app, destination }) =>
+      (app.selected ?? destination) === null && (retention === 'membership' || isIphoneTab),
   );
   const isEmptyHomeScreenApp = useChat(
     ({ app }) => isIphoneHomeScreenApp && app.groups.length === 0 && app.selected === null,

@@ -220,6 +220,12 @@ export const PEOPLE_TAPS = {
     request: 'openDirectChat',
     args: (visit) => visit.member('Cleo'),
   },
+  'first-text': {
+    by: 'Ben',
+    worlds: ['phones', 'browser'],
+    request: 'writeToPerson',
+    args: async (visit) => ({ ...(await visit.member('Cleo')), text: TEXT, isDraft: false }),
+  },
   'private-text': {
     by: 'Ben',
     worlds: ['phones', 'browser'],

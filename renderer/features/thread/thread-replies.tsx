@@ -1,0 +1,106 @@
+/** A message with its direct and indirect replies. */
+import { memo, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { useLanguage } from '../../hooks/use-language.ts';
+import { useToday } from '../../hooks/use-today.ts';
+import { SINGLE_TILE } from '../../store/conversation/albums.ts';
+import { isText, type ShownMessage } from '../../store/conversation/rows.ts';
+import { Button } from '../../ui/button.tsx';
+import { ErrorBoundary } from '../../ui/error-boundary.tsx';
+import { ConversationRow, RowErrorFallback } from '../conversation/conversation-row.tsx';
+import { useMessage } from '../message-text/quote.tsx';
+import { MessagePopups } from '../message/message-popups.tsx';
+import { useMountedReplies } from './use-mounted-replies.ts';
+import { useReplies } from './use-replies.ts';
+import { useThreadReading } from './use-thread-reading.ts';
+
+/** Within this distance from its end the list follows new replies, px. */
+const END_DISTANCE = 48;
+
+export function ThreadReplies(props: {
+  readonly root: MessageId;
+  readonly selfPerson: PersonKey;
+  /** Another screen hides the thread. */
+  readonly isCovered: boolean;
+  /** Whether the list scrolls to its end when it changes. */
+  readonly followsEndRef: RefObject<boolean>;
+}) {
+  const { followsEndRef, isCovered, root, selfPerson } = props;
+  const message = useMessage(root);
+  const { replies, showEarlier } = useReplies(root);
+  const list = useRef<HTMLDivElement>(null);
+  const language = useLanguage();
+  const messages = message ? [message, ...replies] : replies;
+  const { above, below, mounted, onScroll } = useMountedReplies(list, messages);
+  useLayoutEffect(() => {
+    if (followsEndRef.current && list.current) list.current.scrollTop = list.current.scrollHeight;
+  }, [above, followsEndRef, replies]);
+  useThreadReading(list, root, replies, isCovered);
+  return (
+    <div
+      ref={list}
+      className="thread-list"
+      onScroll={({ currentTarget: { clientHeight, scrollHeight, scrollTop } }) => {
+        followsEndRef.current = scrollHeight - scrollTop - clientHeight < END_DISTANCE;
+        onScroll(scrollTop);
+      }}
+    >
+      <MessagePopups key={language}>
+        <div className="thread-spacer" style={{ height: above }} />
+        {mounted.map((row, index) => (
+          <div
+            key={row.id}
+            className="list-slot"
+            data-id={row.id}
+            data-root={row.id === root}
+            data-answers-root={isText(row) && row.content.replyTo === root}
+          >
+            <ThreadRow row={row} selfPerson={selfPerson} isLast={index === mounted.length - 1} />
+            {row.id === root && showEarlier !== null && (
+              <Button look="link" className="thread-earlier" onClick={showEarlier}>
+                {t.thread.earlier}
+              </Button>
+            )}
+          </div>
+        ))}
+        <div className="thread-spacer" style={{ height: below }} />
+      </MessagePopups>
+    </div>
+  );
+}
+
+/** A row of the conversation without its neighbours. A thread has no day dividers, so a message of an earlier day names its date. */
+const ThreadRow = memo(function ThreadRow(props: {
+  readonly row: ShownMessage;
+  readonly selfPerson: PersonKey;
+  readonly isLast: boolean;
+}) {
+  const today = useToday();
+  const [unfolded, setUnfolded] = useState(false);
+  return (
+    <ErrorBoundary fallback={<RowErrorFallback seq={props.row.seq} />}>
+      <ConversationRow
+        {...props}
+        rowIndex={0}
+        above={null}
+        joinedAbove={undefined}
+        joinedBelow={undefined}
+        callsAbove={undefined}
+        callsBelow={undefined}
+        collapsedJoins={null}
+        calendarTime={props.row.writtenAt}
+        newestAbove={today}
+        today={today}
+        isBelowHistoryGap={false}
+        protocolEventsAfter={null}
+        isBelowTrailingProtocol={false}
+        tile={SINGLE_TILE}
+        hasUnreadDivider={false}
+        showsProtocol={false}
+        unfolded={unfolded}
+        onToggle={() => setUnfolded(!unfolded)}
+      />
+    </ErrorBoundary>
+  );
+});

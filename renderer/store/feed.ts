@@ -1,0 +1,127 @@
+/** Feeds IPC events into the store, and decides when to request a snapshot. reducer.ts interprets the events. */
+import type { AppView, RendererEvent } from '../../shared/ipc/contract.ts';
+import type { LockstepBridge } from '../../shared/ipc/requests.ts';
+import type { OpenJournal } from './open-journal.ts';
+import { draftArgsOf, type Place, placeIn, shownPlace } from './place.ts';
+import type { ChatEvent } from './reducer.ts';
+import { describeFailure } from './requests.ts';
+import type { StateStore } from './state-store.ts';
+
+/** The events that change the store's state. */
+type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
+
+export interface Feed {
+  readonly refresh: () => void;
+  /** Discards any snapshot in flight, and requests one once `select` has resolved. Resolves with `select`. */
+  readonly refreshAfter: (select: () => Promise<unknown>) => Promise<unknown>;
+  readonly close: () => void;
+}
+
+/** While a snapshot is in flight, events are buffered and applied after it: the snapshot may already include them, but they are idempotent. */
+export function createFeed(
+  bridge: LockstepBridge,
+  store: StateStore,
+  getSnapshot: OpenJournal['getSnapshot'],
+): Feed {
+  let buffered: StateEvent[] | null = null;
+  let latestGeneration = 0;
+  let closed = false;
+
+  function handleEvent(event: StateEvent): void {
+    if (closed) return;
+    if (buffered !== null) {
+      // Only the last state of the app counts. An earlier one may select a group that the user has left.
+      if (event.kind === 'app-changed')
+        buffered = buffered.filter(({ kind }) => kind !== event.kind);
+      buffered.push(event);
+      return;
+    }
+    const { app, conversation } = store.getState();
+    if (event.kind === 'app-changed') {
+      if (event.payload.selected === app.selected) store.apply(event);
+      else followSelection(event.payload);
+      return;
+    }
+    // Ignore late events of a group that is no longer selected.
+    if (event.group !== app.selected) return;
+    if (
+      event.kind === 'rows-changed' &&
+      event.payload.rowGeneration !== conversation.rowGeneration
+    ) {
+      if (event.payload.rowGeneration < conversation.rowGeneration) return;
+      const { topic } = event.payload;
+      if (topic !== conversation.topic) leaveFor(draftArgsOf({ group: event.group, topic }));
+      // The rows were renumbered: the old row indexes are invalid, and the snapshot has the new ones.
+      refresh();
+      return;
+    }
+    const hasOpened = event.kind === 'phase-changed' && event.payload.kind === 'open';
+    store.apply(event);
+    // Changes from before the group was reported open reach the renderer only through a new snapshot.
+    if (hasOpened) refresh();
+  }
+
+  /** The main process has selected another group, as for a notification. A screen without a composer stays until the snapshot arrives. */
+  function followSelection(app: AppView): void {
+    const state = store.getState();
+    if (shownPlace(state) !== null) {
+      store.apply({ kind: 'app-changed', payload: { ...app, selected: state.app.selected } });
+      const group = app.selected ?? app.shownInvitation;
+      leaveFor(group === undefined ? null : placeIn(store.getState(), group));
+    }
+    refresh();
+  }
+
+  function leaveFor(place: Place | null): void {
+    store.apply({ kind: 'place-chosen', place });
+  }
+
+  function refresh(selecting?: Promise<unknown>): void {
+    latestGeneration += 1;
+    const generation = latestGeneration;
+    const isLatest = (): boolean => !closed && generation === latestGeneration;
+    buffered ??= [];
+    const settle = (outcome: ChatEvent): void => {
+      if (!isLatest()) return;
+      const events = buffered ?? [];
+      store.apply(outcome);
+      // A subscriber may have gone on to another place.
+      if (!isLatest()) return;
+      buffered = null;
+      for (const event of events) handleEvent(event);
+    };
+    const load = (): void =>
+      void loadSnapshot(bridge, getSnapshot).then(settle, (error: unknown) =>
+        settle({ kind: 'snapshot-failed', message: describeFailure(error) }),
+      );
+    if (selecting === undefined) load();
+    else void selecting.then(() => isLatest() && load());
+  }
+
+  const unsubscribe = bridge.subscribe((event) => {
+    if (event.kind !== 'command-chosen') handleEvent(event);
+  });
+  return {
+    refresh: () => refresh(),
+    refreshAfter: (select) => {
+      buffered ??= [];
+      const selecting = select();
+      refresh(selecting);
+      return selecting;
+    },
+    close: () => {
+      closed = true;
+      unsubscribe();
+    },
+  };
+}
+
+/** Requests the app state and the selected group's snapshot. */
+async function loadSnapshot(
+  bridge: LockstepBridge,
+  getSnapshot: OpenJournal['getSnapshot'],
+): Promise<ChatEvent> {
+  const app = await bridge.getApp({});
+  const snapshot = app.selected === null ? null : await getSnapshot(app, app.selected);
+  return { kind: 'snapshot-loaded', app, snapshot };
+}
