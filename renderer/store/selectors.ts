@@ -29,6 +29,7 @@ import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
+import type { Blocks } from '../../shared/view/concealment.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';
@@ -218,6 +219,12 @@ export function isAdmin(status: PeerStatus | null): boolean {
   return (
     status?.members.some(({ admin, key }) => admin === true && isSelfPerson(status, key)) === true
   );
+}
+
+/** The blocks in the selected group, for `concealmentOf`. Select them with `useShallow`. */
+export function selectBlocks({ app }: Pick<ChatState, 'app'>): Blocks {
+  const { blocked, blockedSince } = selectedGroup(app) ?? {};
+  return { blocked, blockedSince };
 }
 
 /** Whether the user blocks this member now. A chat keeps its `blocked` after the block has ended. */

@@ -20,6 +20,7 @@ import type { NotificationLevel } from '../mute.ts';
 import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
 import type { Applicant, OwnApproval } from '../status/applicants.ts';
+import type { Blocks } from '../view/concealment.ts';
 import type { GuestGreeting, MailDelivery } from '../status/mailbox.ts';
 import type { ClosingReason, FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';
@@ -97,7 +98,7 @@ export interface StartView {
 }
 
 /** A group's entry in the group list. */
-export interface GroupCard {
+export interface GroupCard extends Blocks {
   readonly ref: GroupRef;
   /** The id by which other devices name the group, hex: its origin or, while joining, the invite's group id. Empty before either is known. */
   readonly sharedId: string;
@@ -125,9 +126,6 @@ export interface GroupCard {
   };
   /** Why the user can write nothing here. */
   readonly closing?: ClosingReason;
-  /** The members whose messages are folded away. In a direct chat, only those written after `blockedSince`. */
-  readonly blocked?: readonly PersonKey[];
-  readonly blockedSince?: number;
   /** The user has opened the direct chat again after a lock-out. */
   readonly isOpenDespiteLockOut?: true;
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
@@ -254,14 +252,6 @@ export const NOBODY_NEARBY: NearbyView = {
   incomingRequests: [],
 };
 
-/** Whether a message is folded away, because the user has blocked its author. */
-export function isFolded(
-  { author, writtenAt }: { readonly author: PersonKey; readonly writtenAt: number },
-  { blocked, blockedSince = -Infinity }: Pick<GroupCard, 'blocked' | 'blockedSince'>,
-): boolean {
-  return blocked?.includes(author) === true && writtenAt > blockedSince;
-}
-
 /** App-wide state, independent of the selected group. */
 export interface AppView {
   /** All groups: the pinned ones first, the archived ones last, and otherwise the most recently active first. */
@@ -286,7 +276,12 @@ export interface AppView {
   /** Present while anything that the user has done, in any group, has yet to leave this device. */
   readonly owed?: Debt;
   /** The groups that the user has left, and whose data stays because nobody can be reached. Absent if there is none. */
-  readonly leaving?: readonly { readonly ref: GroupRef; readonly name: string }[];
+  readonly leaving?: readonly {
+    readonly ref: GroupRef;
+    readonly name: string;
+    /** The user has cancelled joining, and the withdrawal has yet to leave. */
+    readonly isJoin?: true;
+  }[];
   /** The groups whose page this computer serves to phones. Absent if there is none. */
   readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */

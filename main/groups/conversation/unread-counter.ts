@@ -8,7 +8,8 @@ import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
-import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
+import { UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { SentElsewhere, ViewQuery } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
@@ -220,10 +221,9 @@ export class UnreadCounter {
     return this.#source.pending.folded.rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
-        !isErasedOrHidden(row) &&
+        isShown(row, { blocked }) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
-        !blocked.includes(row.author) &&
         !this.#readIds.has(row.id) &&
         !wasReadWhilePending(row, readBeforeCut),
     );

@@ -4,6 +4,7 @@ import { isMentioned } from '../../../shared/mentions.ts';
 import type { Mention, MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { isImportant, type UnreadMessages } from '../../../shared/notifications.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import type { FoldedPending, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Row } from '../../../shared/view/row.ts';
@@ -100,7 +101,7 @@ export class UnreadList {
     const known = new Map<MessageId, boolean>();
     const messages = [...rows.values()].flatMap((row) => {
       // An edit that adds a mention brings a message here that is not unread.
-      if (row.kind !== 'text' || criteria.blocked?.includes(row.author) === true) return [];
+      if (row.kind !== 'text' || !isShown(row, criteria)) return [];
       const { author, id, mentions = [], replyTo = '', topic, writtenAt } = row;
       const isMention = isImportant(row, criteria, authors.get(replyTo));
       known.set(id, isMention);

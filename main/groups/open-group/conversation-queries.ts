@@ -5,6 +5,7 @@ import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { type Blocks, isShown } from '../../../shared/view/concealment.ts';
 import { pendingHidingsOf } from '../../../shared/view/fold-pending.ts';
 import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../peer/files/picture-readers.ts';
@@ -14,10 +15,14 @@ import { notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { GroupFiles } from './group-files.ts';
 
+/** Hits per further query while a page of hits is filled up. */
+const REFILL_HITS = 200;
+
 export interface ConversationQueriesDeps {
   readonly peerHandle: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
+  readonly blocks: () => Blocks;
   /** The group's id before any fork, hex. */
   readonly origin: string;
 }
@@ -63,7 +68,22 @@ export class ConversationQueries {
     return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
   }
 
-  search(args: GroupArgs<'search'>): Promise<ResponseTo<'search'>> {
+  /** Leaves out the messages of blocked members. A page is filled up with older hits, because a short page tells the caller that it is the last. */
+  async search(args: GroupArgs<'search'>): Promise<ResponseTo<'search'>> {
+    const blocks = this.#deps.blocks();
+    const first = await this.#searchPage(args);
+    const hits = first.hits.filter(({ row }) => isShown(row, blocks));
+    let { hits: page } = first;
+    for (let { limit } = args; hits.length < args.limit && page.length === limit;) {
+      limit = REFILL_HITS;
+      const before = page.at(-1)?.row.rowIndex ?? 0;
+      ({ hits: page } = await this.#searchPage({ ...args, before, limit }));
+      hits.push(...page.filter(({ row }) => isShown(row, blocks)));
+    }
+    return { ...first, hits: hits.slice(0, args.limit) };
+  }
+
+  #searchPage(args: GroupArgs<'search'>): Promise<ResponseTo<'search'>> {
     const { conversation, peerHandle } = this.#deps;
     const { members, topics = [] } = peerHandle.status();
     const names = windowNamesOf(members);

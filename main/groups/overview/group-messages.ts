@@ -9,6 +9,7 @@ import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import {
   type FoldedPending,
   foldPending,
@@ -29,7 +30,7 @@ import type { GroupSession } from '../session/group-session.ts';
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<GroupSession, 'openGroup' | 'ref' | 'snapshot'>;
+type Source = Pick<GroupSession, 'closing' | 'openGroup' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
@@ -42,7 +43,7 @@ export async function findInGroup(
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
   const names = windowNamesOf(status?.members ?? []);
   return {
-    messages: rows.filter(isText).map((row) => toListedMessage(group, names, row, null)),
+    messages: shownTextsIn(group, rows).map((row) => toListedMessage(group, names, row, null)),
     erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
   };
 }
@@ -81,7 +82,7 @@ export async function searchInGroup(
       row,
       marks.length === 0 ? null : plainHitOf(row, marks, parsedSearch),
     );
-  const messages = rows.filter(isText).flatMap((row) => {
+  const messages = shownTextsIn(group, rows).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.
     const indexedMarks = 'seq' in row ? indexed.get(row) : undefined;
     if (indexedMarks !== undefined) return [listed(row, indexedMarks)];
@@ -101,8 +102,12 @@ function currentRows(
   return [...new Map(all.map((row) => [row.id, row])).values()];
 }
 
-function isText(row: Row | PendingMessageRow): row is TextRow {
-  return row.kind === 'text';
+function shownTextsIn(
+  { closing }: Source,
+  rows: readonly (Row | PendingMessageRow)[],
+): readonly TextRow[] {
+  const blocks = closing.cardFields;
+  return rows.filter((row): row is TextRow => row.kind === 'text' && isShown(row, blocks));
 }
 
 function toListedMessage(

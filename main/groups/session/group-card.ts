@@ -5,11 +5,11 @@ import {
   type FormError,
   type GroupCard,
   type GroupPhase,
-  isFolded,
   isStuck,
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import { withLabels } from '../../../shared/mentions.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
@@ -77,7 +77,7 @@ export function groupCardOf(
       (source.closing.closing && t.closed.labels[source.closing.closing]) ??
       groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(
-      newest && isFolded(newest, source.closing)
+      newest && !isShown({ ...newest, kind: 'text' }, source.closing)
         ? { ...newest, text: t.direct.blocking.folded }
         : newest,
       status,

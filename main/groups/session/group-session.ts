@@ -291,6 +291,7 @@ export class GroupSession {
       peerHandle: ready.peerHandle,
       origin: ready.origin,
       site,
+      blocks: () => this.closing.cardFields,
       conversation: openConversation(this.#context, this, ready, { listener, views }),
       saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettingsLater({ verifiedKeys }),
     });

@@ -20,7 +20,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { announcementScopeOf, isAnnouncement } from '../../../shared/announcements.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PendingCall } from '../../../shared/view/fold-pending.ts';
-import { isFolded } from '../../../shared/ipc/contract.ts';
+import { concealmentOf } from '../../../shared/view/concealment.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary, RowIndex } from '../../../shared/view/row.ts';
@@ -44,7 +44,7 @@ import {
 import { type Display, isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
 import { replyCountOf } from '../../store/conversation/threads.ts';
 import { pinOf } from '../../store/group-info.ts';
-import { authorName, selectedGroup, shownColourOf } from '../../store/selectors.ts';
+import { authorName, selectBlocks, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
@@ -171,7 +171,7 @@ function displayStateOf(chat: ChatState, props: ConversationRowProps, mode: Disp
       isAnnouncement({ ...content, author, topic: row.topic }, announcementScopeOf(chat.status)),
     isNewestOwn: author === selfPerson && id === newestOwnMessage(chat.conversation, selfPerson),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
-    isByBlocked: isFolded(row, selectedGroup(chat.app) ?? {}),
+    isByBlocked: concealmentOf(row, selectBlocks(chat)) === 'blocked',
     isSelected: chat.selection?.messages.has(id),
     isDirect: chat.status?.direct !== undefined,
     isBookmarked: chat.bookmarks.has(id),

@@ -1,14 +1,17 @@
 /** Announces new messages to screen readers. */
 import { useEffect, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainOwnText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Text } from '../../../shared/record/contents.ts';
+import { rowAfter } from '../../../shared/view/changes.ts';
+import { type Blocks, isShown } from '../../../shared/view/concealment.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { totalRowCount } from '../../store/conversation/rows.ts';
-import { authorName, knownAuthorName } from '../../store/selectors.ts';
+import { authorName, knownAuthorName, selectBlocks } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** Larger batches of new messages are announced as a count. */
@@ -30,6 +33,7 @@ interface Announcement {
 export function useAnnouncement(selfPerson: PersonKey): Announcement {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
+  const blocks = useChat(useShallow(selectBlocks));
   const [announcement, setAnnouncement] = useState<Announcement>({ text: '', serial: 0 });
   const announced = useRef(conversation);
   const awaitingNames = useRef<readonly AnnouncedMessage[]>([]);
@@ -38,7 +42,7 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
     announced.current = conversation;
     // Don't announce the initial load.
     if (totalRowCount(before) === 0) return;
-    const added = before === conversation ? [] : messagesAddedSince(before, conversation);
+    const added = before === conversation ? [] : messagesAddedSince(before, conversation, blocks);
     const byOthers = added.filter(({ author }) => author !== selfPerson);
     const messages = byOthers.length > 0 ? byOthers : awaitingNames.current;
     const lacksName = messages.some(({ author }) => knownAuthorName(status, author) === null);
@@ -54,7 +58,7 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
     setAnnouncement((last) =>
       isNews || text !== last.text ? { text, serial: last.serial + 1 } : last,
     );
-  }, [conversation, selfPerson, status]);
+  }, [blocks, conversation, selfPerson, status]);
   return announcement;
 }
 
@@ -65,18 +69,21 @@ function spokenContentOf({ file, text }: AnnouncedMessage): string {
   return [attachment, words].filter((part) => part !== '').join(', ');
 }
 
-/** Messages that are in `after` but not in `before`. */
+/** The messages that are in `after` but not in `before`, as they are shown. */
 function messagesAddedSince(
   before: ConversationState,
   after: ConversationState,
+  blocks: Blocks,
 ): readonly AnnouncedMessage[] {
   const wasPending = new Set(before.pending.map(({ id }) => id));
   const messages: AnnouncedMessage[] = after.foldedPending.rows.flatMap((row) =>
-    row.kind === 'text' && !wasPending.has(row.id) ? [row] : [],
+    row.kind === 'text' && isShown(row, blocks) && !wasPending.has(row.id) ? [row] : [],
   );
   for (let rowIndex = after.rowCount; rowIndex > before.rowCount; rowIndex -= 1) {
-    const row = finalRowAt(after, rowIndex);
-    if (row?.kind === 'text' && !wasPending.has(row.id)) messages.unshift(row);
+    const final = finalRowAt(after, rowIndex);
+    const row = final && rowAfter(final, after.foldedPending.changes.get(final.id) ?? []);
+    if (row?.kind === 'text' && isShown(row, blocks) && !wasPending.has(row.id))
+      messages.unshift(row);
   }
   return messages;
 }

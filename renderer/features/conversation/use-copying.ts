@@ -3,8 +3,10 @@
  * built from row data. Within one message the browser's default applies.
  */
 import type { RefObject } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { isFormField } from '../../hooks/input-method.ts';
 import type { IpcRequests } from '../../store/requests.ts';
@@ -13,6 +15,7 @@ import { totalRowCount, rowsBetween, withPendingChanges } from '../../store/conv
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
+import { selectBlocks } from '../../store/selectors.ts';
 import { selectedRowRange } from './text-selection.ts';
 
 /** Rows per request. */
@@ -24,9 +27,12 @@ export function useCopying(
 ): void {
   const { copyText, loadRows, showWarning } = useActions();
   const status = useChat((state) => state.status);
+  const blocks = useChat(useShallow(selectBlocks));
+  const mayCopy = (row: ShownRow): boolean =>
+    row.kind !== 'message' || concealmentOf(row, blocks) !== 'blocked';
 
   const toTranscript = (rows: readonly ShownRow[]): string =>
-    transcriptOf(rows, status, Date.now());
+    transcriptOf(rows.filter(mayCopy), status, Date.now());
 
   async function loadAndCopy(span: RowRange): Promise<void> {
     const rows = await loadSpan(conversation, span, loadRows);

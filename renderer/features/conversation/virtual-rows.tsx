@@ -3,6 +3,7 @@ import { memo, useCallback, useLayoutEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
+import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
 import type { ChatState, ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
@@ -15,7 +16,7 @@ import {
   totalRowCount,
   rowWithNeighbours,
 } from '../../store/conversation/rows.ts';
-import { selectedGroup } from '../../store/selectors.ts';
+import { selectBlocks } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
@@ -47,7 +48,7 @@ export function VirtualRows(props: {
   const showsProtocol = useShowsProtocolRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
-  const blocked = useChat(useShallow(({ app }) => selectedGroup(app)?.blocked ?? []));
+  const blocks = useChat(useShallow(selectBlocks));
   const { fade, highlighted } = useJumpHighlight();
   const rows = mountedRanges(list, totalRowCount(conversation)).flatMap((range) => {
     const tiles = tilesIn(conversation, {
@@ -55,7 +56,7 @@ export function VirtualRows(props: {
       // A divider above a row ends the preceding album, and a blocked member's pictures unfold one by one.
       isApart: (row, rowIndex) =>
         rowIndex === dividerIndex ||
-        (row.kind === 'message' && blocked.includes(row.author)) ||
+        (row.kind === 'message' && concealmentOf(row, blocks) === 'blocked') ||
         (showsProtocol && row.kind === 'message' && row.protocolEventsBefore !== null),
     });
     return latestTimestampsAbove(conversation, { ...range, until: daysAfter(today, 1) }).map(

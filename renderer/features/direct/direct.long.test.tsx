@@ -8,6 +8,7 @@ import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
+  changeTo,
   conversationOf,
   foundedRow,
   groupCard,
@@ -214,6 +215,29 @@ test('a blocked member’s messages are folded away, and a tap shows one', async
   expect(screen.queryByRole('article')).toBeNull();
   await userEvent.click(second);
   expect(screen.getByRole('article').textContent).toContain('rude 2');
+});
+
+test('a blocked member’s words are in no quote or pin, and are not read out', async () => {
+  const rude = textRow(1, { author: ben.key, text: 'rude 1' });
+  const rows = [rude, textRow(2, { author: chiara.key, text: 'Stop it', replyTo: rude.id })];
+  const fake = createFakeBridge({
+    app: appView({ groups: [groupCard({ blocked: [ben.key] })] }),
+    snapshot: snapshot({
+      status: status({ pins: [{ message: rude.id, by: chiara.key, at: 1 }] }),
+      conversation: conversationOf(rows),
+    }),
+  });
+  renderApp(fake);
+  await screen.findByText('Stop it');
+  const added = [
+    textRow(3, { author: ben.key, text: 'rude 3' }),
+    textRow(4, { author: chiara.key, text: 'Enough' }),
+  ];
+  act(() => fake.emit('rows-changed', changeTo(...added)));
+  await screen.findByText(`${chiara.name}: Enough`);
+  expect(document.body.textContent).not.toContain('rude');
+  for (const place of ['.quote', '.info-pin'])
+    expect(document.querySelector(place).textContent).toContain(t.direct.blocking.folded);
 });
 
 test.each([

@@ -10,7 +10,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useExcerptedMessage } from '../message-text/quote.tsx';
 import './info-bar.css';
 
 export function InfoBar() {
@@ -51,8 +51,9 @@ function PinnedLine({
   const pin = pins.find(({ message }) => message === chosen) ?? latest;
   const at = pins.indexOf(pin);
   const by = useChat(({ status }) => authorName(status, pin.by));
-  const row = useMessage(pin.message);
-  const missing = row === undefined ? '…' : t.message.notHere;
+  const row = useExcerptedMessage(pin.message);
+  const reason = row?.content.kind === 'blocked' ? t.direct.blocking.folded : t.message.notHere;
+  const missing = row === undefined ? '…' : reason;
   return (
     <div className="info-pins">
       <button

@@ -11,7 +11,7 @@ import { formatFull } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useExcerptedMessage } from '../message-text/quote.tsx';
 import { MemberAvatar } from './avatars.tsx';
 import './dialogs.css';
 
@@ -40,7 +40,7 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
   const { goToMessage, pinMessage } = useActions();
   const { at, by, message } = pin;
   const status = useChat((state) => state.status);
-  const row = useMessage(message);
+  const row = useExcerptedMessage(message);
   const item = useRef<HTMLLIElement>(null);
   const [isUnfolded, setUnfolded] = useState(false);
   const content = row?.content.kind === 'text' ? row.content : null;
@@ -64,7 +64,9 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
       {content?.file && (
         <bdi className="info-small">{messageSummaryOf({ file: content.file, text: '' })}</bdi>
       )}
-      {content === null && row !== undefined && <p>{t.message.notHere}</p>}
+      {content === null && row !== undefined && (
+        <p>{row?.content.kind === 'blocked' ? t.direct.blocking.folded : t.message.notHere}</p>
+      )}
       {content && content.text !== '' && (
         <MessageText
           text={textWithSchedule(content, 'here')}

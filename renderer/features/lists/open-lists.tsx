@@ -1,8 +1,10 @@
 /** The group's next events and open lists, so that a task does not get lost in the history. A click jumps to the list. */
 import { memo, useEffect, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { List } from '../../../shared/record/list.ts';
 import type { Row } from '../../../shared/view/row.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import { useMinute } from '../../hooks/use-today.ts';
@@ -13,6 +15,7 @@ import {
   type ShownText,
 } from '../../store/conversation/rows.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
+import { selectBlocks } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -43,12 +46,14 @@ function shownListOf(list: List, now: number): List | null {
 /** The lists that are neither closed nor over. */
 export function useOpenLists() {
   const conversation = useChat((state) => state.conversation);
+  const blocks = useChat(useShallow(selectBlocks));
   const now = useMinute();
   const final = useFinalLists();
   const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.map((_, i) => rowAt(conversation, rowCount + i + 1)).reverse();
   const open = [...pending, ...(final ?? []).map((row) => withPendingChanges(conversation, row))]
     .filter(isText)
+    .filter((row) => isShown(row, blocks))
     .flatMap((row) => {
       const list = row.content.list && shownListOf(row.content.list, now);
       return list ? [{ row, list }] : [];

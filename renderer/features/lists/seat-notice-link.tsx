@@ -5,7 +5,7 @@ import { isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useExcerptedMessage } from '../message-text/quote.tsx';
 
 /** It dismisses the banner with the same news. The banner is for a line that is far out of view, and for an older leader, which writes none. */
 export function SeatNoticeLink({ notice }: { readonly notice: SeatNotice }) {
@@ -19,7 +19,7 @@ export function SeatNoticeLink({ notice }: { readonly notice: SeatNotice }) {
   useLayoutEffect(() => {
     if (hasBanner) dismissListNotice();
   }, [dismissListNotice, hasBanner]);
-  const content = useMessage(notice.message)?.content;
+  const content = useExcerptedMessage(notice.message)?.content;
   if (content?.kind !== 'text') return null;
   return (
     <Button look="link" className="seat-notice-list" onClick={() => goToMessage(notice.message)}>

@@ -2,14 +2,15 @@
 import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useEffectEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import { withLabels } from '../../../shared/mentions.ts';
+import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { messageById } from '../../store/conversation/references.ts';
 import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
-import { authorName } from '../../store/selectors.ts';
+import { authorName, selectBlocks } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import './quote.css';
@@ -21,7 +22,7 @@ export function Quote(props: {
 }) {
   const { id, isTabbable } = props;
   const { goToMessage } = useActions();
-  const message = useMessage(id);
+  const message = useExcerptedMessage(id);
   const name = useChat(({ status }) => authorName(status, message?.author ?? ''));
   const isLoaded = message !== null && message !== undefined;
   return (
@@ -44,7 +45,23 @@ export function Quote(props: {
   );
 }
 
-/** Looks up a message, loading it if needed; null if this peer lacks it, undefined while loading. */
+/** A message as any other place than its own row may show it. */
+type ExcerptedMessage =
+  | ShownMessage
+  | { readonly author: PersonKey; readonly content: { readonly kind: 'blocked' } };
+
+/** Like {@link useMessage}, for a quote, a pin or a title. A blocked member's message comes without its content. */
+export function useExcerptedMessage(id: MessageId): ExcerptedMessage | null | undefined {
+  const message = useMessage(id);
+  const isBlocked = useChat(
+    (chat) => message && concealmentOf(message, selectBlocks(chat)) === 'blocked',
+  );
+  return message && isBlocked === true
+    ? { author: message.author, content: { kind: 'blocked' } }
+    : message;
+}
+
+/** Looks up a message for its own row or dialog, loading it if needed; null if this peer lacks it, undefined while loading. */
 export function useMessage(id: MessageId): ShownMessage | null | undefined {
   const { ensureMessageLoaded } = useActions();
   const message = useChat(useShallow((state) => messageById(state, id)));
@@ -74,16 +91,17 @@ export function useTextMessage(
   return message;
 }
 
-function QuotedText({ message }: { readonly message: ShownMessage | null | undefined }) {
+function QuotedText({ message }: { readonly message: ExcerptedMessage | null | undefined }) {
   const text = useChat(({ status }) => (message ? quotedTextOf(status, message) : ''));
   const className = 'quote-text truncate';
   if (!message)
     return <bdi className={className}>{message === null ? t.message.notHere : '…'}</bdi>;
-  if (!isText(message)) return <bdi className={className}>{text}</bdi>;
+  if (message.content.kind !== 'text') return <bdi className={className}>{text}</bdi>;
   return <PreviewLine className={className} text={text} />;
 }
 
-function quotedTextOf(status: PeerStatus | null, message: ShownMessage): string {
-  const text = rowAsText(message.content, (who) => authorName(status, who));
-  return isText(message) ? withLabels({ ...message.content, text }, status?.members ?? []) : text;
+function quotedTextOf(status: PeerStatus | null, { content }: ExcerptedMessage): string {
+  if (content.kind === 'blocked') return t.direct.blocking.folded;
+  const text = rowAsText(content, (who) => authorName(status, who));
+  return content.kind === 'text' ? withLabels({ ...content, text }, status?.members ?? []) : text;
 }

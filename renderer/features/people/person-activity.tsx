@@ -1,12 +1,14 @@
 /** A member's join date and last message, which help to identify members with the same name. */
 import { useCallback } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { lastMessage } from '../../store/conversation/references.ts';
-import { authorName, personEntryOf } from '../../store/selectors.ts';
+import { selectBlocks, authorName, personEntryOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { messagePreviewOf } from '../../text/preview.ts';
@@ -27,7 +29,11 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const { joinedAt = null, last } = useActivity(who, name) ?? {};
   const conversation = useChat((state) => state.conversation);
   // The search finds only final messages.
-  const pending = lastMessage(conversation, ({ author, seq }) => author === who && seq === null);
+  const blocks = useChat(useShallow(selectBlocks));
+  const pending = lastMessage(
+    conversation,
+    (message) => message.author === who && message.seq === null && isShown(message, blocks),
+  );
   const lastContent = pending?.content ?? last;
   const writtenAt = (pending ?? last)?.writtenAt ?? 0;
   const today = useToday();

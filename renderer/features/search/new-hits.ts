@@ -6,7 +6,8 @@
 import type { SearchHit } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
-import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
+import { type Blocks, isShown } from '../../../shared/view/concealment.ts';
+import type { Row } from '../../../shared/view/row.ts';
 import { type TextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {
   type HighlightRange,
@@ -42,6 +43,7 @@ export function findNewHits(
   query: string,
   searched: Seq,
   limit = Infinity,
+  blocks: Blocks = {},
 ): readonly NewHit[] {
   const wanted = parseSearch(query);
   const passes = searchFilterOf(
@@ -67,7 +69,7 @@ export function findNewHits(
   const hits: NewHit[] = [];
   for (const row of rows) {
     if (hits.length === limit) break;
-    if (row.kind !== 'text' || !passes(row)) continue;
+    if (row.kind !== 'text' || !isShown(row, blocks) || !passes(row)) continue;
     let match = matches.get(row);
     if (match?.query !== query)
       match = { query, ...matchSearchTerms(searchableTextOf(row), wanted) };
@@ -90,13 +92,17 @@ const matches = new WeakMap<
   { readonly query: string } & ReturnType<typeof matchSearchTerms>
 >();
 
-/** Whether a hit's message was deleted or hidden after the search, including by a pending record. */
-export function isGoneSince(conversation: ConversationState, { row }: AnyHit): boolean {
+/** Whether a hit's message was deleted, hidden or blocked after the search, including by a pending record. */
+export function isGoneSince(
+  conversation: ConversationState,
+  { row }: AnyHit,
+  blocks: Blocks,
+): boolean {
   if (row.kind !== 'text' || !('seq' in row)) return false;
   // In a topic view, this index holds a different row.
   const loaded = finalRowAt(conversation, row.rowIndex);
   const current = loaded?.id === row.id ? loaded : row;
-  return isErasedOrHidden(rowAfter(current, conversation.foldedPending.changes.get(row.id) ?? []));
+  return !isShown(rowAfter(current, conversation.foldedPending.changes.get(row.id) ?? []), blocks);
 }
 
 /** The final rows after `seq`, newest first. */

@@ -3,10 +3,12 @@
  * Older hits are loaded as the user nears the last one.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SearchHit, SearchResult } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
+import { selectBlocks } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { type AnyHit, findNewHits, isGoneSince, idsWithPendingEdits } from './new-hits.ts';
 import { messageById } from '../../store/conversation/references.ts';
@@ -131,6 +133,7 @@ export type Search = ReturnType<typeof useSearch>;
 function useMergedHits(result: SearchOutcome | null, limit: number) {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
+  const blocks = useChat(useShallow(selectBlocks));
   const referencedRows = useChat((state) => state.referencedRows);
   const { ensureMessageLoaded } = useActions();
   const isSearching = result !== null;
@@ -144,11 +147,14 @@ function useMergedHits(result: SearchOutcome | null, limit: number) {
     const indexed = result.hits.filter(({ row }) => !edited.has(row.id));
     const indexedIds = new Set(indexed.map(({ row }) => row.id));
     const state = { conversation, referencedRows, status };
-    const found = findNewHits(state, result.query, result.searched, limit + 1);
+    const found = findNewHits(state, result.query, result.searched, limit + 1, blocks);
     if (found.length > limit) return { hits: found.slice(0, limit), isTruncated: true };
     const hits = [...found.filter(({ row }) => !indexedIds.has(row.id)), ...indexed];
-    return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isTruncated: false };
-  }, [conversation, limit, referencedRows, result, status]);
+    return {
+      hits: hits.filter((hit) => !isGoneSince(conversation, hit, blocks)),
+      isTruncated: false,
+    };
+  }, [blocks, conversation, limit, referencedRows, result, status]);
 }
 
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */

@@ -4,9 +4,11 @@ import type { MessageId, Seq } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { mayWriteIn } from '../../../shared/topic-rights.ts';
+import { isShown } from '../../../shared/view/concealment.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/i18n/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
+import { selectBlocks } from '../selectors.ts';
 import type { ConversationState, RowPage } from './conversation.ts';
 import {
   isText,
@@ -73,10 +75,11 @@ export function pendingIndexOf(conversation: ConversationState, id: MessageId): 
 
 /** The nearest picture or video among the loaded rows, above the message (`step` -1) or below it (1); null if there is none nearby. */
 export function adjacentPicture(
-  { conversation }: Pick<ChatState, 'conversation'>,
+  { app, conversation }: Pick<ChatState, 'app' | 'conversation'>,
   id: MessageId,
   step: -1 | 1,
 ): MessageId | null {
+  const blocks = selectBlocks({ app });
   const from = rowIndexOf(conversation, id);
   if (from === null) return null;
   const last = totalRowCount(conversation);
@@ -84,7 +87,8 @@ export function adjacentPicture(
     const rowIndex = from + distance * step;
     if (rowIndex < 1 || rowIndex > last) return null;
     const row = rowAt(conversation, rowIndex);
-    if (isText(row) && /^(?:picture|video)$/.test(row.content.file?.media ?? '')) return row.id;
+    if (!isText(row) || !isShown(row, blocks)) continue;
+    if (/^(?:picture|video)$/.test(row.content.file?.media ?? '')) return row.id;
   }
   return null;
 }
