@@ -1,5 +1,6 @@
 /** The texts that accompany an event's schedule in the log. Notifications and programs show them as they are. */
 import { answerOf, describeSchedule, describeScheduleChange } from './i18n/event-text.ts';
+import { t } from './i18n/texts.ts';
 import { mentionCandidates, MENTIONS_MAX } from './mentions.ts';
 import { type MemberDevice, type PersonKey, TEXT_BYTES_MAX } from './model.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
@@ -14,10 +15,18 @@ export function datedText(title: Text, schedule: Schedule | undefined): Text | n
   return encodeUtf8(text).length > TEXT_BYTES_MAX ? null : { ...title, text };
 }
 
-/** The reply that tells of a change. It mentions the people on the `affected` lists who may come, so it also rings for those who hear only mentions. */
+/**
+ * The reply that tells of a change. It mentions the people on the `affected` lists who may come, so it also rings for those who hear only
+ * mentions. It has no typed text, because the event's author may be unable to erase it: readers take the place from the schedule.
+ * `before` is the event or occurrence before the change.
+ */
 export function changeNoticeOf(
   change: Omit<ScheduleChange, 'notice'>,
-  { affected, event }: { readonly affected: readonly List[]; readonly event: Schedule },
+  {
+    affected,
+    before,
+    event,
+  }: { readonly affected: readonly List[]; readonly before: Schedule; readonly event: Schedule },
   {
     members,
     selfPerson,
@@ -34,7 +43,11 @@ export function changeNoticeOf(
   const canNameAll = named.length <= MENTIONS_MAX && names.size === named.length && !names.has('');
   const mentions = canNameAll ? named : candidates.filter(({ who }) => who === null);
   const addressees = mentions.map(({ name }) => `@${name}`).join(' ');
+  const { place } = change.schedule;
+  const hasNewPlace = place !== '' && place !== before.place && change.schedule.rule === undefined;
+  const schedule = { ...change.schedule, place: hasNewPlace ? t.events.notices.newPlace : '' };
   const text =
-    describeScheduleChange(change, event, 'anywhere') + (addressees && `\n${addressees}`);
+    describeScheduleChange({ ...change, schedule }, event, 'anywhere') +
+    (addressees && `\n${addressees}`);
   return { text, mentions, replyTo: change.message };
 }

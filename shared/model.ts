@@ -490,6 +490,7 @@ export const REJECTION_REASONS = [
   'unknown-request',
   'unknown-topic',
   'wrong-kind',
+  'not-erasable',
   'message-deleted',
   'list-closed',
   'topic-closed',

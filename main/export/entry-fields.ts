@@ -153,6 +153,8 @@ export function payloadFields(payload: Payload): {
       return { hides: { message: payload.message, on: payload.isHidden } };
     case 'group-info':
       return { ...infoFields(payload.change), ...(payload.asAdmin && { asAdmin: true }) };
+    case 'description':
+      return { description: payload.text, ...(payload.asAdmin && { asAdmin: true }) };
     case 'member-picture':
       return { memberPicture: pictureFields(payload.picture) };
     case 'group-name':
@@ -202,6 +204,8 @@ function infoFields(change: InfoChange): Readonly<Record<string, unknown>> {
     case 'pin':
     case 'unpin':
       return { pins: { message: change.message, on: change.verb === 'pin' } };
+    case 'adopt':
+      return { adoptsDescription: change.description };
     case 'describe':
       return { description: change.text };
     case 'picture':

@@ -23,7 +23,7 @@ import {
   verifiedPayloadOf,
 } from '../../shared/record/payload.ts';
 import { pendingJudge, type PendingMessage } from '../../shared/view/pending-message.ts';
-import { isControlRecord } from '../../shared/record/record.ts';
+import { isReplayedRecord } from '../../shared/record/record.ts';
 import { type Rulings, Roster } from '../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
@@ -118,7 +118,7 @@ class DirectoryFromLog {
       const keys = voters.map(({ key }) => key);
       this.#roster.applyVoters(entry.seq, keys);
       this.#profiles.trackVoters(entry.seq, voters);
-    } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
+    } else if (entry.kind === 'message' && isReplayedRecord(entry.body)) {
       this.#profiles.applyFinal(entry);
       this.#roster.applyFinal(entry);
       this.#topics.applyFinal(entry, this.#roster);

@@ -241,6 +241,13 @@ export class GroupManager {
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
   }
 
+  /** Creates the session of a join that is no longer stored, so that it can be withdrawn. It never enters the list. */
+  addUnlisted(ref: GroupRef): GroupSession {
+    const session = this.#createSession(ref);
+    this.#unlisted.add(session);
+    return session;
+  }
+
   /** Stops the peer of a group that the user has left, and deletes its data and keys. It bears being repeated. */
   async deleteGroup(ref: GroupRef, mode: Exclude<StopMode, 'graceful'>): Promise<void> {
     const { forgetInvite, settingsStore, logger } = this.#deps;

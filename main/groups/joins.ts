@@ -5,7 +5,13 @@
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
 import { joinLines } from '../../shared/util/join-lines.ts';
-import { isByMail, type JoinTarget, joinTargetOf, storedTargetOf } from './opener/join-target.ts';
+import {
+  isByMail,
+  type JoinTarget,
+  joinTargetOf,
+  leavesRequest,
+  storedTargetOf,
+} from './opener/join-target.ts';
 import { joinParams } from './opener/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
 import type { StoredJoin } from './settings/settings-schema.ts';
@@ -106,8 +112,8 @@ export async function beginJoin(
     const session = manager.get(older.ref);
     if (session !== null) void manager.removeAndStop(session);
   }
-  // A join request in the mailbox names the id, so a resumed join must keep it.
-  const picked = isByMail(target) && { pickedId: opening.profile.id };
+  // A waiting join request names the id, so a resumed join must keep it.
+  const picked = leavesRequest(target) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
     settingsStore.saveJoin({ ...storedJoinOf(join), ...picked });
   return opened;

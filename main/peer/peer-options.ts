@@ -131,7 +131,7 @@ export interface PeerOptions {
   readonly staysOpenIfExcluded?: boolean;
   /** With `staysOpenIfExcluded`: a departed peer still does not start, since a service manager would undo every departure. */
   readonly neverRejoins?: boolean;
-  /** Asked at each start. If true, the host is about to finish a departure, so the peer does not take it back. */
+  /** Asked at each start. If true, the host is about to finish a departure, so the peer does not take it back. A peer that is still joining withdraws its request. */
   readonly isLeaving?: () => boolean;
   /** Asked at each start, also after a sleep. If true, the peer contacts nobody, as after `Peer.becomeReadOnly`. */
   readonly startsReadOnly?: () => boolean;

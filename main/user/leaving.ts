@@ -1,6 +1,7 @@
-/** Leaves groups for good. A group vanishes from the list at once. Its data stays until a relay or another member has all that the user has sent. */
+/** Leaves groups for good, and cancels joins. A group vanishes from the list at once. Its data stays until a relay or another member has all that the user has sent. */
 import type { AppView, GroupRef } from '../../shared/ipc/contract.ts';
 import type { Debt } from '../../shared/status/debt.ts';
+import { withdrawnKeyOf } from '../groups/group-drafts/early-messages.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
@@ -9,6 +10,7 @@ import { waitAtMost } from '../util/wait-at-most.ts';
 import type { LeavingTerms } from './common/lazy-service.ts';
 import { type Attempt, DONE, type JobList, LATER } from './jobs/job-list.ts';
 import type { JobOf } from './jobs/job.ts';
+import { hasOpenRequest, unlistJoin, Withdrawals } from './withdrawal.ts';
 
 /** A tap waits this long for the other groups to start, for the notes, and for the departure to reach a relay or a member. */
 const ANSWER_MS = 5_000;
@@ -25,12 +27,14 @@ export interface LeavingDeps {
 
 export class Leaving {
   readonly #deps: LeavingDeps;
+  readonly #withdrawals: Withdrawals;
   /** The taps that wait for their answer. Each is called when its group's data is deleted. */
   readonly #onGone = new Map<GroupRef, () => void>();
 
   constructor(deps: LeavingDeps) {
     const { jobs, manager, settingsStore } = deps;
     this.#deps = deps;
+    this.#withdrawals = new Withdrawals(deps);
     for (const { leaving: mode, ref } of settingsStore.groups()) {
       if (mode === undefined) continue;
       const stage = mode === 'depart' ? 'departing' : 'announcing';
@@ -39,7 +43,8 @@ export class Leaving {
         settingsStore.updateGroupNow(ref, { leaving: undefined });
       });
     }
-    for (const { ref, stage } of jobs.of('leaving')) {
+    for (const { join, ref, stage } of jobs.of('leaving')) {
+      if (stage === 'withdrawing' && join !== undefined) unlistJoin(deps, join);
       const session = manager.get(ref);
       session?.markLeaving();
       if (session !== null && stage !== 'announcing') manager.unlist(session);
@@ -49,7 +54,7 @@ export class Leaving {
   /** Present while a departure is on its way. */
   get debt(): Debt | null {
     const isOnItsWay = ({ ref, stage }: LeavingJob): boolean => {
-      if (stage !== 'departing' || this.#onGone.has(ref)) return true;
+      if ((stage !== 'departing' && stage !== 'withdrawing') || this.#onGone.has(ref)) return true;
       const session = this.#deps.manager.sessionOf(ref);
       return session?.phase.kind === 'opening' || session?.debt !== null;
     };
@@ -61,22 +66,43 @@ export class Leaving {
     return this.#deps.jobs.of('leaving').flatMap(({ ref, stage }) => {
       const session = this.#deps.manager.sessionOf(ref);
       if (session === null || stage === 'deleting' || this.#onGone.has(ref)) return [];
-      return { ref, name: session.card().name };
+      return {
+        ref,
+        name: session.card().name,
+        ...(stage === 'withdrawing' && { isJoin: true as const }),
+      };
     });
   }
 
   /** Without `stage`, nobody gets a note. Resolves once the data is deleted, or after a few seconds. */
-  async leave(session: GroupSession, terms: LeavingTerms = {}): Promise<void> {
+  leave(session: GroupSession, terms: LeavingTerms = {}): Promise<void> {
+    return this.#begin(session, terms);
+  }
+
+  /** Ends a join, and withdraws its request if there is one. Resolves like {@link leave}. A device link's join only ends. */
+  async cancelJoin(session: GroupSession): Promise<void> {
+    const { manager, settingsStore } = this.#deps;
+    const join = settingsStore.join(session.ref);
+    if (join !== null && join.isDevice !== true && hasOpenRequest(session.phase))
+      return this.#begin(session, { mode: 'depart', stage: 'withdrawing', join });
+    session.earlyMessages.write([]);
+    await manager.removeAndStop(session);
+  }
+
+  async #begin(
+    session: GroupSession,
+    terms: Partial<Omit<LeavingJob, 'kind' | 'ref'>>,
+  ): Promise<void> {
     const { ref } = session;
     if (this.#jobFor(ref) !== undefined) return;
     const gone = new Promise<void>((resolve) => this.#onGone.set(ref, resolve));
-    const job = {
+    const job: LeavingJob = {
       kind: 'leaving',
       ref,
       mode: 'depart-as-person',
       stage: 'departing',
       ...terms,
-    } as const;
+    };
     // Leaving is how a user makes room, so a full disk doesn't refuse it.
     const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one), {
       ifUnsaved: 'go-on',
@@ -109,7 +135,14 @@ export class Leaving {
   }
 
   async #advance(job: LeavingJob): Promise<Attempt> {
-    const { jobs, manager } = this.#deps;
+    const { jobs, manager, settingsStore } = this.#deps;
+    if (job.stage === 'withdrawing' && job.join !== undefined) {
+      const outcome = await this.#withdrawals.advance(job.join);
+      if (outcome === 'later') return LATER;
+      // The user may have given up meanwhile.
+      if (job.stage === 'withdrawing')
+        await jobs.update(job, { stage: outcome === 'admitted' ? 'departing' : 'deleting' });
+    }
     const session = manager.sessionOf(job.ref);
     if (session !== null && job.stage !== 'deleting') {
       session.markLeaving();
@@ -124,6 +157,7 @@ export class Leaving {
       await jobs.update(job, { stage: 'deleting' });
     }
     await manager.deleteGroup(job.ref, job.mode);
+    settingsStore.saveEarlyMessages(withdrawnKeyOf(job.ref), []);
     this.#onGone.get(job.ref)?.();
     return DONE;
   }

@@ -6,6 +6,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { LIST } from '../../shared/record/record-types.ts';
+import { isAddition } from '../../shared/record/record.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ListChange, ListEvent, MemberLeftEvent } from '../../shared/view/seats.ts';
 import { AUTHOR, hasType, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
@@ -43,11 +44,14 @@ export class ListsTable {
   }
 
   /** Stores a step. It is ignored unless its list precedes it in the log. */
-  add(change: ListChange, { id, seq }: Entry): void {
+  add(change: ListChange, { body, id, seq }: Entry): void {
     const label = change.kind === 'option' ? change.label : null;
     const list = idBytes(change.message);
     const author = keyBytes(change.author);
-    this.#sql.add.run(seq, idBytes(id), author, label, JSON.stringify(change), list, seq);
+    // An admin's schedule has one of two types, of which one is a control record.
+    const isErasable = change.kind === 'schedule' && change.asAdmin && isAddition(body);
+    const step = JSON.stringify(isErasable ? { ...change, isErasable } : change);
+    this.#sql.add.run(seq, idBytes(id), author, label, step, list, seq);
   }
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
@@ -122,7 +126,8 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     messageOf: db
       .prepare(`SELECT list FROM steps WHERE id = ? AND author = ?
-         AND (label IS NOT NULL OR step ->> 'kind' = 'schedule' AND NOT step ->> 'asAdmin')`)
+         AND (label IS NOT NULL OR step ->> 'isErasable'
+              OR step ->> 'kind' = 'schedule' AND NOT step ->> 'asAdmin')`)
       .pluck(),
     remove: db.prepare('DELETE FROM steps WHERE id = ?'),
     removeAllOf: db.prepare('DELETE FROM steps WHERE list = ?'),

@@ -3,6 +3,7 @@
  * Pending records apply too, so that all of it works without a quorum.
  *
  * - Every member may change the group info, unless an admin has restricted that to admins.
+ * - A description ends when its text is deleted. The one before it does not return.
  * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
  * - A member's picture is set by that member alone. An heir has the earlier person's until they set or remove one.
  */
@@ -27,6 +28,7 @@ import {
 import {
   ADMIN_DELETION,
   ADMIN_GROUP_INFO,
+  DESCRIPTION,
   GROUP_INFO,
   HIDING,
   MEMBER_PICTURE,
@@ -40,6 +42,7 @@ import type { DescriptionView, PinView } from '../status/group-info.ts';
 const DELETIONS_KEPT = 1_000;
 
 const TYPES: ReadonlySet<unknown> = new Set([
+  DESCRIPTION,
   GROUP_INFO,
   ADMIN_GROUP_INFO,
   MEMBER_PICTURE,
@@ -56,6 +59,17 @@ export interface PictureRecord extends PictureFile, Attribution {
   readonly device: PeerKey;
   /** The record's random salt. Empty after {@link GroupInfo.trackDecoded}, which only exports call. */
   readonly salt: Uint8Array;
+}
+
+/** The text of a DESCRIPTION record. */
+interface DescriptionText extends RecordSource {
+  readonly text: string;
+}
+
+/** A description that is no longer in force, and not erased yet. */
+export interface ReplacedDescription extends Pick<RecordSource, 'by' | 'device' | 'id'> {
+  /** The last final record that has adopted it. */
+  readonly adoptedBy: MessageId;
 }
 
 /** Which record made a change, who wrote it, and when. */
@@ -83,7 +97,8 @@ type Rights = Pick<
 class InfoState {
   /** Oldest first, each with the author of its message. */
   pins = new Map<MessageId, PinView & { readonly author: PersonKey }>();
-  description: DescriptionView | null = null;
+  /** The text, or the id of the DESCRIPTION that has it. */
+  description: DescriptionView | (RecordSource & { readonly adopts: MessageId }) | null = null;
   picture: PictureRecord | null = null;
   /** Null for a picture that its owner has removed. */
   memberPictures = new Map<PersonKey, PictureRecord | null>();
@@ -132,6 +147,9 @@ class InfoState {
       case 'unpin':
         this.pins.delete(change.message);
         return;
+      case 'adopt':
+        this.description = { ...record, adopts: change.description };
+        return;
       case 'describe':
         this.description = change.text === '' ? null : { text: change.text, ...attribution };
         return;
@@ -159,8 +177,11 @@ class InfoState {
   }
 
   isGone(messageId: MessageId, author: PersonKey): boolean {
+    return this.#hidden.has(messageId) || this.isDeleted(messageId, author);
+  }
+
+  isDeleted(messageId: MessageId, author: PersonKey): boolean {
     return (
-      this.#hidden.has(messageId) ||
       this.#deletedByAdmins.has(messageId) ||
       this.#deletions.get(`${messageId} ${author}`)?.() === true
     );
@@ -174,7 +195,9 @@ export class GroupInfo {
   readonly #pending = new Map<MessageId, Step>();
   /** The state with the pending records applied; computed lazily. */
   #withPending: InfoState | null = null;
-  /** Before the first pin, deletions and hidings cannot change the info. */
+  /** The DESCRIPTION records without a final deletion, by id. */
+  readonly #texts = new Map<MessageId, DescriptionText & { adoptedBy?: MessageId }>();
+  /** Before the first pin, only the deletion of a description can change the info. */
   #hasSeenPin = false;
 
   constructor(hasValidSignature: SignatureCheck) {
@@ -190,7 +213,27 @@ export class GroupInfo {
       this.#final.apply(step);
     this.#pending.delete(id);
     this.#withPending = null;
-    return this.#mayChange(step);
+    this.#trackText(step);
+    const mayChange = this.#mayChange(step);
+    this.#settleText(step);
+    return mayChange;
+  }
+
+  #trackText({ payload, record }: Step): void {
+    if (payload.kind === 'description' && !this.#texts.has(record.id))
+      this.#texts.set(record.id, { ...record, text: payload.text });
+  }
+
+  /** Applies a final adoption or deletion to its text. A void adoption counts too, so that its text is erased. */
+  #settleText({ payload, record }: Step): void {
+    if (payload.kind === 'group-info' && payload.change.verb === 'adopt') {
+      const text = this.#texts.get(payload.change.description);
+      if (text?.device === record.device) text.adoptedBy = record.id;
+    } else if (payload.kind === 'deletion') {
+      const text = this.#texts.get(payload.message);
+      if (text !== undefined && this.#final.isDeleted(text.id, text.by))
+        this.#texts.delete(text.id);
+    }
   }
 
   /** Applies a pending message. Returns true if the info may have changed. */
@@ -200,6 +243,7 @@ export class GroupInfo {
     if (step === null || this.#pending.has(id) || !rights.isAuthorised(author)) return false;
     this.#pending.set(id, step);
     this.#withPending?.apply(step);
+    this.#trackText(step);
     return this.#mayChange(step);
   }
 
@@ -209,7 +253,9 @@ export class GroupInfo {
     const device = signerOf(message);
     const record = { id, device, by: author, at: sentAt, salt: NO_SALT };
     const isAdmin = rights.admins.has(device);
-    this.#pending.set(id, { record, payload, isAdmin, hasValidSignature: () => true });
+    const step = { record, payload, isAdmin, hasValidSignature: () => true };
+    this.#pending.set(id, step);
+    this.#trackText(step);
     this.#withPending = null;
   }
 
@@ -229,6 +275,7 @@ export class GroupInfo {
 
   #mayChange({ payload }: Step): boolean {
     if (payload.kind === 'group-info' && payload.change.verb === 'pin') this.#hasSeenPin = true;
+    if (payload.kind === 'deletion' && this.#texts.has(payload.message)) return true;
     return payload.kind === 'deletion' || payload.kind === 'hiding' ? this.#hasSeenPin : true;
   }
 
@@ -248,7 +295,40 @@ export class GroupInfo {
   }
 
   get description(): DescriptionView | null {
-    return this.#current.description;
+    const { description } = this.#current;
+    if (description === null || 'text' in description) return description;
+    const text = this.#textInForce;
+    return text && { text: text.text, by: description.by, at: description.at };
+  }
+
+  /** The DESCRIPTION record in force; null if there is none, or it is deleted. */
+  get descriptionRecord(): Pick<RecordSource, 'by' | 'id'> | null {
+    return this.#textInForce;
+  }
+
+  get #textInForce(): DescriptionText | null {
+    const { description } = this.#current;
+    if (description === null || 'text' in description) return null;
+    const text = this.#texts.get(description.adopts);
+    if (text?.device !== description.device) return null;
+    return this.#current.isDeleted(text.id, text.by) ? null : text;
+  }
+
+  /** The descriptions that the final log has replaced or never put in force, unless a pending record adopts or deletes them. */
+  replacedDescriptions(): readonly ReplacedDescription[] {
+    if (this.#texts.size === 0) return [];
+    const { description } = this.#final;
+    const adopted = new Set(
+      description !== null && 'adopts' in description ? [description.adopts] : [],
+    );
+    for (const { payload } of this.#pending.values())
+      if (payload.kind === 'group-info' && payload.change.verb === 'adopt')
+        adopted.add(payload.change.description);
+    return [...this.#texts.values()].flatMap(({ adoptedBy, by, device, id }) =>
+      adoptedBy === undefined || adopted.has(id) || this.#current.isDeleted(id, by)
+        ? []
+        : { adoptedBy, by, device, id },
+    );
   }
 
   get picture(): PictureRecord | null {

@@ -150,6 +150,8 @@ function describeInfoChange(change: InfoChange, who: string): string {
     case 'pin':
     case 'unpin':
       return rows[change.verb](who);
+    case 'adopt':
+      return rows.describe(who);
     case 'describe':
       return change.text === '' ? rows.removeDescription(who) : rows.describe(who);
     case 'picture':

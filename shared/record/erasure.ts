@@ -17,7 +17,7 @@ import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { readUuid, UUID_BYTES } from '../protocol/wire/uuid.ts';
 import type { ValueOf } from './declaration.ts';
 import { deletionTargetOf, deviceDeletionIn, isPathTo } from './device-deletion.ts';
-import { ADMIN_DELETION, APPLICATION, EDIT, hasTrait } from './record-types.ts';
+import { ADMIN_DELETION, EDIT, hasTrait } from './record-types.ts';
 import {
   chainedLength,
   chainedPart,
@@ -60,7 +60,7 @@ function deleterOf(
     const type = (recordTypeOf(body) ?? 0) & ~ERASED;
     const isNamed = hasTrait(type, 'deleted-with-message')
       ? byAdmin.additions.includes(id)
-      : (type < EDIT || type === APPLICATION) && byAdmin.message === id;
+      : (type < EDIT || hasTrait(type, 'deleted-by-admins')) && byAdmin.message === id;
     return isNamed ? byAdmin.by : null;
   }
   const deviceDeletion = deviceDeletionIn(deletion);

@@ -22,6 +22,7 @@ import {
   APPOINTMENT,
   decodeValue,
   DELETION,
+  DESCRIPTION,
   DEVICE_ADMISSION,
   EDIT,
   hasTrait,
@@ -167,6 +168,12 @@ export function isControlRecord(bytes: Uint8Array): boolean {
   return type >= DELETION && type < ERASED;
 }
 
+/** True for a record from which peers derive the group's state: a control record, or the typed text of a decision unless it is erased. */
+export function isReplayedRecord(bytes: Uint8Array): boolean {
+  const type = bytes[0] ?? 0;
+  return type >= DESCRIPTION && type < ERASED;
+}
+
 /** True for a record of a type that every version can read. */
 export function isReadableByEveryVersion(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
@@ -174,7 +181,7 @@ export function isReadableByEveryVersion(bytes: Uint8Array): boolean {
   return contentTypes.includes(type) || (type >= DELETION && type <= APPOINTMENT);
 }
 
-/** True for an edit, a link preview, an added option or a reduced picture. The author deletes these with their message. */
+/** True for an edit, a link preview, an added option, a schedule or a reduced picture. These are deleted with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
   return hasTrait(bytes[0], 'deleted-with-message');
 }

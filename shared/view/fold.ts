@@ -253,6 +253,7 @@ function foldMessage(
       return foldFirstName(state, payload.member);
     case 'mailbox-key':
       return payload.keys && foldFirstName(state, payload.keys.member);
+    case 'description':
     case 'member-picture':
     case 'invite':
     case 'revocation':

@@ -54,6 +54,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   'member-name': 'member',
   'group-name': 'other',
   'group-info': 'other',
+  description: 'other',
   'member-picture': 'member',
   features: 'features',
   mailbox: 'other',

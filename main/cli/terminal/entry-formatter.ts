@@ -151,6 +151,8 @@ export class EntryFormatter {
         return ` deleted ${this.#referenceTo(payload.message)}`;
       case 'group-info':
         return describeInfoRecord(payload.change, (id) => this.#referenceTo(id));
+      case 'description':
+        return ` described the group: ${printable(payload.text)}`;
       case 'hiding':
         return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#referenceTo(payload.message)}`;
       case 'pick':

@@ -89,6 +89,8 @@ export function describeInfoRecord(
       return ` pinned ${numberOf(change.message)}`;
     case 'unpin':
       return ` unpinned ${numberOf(change.message)}`;
+    case 'adopt':
+      return ` made ${numberOf(change.description)} the description`;
     case 'describe':
       return change.text === ''
         ? ' removed the description'

@@ -3,9 +3,15 @@
  * join request into greetings, and sends these itself.
  */
 import { crypto } from '#platform/crypto';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage, QueuedText } from '../../../shared/mailbox/early-message.ts';
 import type { EarlyMessageStore } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
+
+/** The key of a cancelled join's greetings. A new join to the same group must not find them. */
+export function withdrawnKeyOf(ref: GroupRef): string {
+  return `withdrawn-${ref}`;
+}
 
 export class EarlyMessages implements EarlyMessageStore {
   readonly #context: SessionContext;
@@ -37,7 +43,7 @@ export class EarlyMessages implements EarlyMessageStore {
     if (phase.kind !== 'open') peerHandle?.newestInstance.mailbox.postGreetings();
   }
 
-  /** A greeting can't be deleted, since a member may have it already. */
+  /** A greeting goes only with the whole join request, since a member may have it already. */
   delete(index: number): void {
     this.write(this.read().filter(({ kind }, i) => i !== index || kind === 'greeting'));
   }

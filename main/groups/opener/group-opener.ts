@@ -26,10 +26,10 @@ import type { ForkRequest, OwnReadMark, ServerConsent } from '../../peer/peer-op
 import { createGuard, reportBug } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
-import { isByMail, joinTargetOf, leadsToPublicServers, peerOptionsOf } from './join-target.ts';
+import { joinTargetOf, leadsToPublicServers, leavesRequest, peerOptionsOf } from './join-target.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './open-params.ts';
-import type { EarlyMessages } from '../group-drafts/early-messages.ts';
+import { type EarlyMessages, withdrawnKeyOf } from '../group-drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
@@ -163,7 +163,8 @@ export class GroupOpener implements OpenerState {
     this.#announcedFork = null;
     this.#dueFork = null;
     const invitedTo = params.target.kind === 'invite' ? params.target.groupId : null;
-    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
+    const { isLeaving, ref } = this.#context;
+    this.#deps.earlyMessages.storeUnder(isLeaving ? withdrawnKeyOf(ref) : (invitedTo ?? ref));
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open' && !keepsPhase) this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt).catch((bug) => this.#fail(attempt, reportBug(bug)));
@@ -248,7 +249,7 @@ export class GroupOpener implements OpenerState {
   }
 
   async #stop(attempt: OpeningAttempt | null, mode?: StopMode | 'to-reopen'): Promise<void> {
-    if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsAnswer());
     if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.
     await attempt?.stop(mode);
@@ -328,7 +329,7 @@ export class GroupOpener implements OpenerState {
     // The user's yes has found no peer to tell.
     if (this.#consent(attempt.params) !== consentAtStart)
       this.guard(() => peerHandle.newestInstance.reach.followConsent());
-    if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
+    if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsAnswer());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
     else if (ready !== null) await this.#load(attempt, peerHandle, ready);
     else {
@@ -351,10 +352,11 @@ export class GroupOpener implements OpenerState {
     return stored !== null && stored.asksForServers !== true;
   }
 
-  /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */
-  #awaitsWelcome(): boolean {
-    const joins = this.#context.settingsStore.joins();
-    return joins.some((join) => join.ref === this.#context.ref && isByMail(joinTargetOf(join)));
+  /** Whether a join request may outlast this run. The data folder must then survive a quit: its keys decrypt the welcome, and sign a withdrawal. */
+  #awaitsAnswer(): boolean {
+    const { isLeaving, ref, settingsStore } = this.#context;
+    const join = settingsStore.join(ref);
+    return isLeaving || (join !== null && leavesRequest(joinTargetOf(join)));
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {

@@ -60,3 +60,8 @@ export function leadsToPublicServers({ parsedLink, seeds }: JoinTarget): boolean
 export function isByMail({ parsedLink }: JoinTarget): boolean {
   return parsedLink?.relays !== undefined;
 }
+
+/** Whether the join's request waits for its answer outside this device: in the mailbox, or in the group's log. */
+export function leavesRequest(target: JoinTarget): boolean {
+  return isByMail(target) || target.parsedLink?.bearerInvite.invite.approvalBox !== undefined;
+}

@@ -20,6 +20,7 @@ import type { Application } from '../../../shared/application.ts';
 import type { RecordType } from '../../../shared/record/declaration.ts';
 import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
+import { isSignedByApplicant, type Withdrawal } from '../../../shared/record/roster/withdrawal.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
@@ -76,7 +77,11 @@ export interface ReceivedApplication {
   readonly hasRung: boolean;
 }
 
+export type ReceivedWithdrawal = Omit<Withdrawal, 'kind'>;
+
 export interface AdmissionDeps {
+  /** Takes the signed withdrawal of a request with an approval invite that the applicant holds. */
+  readonly onWithdrawal: (received: ReceivedWithdrawal) => Promise<ApprovalVerdict>;
   /** Takes a request with an approval invite that is open, and that the applicant holds. */
   readonly onApplication: (received: ReceivedApplication) => Promise<ApprovalVerdict>;
   readonly roster: ReadonlyRoster;
@@ -152,6 +157,9 @@ export class AdmissionControl {
     const { key } = peer;
     const removed = this.refusalIfExcluded(key);
     if (removed !== null || this.#roster.isAuthorisedByFinalLog(key)) return removed;
+    // A peer that was admitted before it withdrew is let in, so that it can delete its greetings and depart.
+    if (credentials.kind === 'withdrawn')
+      return this.#roster.isAuthorised(key) ? null : this.#refusalForWithdrawal(key, credentials);
     const isApplicant = credentials.kind === 'invited' && credentials.admission.invite.approvalBox;
     if (isApplicant && !this.#roster.isAuthorised(key))
       return this.#refusalForApplicant(remote, credentials);
@@ -210,6 +218,25 @@ export class AdmissionControl {
     return APPROVAL_REFUSALS[
       await this.#deps.onApplication({ invite, application, hasRung: false })
     ];
+  }
+
+  /** A request with any other than an approval invite waits only in the mailbox, and is withdrawn there. */
+  async #refusalForWithdrawal(
+    applicant: PeerKey,
+    { admission, signature }: Extract<Credentials, { kind: 'withdrawn' }>,
+  ): Promise<Refusal> {
+    const withdrawal = { invite: admission.invite.key, applicant, signature };
+    if (this.#roster.invites.get(withdrawal.invite)?.approvalBox === undefined) return WAIT;
+    const isGenuine =
+      admission.joiner === applicant &&
+      verifyHolder(admission, verifySignature) &&
+      isSignedByApplicant(withdrawal, verifySignature);
+    if (!isGenuine) return NOT_INVITED;
+    // The requests of an ended invite have ended with it, and its holders may add nothing to the log.
+    const problem = this.#roster.unverifiedAdmissionProblem(admission, wallNow() - INVITE_GRACE_MS);
+    return problem === null
+      ? APPROVAL_REFUSALS[await this.#deps.onWithdrawal(withdrawal)]
+      : ASKING_ENDED;
   }
 
   /** Admits a peer again, as of the date of the member's record that it shows. Null if its invite doesn't allow that. */
@@ -323,6 +350,7 @@ export class AdmissionControl {
   #admissionOf({ credentials, knock, peer: { key } }: AuthenticatedPeer): Admission | null {
     switch (credentials.kind) {
       case 'member':
+      case 'withdrawn':
         return null;
       case 'invited':
         return credentials.admission.joiner === key ? credentials.admission : null;

@@ -36,13 +36,14 @@ export function isGroupFullRefusal({ code, evidence }: Refusal): boolean {
 }
 
 /** What became of a request with an approval invite. `later`: this peer could not record it now. */
-export type ApprovalVerdict = 'recorded' | 'declined' | 'full' | 'later';
+export type ApprovalVerdict = 'recorded' | 'declined' | 'withdrawn' | 'full' | 'later';
 
 export const ASKING_ENDED: Refusal = { code: 'ASKING_ENDED', message: 'the invite has ended' };
 
 export const APPROVAL_REFUSALS: Readonly<Record<ApprovalVerdict, Refusal>> = {
   recorded: { code: 'ASKED', message: 'the request waits for an answer' },
   declined: { code: 'DECLINED', message: 'the request was declined' },
+  withdrawn: ASKING_ENDED,
   full: GROUP_FULL_REFUSAL,
   later: WAIT,
 };

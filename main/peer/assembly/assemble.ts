@@ -23,6 +23,7 @@ import { TopicCommands } from '../commands/topic-commands.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
 import { RecoveryStore } from '../data-folder/recovery-store.ts';
 import { FileSharing } from '../files/file-sharing.ts';
+import { DescriptionEraser } from '../group-info/description-eraser.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
 import { InfoIndex } from '../group-info/info-index.ts';
 import { ConnectionAuthoriser } from '../group/connection-authoriser.ts';
@@ -171,6 +172,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     inviteStore,
     isMailboxFull: () => directories.mail.isFull(group.roster),
     onApplication: (received) => approvals.receive(received),
+    onWithdrawal: (received) => approvals.withdraw(received),
     protocol: checkedOptions.protocol,
     onStatusChange: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalAfterHandshake(peer) !== null,
@@ -298,7 +300,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
   const { mayEndAbruptly = false } = options;
-  const pushSender = new LazyPushSender({ ...services, transport, mayEndAbruptly });
+  const pushSender = new LazyPushSender({ ...services, listIndex, transport, mayEndAbruptly });
   const mailbox: Mailbox = new Mailbox({
     ...services,
     approvals,
@@ -352,7 +354,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     devices,
     persons: new PersonCommands({ ...services, devices, membership }),
     direct: new DirectCommands({ ...services, membership }),
-    info: new InfoCommands({ ...services, info: infoIndex.info }),
+    info: new InfoCommands({ ...services, cascadingDeletion, info: infoIndex.info }),
+    descriptionEraser: new DescriptionEraser({
+      ...services,
+      cascadingDeletion,
+      info: infoIndex.info,
+      repeater,
+    }),
     lists: new ListCommands({ ...services, cascadingDeletion, listIndex, topics }),
     messages: new MessageCommands({
       ...services,

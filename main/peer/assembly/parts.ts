@@ -13,6 +13,7 @@ import type { AdminDeletions } from '../commands/admin-deletions.ts';
 import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import type { SeatNotices } from '../commands/seat-notices.ts';
 import type { TopicCommands } from '../commands/topic-commands.ts';
+import type { DescriptionEraser } from '../group-info/description-eraser.ts';
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoIndex } from '../group-info/info-index.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
@@ -31,6 +32,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly approvals: Approvals;
   readonly adminDeletions: AdminDeletions;
   readonly cascadingDeletion: CascadingDeletion;
+  readonly descriptionEraser: DescriptionEraser;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;
   readonly direct: DirectCommands;

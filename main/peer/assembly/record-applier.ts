@@ -98,6 +98,7 @@ export class RecordApplier {
     this.#deps.seatNotices.afterTurn(ready);
     this.#deps.reminders.afterTurn();
     this.#deps.repeater.afterTurn();
+    this.#deps.descriptionEraser.afterTurn(ready);
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);
   }

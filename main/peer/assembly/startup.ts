@@ -203,7 +203,7 @@ export class Startup {
         },
       }),
     );
-    this.#deps.greetings.submit(durable.lastOwn !== null);
+    this.#deps.greetings.submit(durable.lastOwn !== null, group.origin);
     const listening = network.listening;
     if (listening !== null)
       network.discover(group.id, isLoopbackHost(listening) ? null : listening.port);

@@ -35,6 +35,8 @@ export class AdminDeletions implements MessageListener {
   readonly #indexes = new Map<PeerKey, Promise<AdditionIndex>>();
   /** The devices whose next read waits for the one before it. */
   readonly #queued = new Set<PeerKey>();
+  /** The admins' final changes of each event. */
+  readonly #reschedules = new Map<MessageId, Set<MessageId>>();
 
   constructor(deps: AdminDeletionsDeps) {
     this.#deps = deps;
@@ -62,10 +64,10 @@ export class AdminDeletions implements MessageListener {
     return { message, by: this.#deps.group.self, additions };
   }
 
-  /** The author's additions to a message that are not erased, final or not. */
+  /** The additions to a message that are not erased, final or not: its author's, and the admins' changes of an event. */
   async #additionsTo({ author, id }: Message): Promise<MessageId[]> {
     const { group, history } = this.#deps;
-    const found = new Set<MessageId>();
+    const found = new Set((await this.#reschedulesOf(id)).map((change) => change.id));
     // Pending ones first: one that enters the log meanwhile is then found there.
     for (const addition of history.pending((body) => addedToIn(body) === id))
       found.add(addition.id);
@@ -73,6 +75,12 @@ export class AdminDeletions implements MessageListener {
       for (const addition of (await this.#indexOf(device)).byMessage.get(id) ?? [])
         found.add(addition);
     return [...found];
+  }
+
+  async #reschedulesOf(event: MessageId): Promise<readonly Message[]> {
+    const ids = [...(this.#reschedules.get(event) ?? [])];
+    const found = await Promise.all(ids.map((id) => this.#deps.history.find(id)));
+    return found.flatMap((change) => (change === null || isErased(change.body) ? [] : change));
   }
 
   /** Reads the device's additions that the index lacks. The calls that come during a read share the next one. */
@@ -105,12 +113,37 @@ export class AdminDeletions implements MessageListener {
     const deletion = adminDeletionIn(message.body);
     if (message.author === group.self && stage !== 'final')
       for (const id of deletion?.additions ?? []) this.#named.add(id);
+    if (stage === 'final') this.#trackReschedules(message);
     if (isReplay || stage !== 'final') return;
     if (deletion === null) return this.#deleteLateAdditions(addedToIn(message.body));
     if (group.roster.adminDeletions.get(deletion.message)?.id !== message.id) return;
     erasures.apply(message);
     files.onMessageDeleted(deletion.message, 'any');
     this.#deleteLateAdditions(deletion.message);
+  }
+
+  #trackReschedules({ body, id }: Message): void {
+    const changed = recordTypeOf(body) === ADMIN_RESCHEDULE ? addedToIn(body) : null;
+    if (changed !== null)
+      this.#reschedules.set(changed, (this.#reschedules.get(changed) ?? new Set()).add(id));
+    const event = changed ?? deletionTargetOf(body);
+    if (event !== null && this.#reschedules.has(event))
+      this.#deps.guard(() => this.#deleteOrphanedReschedules(event));
+  }
+
+  /** An event's author can't erase an admin's change of it, and the device that wrote the change may never return. So any admin's device does. */
+  async #deleteOrphanedReschedules(event: MessageId): Promise<void> {
+    const { group, history } = this.#deps;
+    if (!(await history.isErased(event)) || group.roster.adminDeletions.has(event)) return;
+    // `CascadingDeletion` deletes this device's own.
+    const orphans = (await this.#reschedulesOf(event)).filter(
+      ({ author, id }) => author !== group.self && !this.#named.has(id),
+    );
+    if (group.isAdmin)
+      this.#deleteAdditions(
+        event,
+        orphans.map(({ id }) => id),
+      );
   }
 
   /** Deletes what the author has added to a message before hearing that this device has deleted it. */

@@ -15,12 +15,13 @@ import {
   type ApprovalState,
   type ApprovalSubject,
 } from '../../../shared/record/roster/approvals.ts';
+import { encodeWithdrawal } from '../../../shared/record/roster/withdrawal.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Tapped } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { ReceivedApplication } from '../admission/admission-control.ts';
+import type { ReceivedApplication, ReceivedWithdrawal } from '../admission/admission-control.ts';
 import type { ApprovalVerdict } from '../admission/admission-refusals.ts';
 import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
@@ -29,11 +30,13 @@ import type { MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { GROUP_FULL } from '../services/refusal-handler.ts';
 
-/** Any holder of a link can ask under any number of keys, so one invite has room for this many waiting requests, and this many refused ones. */
+/** Any holder of a link can ask under any number of keys, so one invite has room for this many waiting requests, and this many declined or withdrawn ones. */
 const WAITING_MAX = 100;
 const DECLINED_MAX = 1_000;
 /** How often one request is recorded, as its applicant writes more. */
 const APPLICATIONS_MAX = 6;
+
+type Outcome = Exclude<ApprovalState['answer'], 'withdrawn'>;
 
 /** What applicants are to be told: this peer's answers, and the requests that have ended without one. */
 export type ApprovalNews =
@@ -80,7 +83,7 @@ export class Approvals implements MessageListener, StatusExtension {
     await this.#loading;
     const subject = { invite, applicant: application.member.key };
     const known = group.roster.approvals.get(approvalKeyOf(subject));
-    if (known?.answer === 'declined') return 'declined';
+    if (known?.answer === 'declined' || known?.answer === 'withdrawn') return known.answer;
     if (!runner.isCaughtUp || this.#writing.has(approvalKeyOf(subject))) return 'later';
     if (known === undefined) {
       if (directories.mail.isFull(group.roster)) return 'full';
@@ -95,12 +98,32 @@ export class Approvals implements MessageListener, StatusExtension {
     return 'recorded';
   }
 
+  /** Records a withdrawal whose signatures the caller has verified. It may come before its request, which another member may have. */
+  async withdraw(withdrawal: ReceivedWithdrawal): Promise<ApprovalVerdict> {
+    const { group, outbox, runner } = this.#deps;
+    const key = approvalKeyOf(withdrawal);
+    const known = group.roster.approvals.get(key);
+    if (known !== undefined && known.answer !== null) return 'withdrawn';
+    if (!runner.isCaughtUp || this.#writing.has(key)) return 'later';
+    if (known === undefined && !this.#hasRoomAt(withdrawal.invite)) return 'later';
+    this.#writing.set(key, withdrawal);
+    const isStored = await outbox.sendWithoutEvent(
+      types.APPROVAL_WITHDRAWAL,
+      encodeWithdrawal(withdrawal),
+    );
+    this.#writing.delete(key);
+    return isStored ? 'withdrawn' : 'later';
+  }
+
   #hasRoomAt(key: string): boolean {
     const all = [...this.#deps.group.roster.approvals.values()].filter((at) => at.invite === key);
     const writing = [...this.#writing.values()].filter(({ invite }) => invite === key);
     const count = (answer: ApprovalState['answer']): number =>
       all.filter((request) => request.answer === answer).length;
-    return count(null) + writing.length < WAITING_MAX && count('declined') < DECLINED_MAX;
+    return (
+      count(null) + writing.length < WAITING_MAX &&
+      count('declined') + count('withdrawn') < DECLINED_MAX
+    );
   }
 
   async #record(
@@ -167,14 +190,15 @@ export class Approvals implements MessageListener, StatusExtension {
   }
 
   /** How a request has ended; null if nobody has answered it. */
-  outcomeFor({ invite, key }: Applicant): ApprovalState['answer'] {
+  outcomeFor({ invite, key }: Applicant): Outcome {
     return this.#outcomeOf({ invite, applicant: key });
   }
 
-  #outcomeOf({ applicant, invite }: ApprovalSubject): ApprovalState['answer'] {
+  #outcomeOf({ applicant, invite }: ApprovalSubject): Outcome {
     const { admittedDevices, approvals } = this.#deps.group.roster;
     if (admittedDevices.has(applicant)) return 'admitted';
-    return approvals.get(approvalKeyOf({ invite, applicant }))?.answer ?? null;
+    const answer = approvals.get(approvalKeyOf({ invite, applicant }))?.answer ?? null;
+    return answer === 'withdrawn' ? null : answer;
   }
 
   extend(status: PeerStatus): PeerStatus {
@@ -236,15 +260,16 @@ export class Approvals implements MessageListener, StatusExtension {
     guard(() => loading);
   }
 
-  /** A stranger's name and words stay in no log once they are answered. An admin deletes them in place of a recorder that is out. */
+  /** A stranger's name and words stay in no log once they are answered. An admin deletes them in place of a recorder that is out, and as soon as they are withdrawn. */
   #deleteEnded(): void {
     const { group, guard, outbox } = this.#deps;
     const { approvals, departed, excluded } = group.roster;
     for (const [id, { recorder, ...subject }] of this.#undeleted) {
       const isOwn = recorder === group.self;
-      if (!isOwn && !(group.isAdmin && (excluded.has(recorder) || departed.has(recorder))))
-        continue;
       const request = approvals.get(approvalKeyOf(subject));
+      const cannotWait =
+        request?.answer === 'withdrawn' || excluded.has(recorder) || departed.has(recorder);
+      if (!isOwn && !(group.isAdmin && cannotWait)) continue;
       if (request !== undefined && this.#isWaiting(request)) continue;
       this.#undeleted.delete(id);
       if (isOwn) void outbox.sendWithoutEvent(types.DELETION, { message: id });
@@ -275,7 +300,10 @@ export class Approvals implements MessageListener, StatusExtension {
     }
     const ended = [...this.#applications.keys()]
       .flatMap((key) => group.roster.approvals.get(key) ?? [])
-      .filter((request) => !this.#isWaiting(request) && this.#outcomeOf(request) === null);
+      .filter(
+        (request) =>
+          !this.#isWaiting(request) && request.answer === null && this.#outcomeOf(request) === null,
+      );
     if (ended.length > 0) onNews({ kind: 'ended', requests: ended });
     this.#applications = loaded;
     status.invalidate();

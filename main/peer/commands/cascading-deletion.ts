@@ -1,6 +1,7 @@
 /**
- * Cascading deletion. Tracks the user's additions (edits, link previews, added list options and reduced pictures) by their
- * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk.
+ * Cascading deletion. Tracks the user's additions (edits, link previews, added list options, schedules and reduced pictures) by their
+ * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk. The reply that tells
+ * of an event's change goes with the event in the same way.
  */
 import {
   type MessageId,
@@ -15,6 +16,7 @@ import {
   type DeviceDeletion,
   devicePathBetween,
 } from '../../../shared/record/device-deletion.ts';
+import { erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { containsUrl } from '../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -65,6 +67,18 @@ export class CascadingDeletion implements MessageListener {
     const deleted = this.#delete(messageId, recordOf(DELETION, { message: messageId }), tap);
     onQueued?.();
     return deleted;
+  }
+
+  /** Deletes a record without additions that one of the user's devices has written, and emits no event. */
+  async deleteSilently(id: MessageId): Promise<void> {
+    const { group, history, outbox } = this.#deps;
+    const found = await history.find(id);
+    if (found === null || isErased(found.body) || this.#deleted.has(id)) return;
+    const deletion =
+      found.author === group.self ? ok(ownDeletionOf(id)) : this.#deletionFor(found.author, id);
+    if (!deletion.ok) return;
+    this.#deleted.add(id);
+    await outbox.sendWithoutEvent(deletion.value.type, deletion.value.content);
   }
 
   /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
@@ -147,27 +161,30 @@ export class CascadingDeletion implements MessageListener {
   track({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
     const deleted = deletionTargetOf(body);
     if (deleted !== null) this.#deleted.add(deleted);
-    const payload = isAddition(body) ? payloadOf(body) : null;
+    const payload = isTracked(body) ? payloadOf(body) : null;
     if (payload === null || !('message' in payload)) return deleted;
     const additions = this.#additions.get(payload.message) ?? new Map<MessageId, string | null>();
-    additions.set(id, payload.kind === 'link-preview' ? payload.preview.address : null);
+    if (isAddition(body))
+      additions.set(id, payload.kind === 'link-preview' ? payload.preview.address : null);
+    if (payload.kind === 'schedule' && payload.notice !== null) additions.set(payload.notice, null);
     this.#additions.set(payload.message, additions);
     return payload.message;
   }
 
   /**
-   * Tracks the user's additions as they arrive, and deletes any whose message is already erased. That happens when a peer that was restored
-   * from a backup receives its own edits of a deleted message.
+   * Tracks the user's additions as they arrive, and deletes any whose message is erased. That happens when an admin deletes the
+   * message, when the user has changed another member's event, and when a restored peer receives its own edits of a deleted message.
    */
   apply(message: Message, { isReplay, stage }: MessageArrival): void {
     const { author, body } = message;
     const { group } = this.#deps;
-    if (stage === 'detached' || !group.isSelfPerson(author)) return;
+    if (stage === 'detached') return;
     if (isReplay && stage === 'pending' && author === group.self) this.track(message);
-    const isOwnAddition = author === group.self && isAddition(body);
-    const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
-    if (target !== null && this.#additions.has(target))
-      this.#deps.guard(() => this.#deleteOrphanedAdditions(target));
+    const isOwnAddition = author === group.self && isTracked(body);
+    const targets = isOwnAddition ? [this.#trackIfSigned(message)] : erasureTargetsOf(body);
+    for (const target of targets)
+      if (target !== null && this.#additions.has(target))
+        this.#deps.guard(() => this.#deleteOrphanedAdditions(target));
   }
 
   /** Skips the signature verification if the addition is already tracked, as most are. */
@@ -180,7 +197,7 @@ export class CascadingDeletion implements MessageListener {
 
   /**
    * Deletes the remaining additions of a message if the log has erased it. The log is the authority, because it erases a message
-   * only for a deletion that the author has signed.
+   * only for a valid deletion.
    */
   async #deleteOrphanedAdditions(messageId: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;

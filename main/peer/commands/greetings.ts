@@ -7,8 +7,8 @@ import { type Greeting, GREETINGS_BYTES_MAX } from '../../../shared/mailbox/earl
 import type { Message } from '../../../shared/protocol/types.ts';
 import { framedLength } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { TEXT } from '../../../shared/record/record-types.ts';
-import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
+import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeDeletion, RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
@@ -36,7 +36,7 @@ export class Greetings {
     this.#replaceFirst(this.#fittingGreetings());
   }
 
-  /** The first text, for those who answer a request. It leaves this device, so it becomes a greeting, which can't be withdrawn. */
+  /** The first text, for those who answer a request. It leaves this device, so it becomes a greeting, which goes only with the whole request. */
   takeFirst(): string {
     const [first] = this.#fittingGreetings();
     if (first !== undefined && this.#greetings().length === 0) this.#replaceFirst([first]);
@@ -65,10 +65,13 @@ export class Greetings {
 
   /**
    * Submits the greetings to the outbox, and removes them from the early message store once they are durable. Call before the outbox opens.
-   * If `hasWritten`, this peer submitted them before its last restart, so they are only removed.
+   * If `hasWritten`, this peer submitted them before its last restart, so they are only removed. If the user has cancelled joining, but
+   * was admitted all the same, their deletions follow in the same write.
    */
-  submit(hasWritten: boolean): void {
-    const { earlyMessages } = this.#deps.options;
+  submit(hasWritten: boolean, origin: Uint8Array): void {
+    const { earlyMessages, isLeaving } = this.#deps.options;
+    for (const { id } of isLeaving?.() === true ? this.sign(origin) : [])
+      void this.#deps.outbox.send(DELETION, encodeDeletion(id));
     this.#stored = this.#deps.outbox
       .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
       .then((outcomes) => {

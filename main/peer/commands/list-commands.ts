@@ -12,7 +12,7 @@ import {
 } from '../../../shared/record/list.ts';
 import {
   ADMIN_LIST_CLOSING,
-  ADMIN_SCHEDULE,
+  ADMIN_RESCHEDULE,
   LIST,
   LIST_CLOSING,
   LIST_OPTION,

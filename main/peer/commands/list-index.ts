@@ -6,6 +6,7 @@ import { type Payload, payloadOf, verifiedPayloadOf } from '../../../shared/reco
 import {
   ADMIN_DELETION,
   ADMIN_LIST_CLOSING,
+  ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
   DELETION,
   DEPARTURE,
@@ -76,6 +77,7 @@ const STRUCTURAL: ReadonlySet<unknown> = new Set([
   LIST_CLOSING,
   ADMIN_LIST_CLOSING,
   SCHEDULE,
+  ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
 ]);
 /**
@@ -94,6 +96,7 @@ const LIST_CONTROLS: ReadonlySet<unknown> = new Set([
   LIST_PICK,
   LIST_CLOSING,
   ADMIN_LIST_CLOSING,
+  ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
   SEAT_NOTICE,
 ]);

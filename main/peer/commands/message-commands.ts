@@ -31,6 +31,7 @@ import {
   CALL,
   EDIT,
   FILE,
+  hasTrait,
   HIDING,
   LINK_PREVIEW,
   LIST,
@@ -43,6 +44,7 @@ import {
   isAmendment,
   isControlRecord,
   RECORD_OVERHEAD_MAX,
+  recordTypeOf,
 } from '../../../shared/record/record.ts';
 import { type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
@@ -92,6 +94,10 @@ interface FileCaption extends NewText, Tapped {
 const LONG_TITLE_REJECTION = badCommand(
   'text-too-long',
   'the text is too long to go with a time and a place',
+);
+const NOT_ERASABLE = badCommand(
+  'not-erasable',
+  'that record can’t be erased: every member needs it, or an earlier Lockstep has stored it for good',
 );
 const DELETED_REJECTION = badCommand('message-deleted', 'that message is deleted');
 
@@ -254,11 +260,15 @@ export class MessageCommands {
     onQueued?: () => void,
   ): Promise<SendOutcome> {
     const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
-    const message = group.roster.wasEverAdmin(group.self) ? await history.find(id) : null;
-    if (message === null || group.isSelfPerson(message.author))
+    const message = await history.find(id);
+    const isOwn = message !== null && group.isSelfPerson(message.author);
+    if (isOwn && isControlRecord(message.body)) return NOT_ERASABLE;
+    if (message === null || isOwn || !group.roster.wasEverAdmin(group.self))
       return cascadingDeletion.deleteWithAdditions(id, tap, onQueued);
     if (!group.isAdmin) return onlyAdminsCan('delete what somebody else has said');
-    if (isControlRecord(message.body) || isAmendment(message.body))
+    const isPart =
+      isAmendment(message.body) && !hasTrait(recordTypeOf(message.body), 'deleted-by-admins');
+    if (isControlRecord(message.body) || isPart)
       return badCommand('wrong-kind', 'an admin can delete only a whole message');
     return adminDeletions.delete(message, tap, onQueued);
   }

@@ -17,6 +17,7 @@ import {
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_GROUP_INFO,
+  DESCRIPTION,
   GROUP_INFO,
   GROUP_NAME,
   MEMBER_NAME,
@@ -25,6 +26,7 @@ import {
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
+import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import { memberNameError, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -32,6 +34,7 @@ export interface InfoCommandsDeps extends Pick<
   ServiceParts,
   'files' | 'group' | 'history' | 'metadata' | 'outbox'
 > {
+  readonly cascadingDeletion: Pick<CascadingDeletion, 'deleteSilently'>;
   readonly info: GroupInfo;
 }
 
@@ -102,7 +105,7 @@ export class InfoCommands {
     });
   }
 
-  /** An empty text removes the description. */
+  /** An empty text removes the description. Resolves with the id of the record that has the text. */
   async setGroupDescription(given: { readonly text: string } & Tapped): Promise<SendOutcome> {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
@@ -112,7 +115,29 @@ export class InfoCommands {
         'invalid-argument',
         'the description has control characters, or is not well-formed Unicode',
       );
-    return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }, given.tap));
+    return this.#enqueueCommand(async () => {
+      const { cascadingDeletion, group, info } = this.#deps;
+      const replaced = info.descriptionRecord;
+      const sent = await (text === ''
+        ? this.#change({ verb: 'describe', text }, given.tap)
+        : this.#describe(text, given.tap));
+      // The user's own text goes at once. Another member's goes once the replacement is final (description-eraser.ts).
+      if (sent.ok && replaced?.by === group.selfPerson)
+        await cascadingDeletion.deleteSilently(replaced.id);
+      return sent;
+    });
+  }
+
+  async #describe(text: string, tap?: TapId): Promise<SendOutcome> {
+    const { group, info, outbox } = this.#deps;
+    const asAdmin = info.isRestricted;
+    if (asAdmin && !group.isAdmin) return ADMINS_ONLY;
+    const type = asAdmin ? ADMIN_GROUP_INFO : GROUP_INFO;
+    const followUps = (description: MessageId) => [
+      { type, content: encodeInfoChange({ verb: 'adopt', description }) },
+    ];
+    const record = { type: DESCRIPTION, content: encodeDescription({ asAdmin, text }) };
+    return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
   }
 
   /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */

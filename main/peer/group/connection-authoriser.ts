@@ -3,6 +3,7 @@ import { hasLearnerFlag, hasStoppedFlag } from '../../../shared/features.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
+import { withdrawalSignedBytes } from '../../../shared/record/roster/withdrawal.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { BROWSERS_FORBIDDEN_REFUSAL, WAIT } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
@@ -12,7 +13,7 @@ import type { GroupState } from './group-state.ts';
 
 export interface ConnectionAuthoriserDeps extends Pick<
   RuntimeParts,
-  'inviteCredentials' | 'recovery' | 'runner'
+  'identity' | 'inviteCredentials' | 'options' | 'recovery' | 'runner'
 > {
   readonly group: GroupState;
   /** What the user has written first while waiting for admission; empty if nothing. */
@@ -34,11 +35,16 @@ export class ConnectionAuthoriser {
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
-    const { group } = this.#deps;
+    const { group, identity, options } = this.#deps;
     if (group.knownGroup === null) {
       const joining = group.createJoinCredentials(knock);
-      if (joining.kind !== 'invited' || joining.admission.invite.approvalBox === undefined)
-        return joining;
+      if (joining.kind !== 'invited') return joining;
+      const { admission } = joining;
+      if (options.isLeaving?.() === true) {
+        const signature = identity.sign(withdrawalSignedBytes(admission.invite.key));
+        return { kind: 'withdrawn', admission, signature };
+      }
+      if (admission.invite.approvalBox === undefined) return joining;
       return { ...joining, firstMessage: this.#deps.firstMessage() };
     }
     const own =

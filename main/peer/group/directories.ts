@@ -12,7 +12,7 @@ import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
 import { ReachDirectory } from '../../../shared/record/reach.ts';
-import { isControlRecord } from '../../../shared/record/record.ts';
+import { isReplayedRecord } from '../../../shared/record/record.ts';
 import { ReplacementDirectory } from '../../../shared/record/roster/replacement-directory.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
@@ -128,7 +128,7 @@ export class Directories {
   /** The roster comes last, so that the directories judge a record by the rights that its author had before it. */
   #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
     const roster = this.#group.mutableRoster;
-    if (!isControlRecord(body)) return false;
+    if (!isReplayedRecord(body)) return false;
     return [...this.#all, roster].map((directory) => applyTo(directory, roster)).includes(true);
   }
 }

@@ -51,6 +51,7 @@ export interface GroupStateDeps extends Pick<
   readonly inviteStore: InviteStore;
   readonly isMailboxFull: () => boolean;
   readonly onApplication: AdmissionDeps['onApplication'];
+  readonly onWithdrawal: AdmissionDeps['onWithdrawal'];
   readonly protocol: number;
   /** A joining peer was turned away, or a member has named another protocol number. */
   readonly onStatusChange: () => void;
@@ -290,6 +291,7 @@ export class GroupState {
       isCatchingUp: () => !runner.isCaughtUp,
       isMailboxFull: this.#deps.isMailboxFull,
       onApplication: this.#deps.onApplication,
+      onWithdrawal: this.#deps.onWithdrawal,
       wouldBeRefused: this.#deps.wouldBeRefused,
       writeRecord: (type, value, sentAt) => outbox.sendWithoutEvent(type, value, sentAt),
       protocol: this.#deps.protocol,

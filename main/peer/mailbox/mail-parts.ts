@@ -40,7 +40,7 @@ export interface RunningMailboxDeps
     ServiceParts,
     Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'>,
     Pick<MailedLogDeps, 'commitLimit'> {
-  readonly approvals: Pick<Approvals, 'receive'>;
+  readonly approvals: Pick<Approvals, 'receive' | 'withdraw'>;
   readonly greetings: Greetings;
   /** A member has just posted a letter, so its app is probably open. */
   readonly onFreshLetter: () => void;
@@ -244,8 +244,19 @@ export function joinerOf(
   const { joinPushes } = context.pushSender;
   const onWarning = (error: PeerError): void => deps.lifecycle.emit({ kind: 'error', error });
   const isRecorded = (): boolean => deps.status.current().approval !== undefined;
+  const withdraws = deps.group.knownGroup === null && deps.options.isLeaving?.() === true;
   return (
-    stage && new MailJoiner({ ...deps, ...context, isRecorded, joinPushes, keys, onWarning, stage })
+    stage &&
+    new MailJoiner({
+      ...deps,
+      ...context,
+      isRecorded,
+      joinPushes,
+      keys,
+      onWarning,
+      stage,
+      withdraws,
+    })
   );
 }
 

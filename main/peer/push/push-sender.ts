@@ -59,6 +59,7 @@ export interface PushSenderDeps extends Pick<
 > {
   readonly guard: Guard;
   readonly history: PushRecordTrackerDeps['history'];
+  readonly listIndex: PushRecordTrackerDeps['listIndex'];
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'timeouts'>;
   readonly logger: Logger;

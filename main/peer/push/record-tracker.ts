@@ -2,6 +2,7 @@
  * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice, reminder and request for approval among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it. An edit that adds a mention is an alert too.
  */
+import { describeScheduleChange } from '../../../shared/i18n/event-text.ts';
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -9,10 +10,10 @@ import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
 import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
-import { withoutDateLine } from '../../../shared/record/schedule.ts';
 import { reminderIn } from '../../../shared/reminders.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { ListIndex } from '../commands/list-index.ts';
 import type { GroupState } from '../group/group-state.ts';
 import type { History } from '../group/history.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -22,7 +23,8 @@ const RECORDS_MAX = 2_000;
 export interface PushRecordTrackerDeps {
   readonly directories: Pick<GroupParts['directories'], 'topics'>;
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
-  readonly history: Pick<History, 'find' | 'hiderOf' | 'isTrusted'>;
+  readonly history: Pick<History, 'find' | 'isTrusted'>;
+  readonly listIndex: Pick<ListIndex, 'listStateOf' | 'resultSoFar'>;
   readonly status: Pick<GroupParts['status'], 'current'>;
 }
 
@@ -42,6 +44,10 @@ interface TrackedRecord {
   isHidden?: boolean;
   isDeletedByAdmin?: true;
   deleters?: readonly PersonKey[];
+  /** Of a list that a seat notice or a reminder is about: its author, or null if it was deleted or hidden when it was looked up. */
+  listAuthor?: PersonKey | null;
+  /** Of a reply that tells of an event's change: that change. */
+  change?: PayloadOfKind<'schedule'>;
 }
 
 export class PushRecordTracker {
@@ -70,7 +76,7 @@ export class PushRecordTracker {
     });
   }
 
-  /** Completes the alerts that refer to a message: whom a reply answers, whom an edit mentions anew, and a seat notice's question. */
+  /** Completes the alerts that refer to a message: whom a reply answers, whom an edit mentions anew, a list's question, and an event's place. */
   async resolveReplies(): Promise<void> {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
@@ -78,6 +84,7 @@ export class PushRecordTracker {
         alert.text = await this.#questionOf(target);
         return;
       }
+      await this.#wordChange(alert, target);
       const found =
         this.#tracked.get(target)?.alert ?? (await history.find(target).catch(() => null));
       if (alert.edits !== undefined) this.#keepAddedMentions(alert, found);
@@ -94,12 +101,29 @@ export class PushRecordTracker {
     edit.mentioned.splice(0, Infinity, ...added);
   }
 
+  /** The list's question after its edits; empty if this peer lacks the list, or it is deleted or hidden. */
   async #questionOf(list: MessageId): Promise<string> {
-    const { history } = this.#deps;
-    const found =
-      history.hiderOf(list) === null ? await history.find(list).catch(() => null) : null;
-    const payload = found && payloadOf(found.body);
-    return payload?.kind === 'text' ? withoutDateLine(payload.text) : '';
+    const { history, listIndex } = this.#deps;
+    if ((await history.find(list).catch(() => null)) === null) return '';
+    const result = await listIndex.resultSoFar(list).catch(() => null);
+    this.#trackedOf(list).listAuthor = result?.author ?? null;
+    return result?.text ?? '';
+  }
+
+  #isListGone(list: MessageId): boolean {
+    const tracked = this.#tracked.get(list);
+    if (tracked?.listAuthor === undefined) return false;
+    return tracked.listAuthor === null || isTakenBack(tracked, tracked.listAuthor);
+  }
+
+  /** A reply that tells of an event's change has no place in its first line, so that line is worded from the schedule. */
+  async #wordChange(alert: TextAlert, list: MessageId): Promise<void> {
+    const change = this.#tracked.get(alert.id)?.change;
+    if (change?.message !== list) return;
+    const event = (await this.#deps.listIndex.listStateOf(list).catch(() => null))?.list.event;
+    if (event === undefined) return;
+    const [, ...mentions] = alert.text.split('\n');
+    alert.text = [describeScheduleChange(change, event, 'anywhere'), ...mentions].join('\n');
   }
 
   isPosted(id: MessageId): boolean {
@@ -140,6 +164,8 @@ export class PushRecordTracker {
     if (approval?.kind === 'approval-request' && approval.rings)
       tracked.alert = this.#personalAlertOf(record, approval);
     if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
+    if (payload.kind === 'schedule' && payload.notice !== null && payload.notice === record.after)
+      if (history.isTrusted(record)) this.#trackedOf(payload.notice).change = payload;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
     if (!history.isTrusted(record)) return;
     const target = this.#trackedOf(payload.message);
@@ -174,6 +200,7 @@ export class PushRecordTracker {
   #personalAlertOf(record: Message, personal: NonNullable<TextAlert['personal']>): TextAlert {
     const { group, status } = this.#deps;
     const isEntitled = (): boolean => {
+      if ('message' in personal && this.#isListGone(personal.message)) return false;
       if (personal.kind === 'appointment') return group.roster.admins.has(record.author);
       // A letter may be posted or read late.
       if (personal.kind === 'reminder')
@@ -224,15 +251,20 @@ export class PushRecordTracker {
         directories.topics.all.some((one) => one.id === topic && one.isForAnnouncements),
       mentioned: mentions.map(({ who }) => who),
       isValid: () =>
-        tracked.isHidden !== true &&
-        tracked.isDeletedByAdmin !== true &&
-        tracked.deleters?.includes(group.personOf(author)) !== true &&
+        !isTakenBack(tracked, group.personOf(author)) &&
         group.roster.isAuthorised(author) &&
         (isTrusted ??= history.isTrusted(record)),
     };
     if (replyTo !== undefined) this.#lookUpLater(alert, replyTo);
     return alert;
   }
+}
+
+function isTakenBack(
+  { deleters, isDeletedByAdmin, isHidden }: TrackedRecord,
+  author: PersonKey,
+): boolean {
+  return isHidden === true || isDeletedByAdmin === true || deleters?.includes(author) === true;
 }
 
 function mentionedIn(message: TextAlert | Message): readonly (PersonKey | null)[] {

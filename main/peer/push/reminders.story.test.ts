@@ -56,6 +56,26 @@ test('a computer reminds the closed phones of those who have a seat, and an open
   expect(rings()).toEqual([bens, [], [], []]);
 });
 
+test('a closed phone’s reminder has the event’s current title, and a deleted event has none', async () => {
+  const { addPhone, openLaptop } = await startClub();
+  const ben = await addPhone('Ben', terms(1));
+  const schedule = { isAllDay: false, start: Date.now() + 1.2 * HOUR_MS, end: null, place: '' };
+  const ada = await openLaptop();
+  const events = [];
+  for (const text of ['Surprise for Cleo', 'Cancelled plan'])
+    events.push(valueOf(await ada.messages.sendList({ ...eventListOf(0), text, schedule })));
+  const peer = await ben.open();
+  for (const message of events) {
+    await until(async () => expect((await peer.lists.resultOf(message))?.list.event).toBeDefined());
+    valueOf(await peer.lists.checkedPick({ message, option: 1, isOn: true }));
+  }
+  await quit(peer);
+  valueOf(await ada.messages.editMessage({ message: events[0], text: 'Training' }));
+  valueOf(await ada.messages.deleteMessage({ message: events[1] }));
+  await advance(0.3 * HOUR_MS);
+  expect(ben.rings()).toEqual([expect.stringMatching(/^Reminder · .*: Training$/)]);
+});
+
 test.each(['a removal frees her seat', 'the event is shown again'])(
   'a guest is reminded after %s',
   async (story) => {

@@ -35,6 +35,7 @@ const RECHECK_MS = 5 * 60_000;
 const LIST_CHANGES: ReadonlySet<unknown> = new Set([
   types.LIST_PICK,
   types.SCHEDULE,
+  types.ADMIN_RESCHEDULE,
   types.ADMIN_SCHEDULE,
   types.HIDING,
 ]);

@@ -41,6 +41,7 @@ const SCOPES = new Map<unknown, Scope>([
     types.TOPIC_MOVE,
     types.ADMIN_TOPIC_MOVE,
     types.SCHEDULE,
+    types.ADMIN_RESCHEDULE,
     types.ADMIN_SCHEDULE,
   ].map((type) => [type, 'message'] as const),
 ]);

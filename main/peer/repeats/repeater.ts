@@ -3,7 +3,7 @@
  * a device that was closed meanwhile repeats at its next start.
  */
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
-import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { type Payload, payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
@@ -128,6 +128,11 @@ export class Repeater implements MessageListener {
       of: payload.kind === 'group-info' ? null : selfPerson,
       picture: { ...change.picture, message: id, device: self, by: selfPerson, at: sentAt, salt },
     });
+  }
+
+  /** Whether `device` has yet to repeat this control record. */
+  isRepeatDue(device: PeerKey, record: MessageId): boolean {
+    return this.#controls.overruled.dueRepeats(device, wallNow()).some(({ id }) => id === record);
   }
 
   /** The pictures whose files a repeat may need. */

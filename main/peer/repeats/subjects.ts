@@ -60,5 +60,6 @@ export function subjectsOf(payload: Payload, author: PersonKey): readonly string
 }
 
 function infoSubjectOf(change: InfoChange): string {
+  if (change.verb === 'adopt') return 'describe';
   return 'message' in change ? `pin ${change.message}` : change.verb;
 }

@@ -11,8 +11,8 @@ import { hexOf } from '../../util/bytes.ts';
 import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { chainHash } from '../record/verification.ts';
 import { ENTRY_KINDS, isValidLogRow, LOG_COLUMNS, type LogRow } from './log-row.ts';
-import { IS_ACT } from './migrations/0006-indexes.ts';
 import { IS_ADDITION } from './migrations/0010-schedules.ts';
+import { IS_REPLAYED } from './migrations/0016-replayed-records.ts';
 import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { loadChainPoint, loadKnown, loadLastSeq, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
@@ -142,9 +142,9 @@ function checkIndexes(db: SqlDatabase, from: number, to: number): string | null 
                      WHERE id = entry.id AND seq = entry.seq)
          OR kind = 1 AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_voters
                                      WHERE kind = 1 AND seq = entry.seq)
-         OR ${IS_ACT}
+         OR ${IS_REPLAYED}
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_acts
-                            WHERE ${IS_ACT} AND seq = entry.seq)
+                            WHERE ${IS_REPLAYED} AND seq = entry.seq)
          OR ${IS_ADDITION}
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_edits
                             WHERE ${IS_ADDITION} AND author = entry.author AND seq = entry.seq)) LIMIT 1`,

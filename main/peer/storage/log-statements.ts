@@ -2,10 +2,11 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { LOG_COLUMNS, storedId } from './log-row.ts';
-import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
+import { IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
 import { IS_ADDITION } from './migrations/0010-schedules.ts';
 import { IS_TOMBSTONE } from './migrations/0014-tombstones.ts';
+import { IS_REPLAYED } from './migrations/0016-replayed-records.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
@@ -59,12 +60,12 @@ export function prepareLogStatements(db: SqlDatabase) {
     readAt: select('seq IN (SELECT value FROM json_each(?))'),
     readByKind: {
       voters: select('kind = 1'),
-      'control-records': select(IS_ACT, 'log_acts'),
+      'control-records': select(IS_REPLAYED, 'log_acts'),
       files: select(IS_FILE, 'log_files'),
       notes: select(IS_NOTE, 'log_notes'),
       tombstones: select(IS_TOMBSTONE, 'log_tombstones'),
       changes: select(
-        "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'4e', x'64')",
+        "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'3f', x'4e', x'64')",
       ),
       'lists-and-changes': select(
         "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25', x'28')",

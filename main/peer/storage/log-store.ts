@@ -86,7 +86,7 @@ export interface EntryRange {
   readonly from: Seq;
   readonly to: Seq;
   /**
-   * Selects entries; without it, all are read. `control-records` are defined in shared/record/record-types.ts, and `files` are the
+   * Selects entries; without it, all are read. `control-records` selects all for which `isReplayedRecord` holds, and `files` are the
    * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options, schedules and reduced pictures.
    * `lists-and-changes` selects all lists, edits, added options, and authors' schedules and moves; it is used rarely, and has no index.
    * Nor has `changes`, which selects all edits, reactions, moves and schedules.

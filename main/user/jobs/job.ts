@@ -1,9 +1,16 @@
 /** The kinds of work that a tap can leave. `group` is a group's origin, except in an acceptance and a founding, where it is the carrier's. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
+import { joinSchema } from '../../groups/settings/settings-schema.ts';
 import * as v from 'valibot';
 
 const origin = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 const place = v.object({ group: origin, person: key });
+
+const join = v.object({
+  ...v.omit(joinSchema, ['invite']).entries,
+  inviteLink: v.nullable(v.string()),
+  seeds: v.pipe(v.array(v.string()), v.readonly()),
+});
 
 export const jobSchema = v.variant('kind', [
   v.object({
@@ -42,8 +49,10 @@ export const jobSchema = v.variant('kind', [
     kind: v.literal('leaving'),
     ref: group,
     mode: v.picklist(['depart', 'depart-as-person']),
-    /** `announcing`: notes tell the user's devices and a chat's partner. `departing`: the departure has yet to leave. `deleting`: nothing is owed. */
-    stage: v.picklist(['announcing', 'departing', 'deleting']),
+    /** `withdrawing`: the withdrawal of `join` has yet to leave. `announcing`: notes tell the user's devices and a chat's partner. `departing`: the departure has yet to leave. `deleting`: nothing is owed. */
+    stage: v.picklist(['withdrawing', 'announcing', 'departing', 'deleting']),
+    /** Present if the user has cancelled joining. */
+    join: v.optional(join),
     /** The user has chosen to go without the proof that another device or a relay has everything. */
     isProofWaived: v.optional(v.boolean()),
   }),

@@ -129,13 +129,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return this.#open(joinParams(requested, target));
   }
 
-  /** Returns to the start screen with the values that the user had entered. */
+  /** Withdraws the request, and returns to the start screen with the values that the user had entered. */
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
     const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'joining') return null;
-    session.earlyMessages.write([]);
     if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
-    await this.#deps.manager.removeAndStop(session);
+    await this.#deps.user.leaving.cancelJoin(session);
     return null;
   }
 

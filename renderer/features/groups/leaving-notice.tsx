@@ -1,4 +1,4 @@
-/** Names the groups that the user has left, and whose data waits for a member. The user can give that up. */
+/** Names the groups that the user has left or stopped joining, and whose data waits for a member. The user can give that up. */
 import { Hourglass } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -23,10 +23,11 @@ export function LeavingNotice() {
   const [asked, setAsked] = useState<string | null>(null);
   const [first] = leaving ?? [];
   if (!isShown || leaving === undefined || first === undefined) return null;
-  const texts = t.leaving.waiting;
+  const texts = { ...t.leaving.waiting, ...(first.isJoin && t.leaving.withdrawing) };
+  const alike = leaving.filter(({ isJoin }) => isJoin === first.isJoin);
   return (
     <NoticeBanner kind="leaving" Icon={Hourglass} className="notice-news" role="status">
-      <p>{texts.line(leaving.map(({ name }) => sanitizeLine(name)))}</p>
+      <p>{texts.line(alike.map(({ name }) => sanitizeLine(name)))}</p>
       <Button onClick={() => setAsked(first.ref)}>{texts.giveUp}</Button>
       {asked === first.ref && (
         <ConfirmDialog

@@ -83,6 +83,7 @@ export const events = {
       movedOne: (day: string, timeAndPlace: string) => `${day} ist verlegt auf ${timeAndPlace}`,
       ends: (day: string) => `Die Serie endet mit ${day}`,
       moved: (timeAndPlace: string) => `Verlegt auf ${timeAndPlace}`,
+      newPlace: 'neuer Ort',
       cancelled: (time: string) => `Abgesagt: ${time}`,
     },
   },

@@ -62,6 +62,14 @@ export const group = {
       wait: 'Weiter warten',
       delete: 'Löschen',
     },
+    withdrawing: {
+      line: (groups) =>
+        `Deine Anfrage an ${and(groups)} wird zurückgezogen, sobald die Gruppe erreichbar ist.`,
+      giveUp: 'Aufgeben …',
+      title: (group) => `Nicht mehr versuchen, ${group} zu erreichen?`,
+      body: 'Die Gruppe behält vielleicht deine Anfrage und was du dazu geschrieben hast, und kann dich noch hereinlassen.',
+      delete: 'Aufgeben',
+    },
     last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
     successor: 'Admin nach dir',
     underWay: 'Lass Lockstep noch einen Moment offen …',

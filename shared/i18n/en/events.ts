@@ -75,6 +75,7 @@ export const events = {
       movedOne: (day: string, timeAndPlace: string) => `${day} is moved to ${timeAndPlace}`,
       ends: (day: string) => `The series ends with ${day}`,
       moved: (timeAndPlace: string) => `Moved to ${timeAndPlace}`,
+      newPlace: 'new place',
       cancelled: (time: string) => `Cancelled: ${time}`,
     },
   },

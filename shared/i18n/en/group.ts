@@ -64,6 +64,14 @@ export const group = {
       wait: 'Keep waiting',
       delete: 'Delete',
     },
+    withdrawing: {
+      line: (groups: readonly string[]) =>
+        `Your request to join ${and(groups)} is taken back as soon as the group can be reached.`,
+      giveUp: 'Stop trying…',
+      title: (group: string) => `Stop trying to reach ${group}?`,
+      body: 'The group may keep your request and what you wrote with it, and may still let you in.',
+      delete: 'Stop trying',
+    },
     last: 'Nobody else is in it, so the conversation will be gone for good.',
     successor: 'Admin after you',
     underWay: 'Keep Lockstep open for a moment…',

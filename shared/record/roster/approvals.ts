@@ -34,8 +34,8 @@ export interface ApprovalState extends ApprovalSubject {
   readonly askedAt: number;
   /** The oldest first. Each later one adds something, such as the first message. */
   readonly applications: readonly MessageId[];
-  /** Of two answers that cross, `admitted` stands: the applicant may have the history by then. */
-  readonly answer: 'admitted' | 'declined' | null;
+  /** If an admission crosses a refusal or a withdrawal, `admitted` stands: the applicant may have the history by then. */
+  readonly answer: 'admitted' | 'declined' | 'withdrawn' | null;
 }
 
 export function approvalKeyOf({ applicant, invite }: ApprovalSubject): string {

@@ -168,7 +168,7 @@ export class RosterState {
   apply(message: Message, seq: Seq, isSigned: AdmissionSignatureCheck): void {
     if (!this.isAuthorised(message.author)) return;
     if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
-    const approval = approvalRecordIn(message.body);
+    const approval = approvalRecordIn(message.body) ?? withdrawalIn(message.body);
     if (approval !== null) return this.#applyApproval(message, approval, seq);
     const payload = payloadOf(message.body);
     switch (payload.kind) {
@@ -239,8 +239,12 @@ export class RosterState {
     this.#admins = null;
   }
 
-  /** Any member may record a request. An answer that admits counts as a use of the invite. */
-  #applyApproval({ after, author, sentAt }: Message, record: ApprovalRecord, seq: Seq): void {
+  /** Any member may record a request or its withdrawal. An answer that admits counts as a use of the invite. */
+  #applyApproval(
+    { after, author, sentAt }: Message,
+    record: ApprovalRecord | Withdrawal,
+    seq: Seq,
+  ): void {
     const invite = this.invites.get(record.invite);
     if (invite?.approvalBox === undefined) return;
     const key = approvalKeyOf(record);
@@ -254,6 +258,10 @@ export class RosterState {
     if (record.kind === 'approval-request') {
       if (after !== null)
         this.approvals.set(key, { ...known, applications: [...known.applications, after] });
+      return;
+    }
+    if (record.kind === 'approval-withdrawal') {
+      this.approvals.set(key, { ...known, answer: known.answer ?? 'withdrawn' });
       return;
     }
     if (

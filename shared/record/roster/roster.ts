@@ -35,6 +35,7 @@ import {
   PENDING_SEQ,
 } from './roster-state.ts';
 import type { Rulings, DeviceSpan, TopicRulings } from './rulings.ts';
+import { isSignedByApplicant, withdrawalIn } from './withdrawal.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Rulings } from './rulings.ts';
@@ -323,7 +324,9 @@ export class Roster {
 
   #isMembershipRecord(message: Message): boolean {
     const isMembership = hasTrait(recordTypeOf(message.body), 'membership');
-    return isMembership && this.#checks.hasValidSignature(message);
+    if (!isMembership || !this.#checks.hasValidSignature(message)) return false;
+    const withdrawal = withdrawalIn(message.body);
+    return withdrawal === null || isSignedByApplicant(withdrawal, this.#checks.verify);
   }
 
   get #current(): RosterState {

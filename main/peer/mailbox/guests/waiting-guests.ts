@@ -125,7 +125,9 @@ export class WaitingGuests {
     const { joiner } = admission;
     const knownGuest = this.#guests.get(joiner);
     if (knownGuest === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
-    if (joiner === self || createdAt <= (knownGuest?.requestedAt ?? 0)) return;
+    // A withdrawal has no greetings, and replaces every request of its guest.
+    const requestedAt = request.withdrawal === undefined ? createdAt : Infinity;
+    if (joiner === self || requestedAt <= (knownGuest?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, inviteLink.bearerInvite.invite.key, author)) return;
     const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
@@ -134,7 +136,7 @@ export class WaitingGuests {
       return { who: joiner, name, text: payload.text, sentAt: Math.min(sentAt, wallNow()) };
     });
     this.#guests.set(joiner, {
-      requestedAt: createdAt,
+      requestedAt,
       pushedAt,
       welcomeTag: welcomeTagOf(inviteLink.groupId, keys.box),
       greetings,

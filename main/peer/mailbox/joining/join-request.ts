@@ -3,7 +3,7 @@
  * the members and the holders of the link both know.
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · unsigned subscription · has greetings 1 · greetings ·
- *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · padding)
+ *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · is withdrawn 1 · (signature 64) · padding)
  *
  * With an approval invite the secretbox holds an envelope for the invite's `approvalBox` around those bytes, so only members can read it.
  */
@@ -26,7 +26,8 @@ import { admissionLayout, mailKeysLayout } from '../../../../shared/record/layou
 import { type MailKeys, mailKeysSignedBytes } from '../../../../shared/record/mailbox.ts';
 import { type Admission, verifyHolder } from '../../../../shared/record/membership.ts';
 import { TEXT } from '../../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../../shared/record/record.ts';
+import { recordTypeOf, SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
+import { isSignedByApplicant } from '../../../../shared/record/roster/withdrawal.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
 import { openWithKey, type Sealer, sealWithKey } from '../../sealing/envelope.ts';
@@ -51,6 +52,8 @@ export interface JoinRequest {
   /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. An old request has padding here. */
   readonly pushedAt?: number | undefined;
   readonly protocol: number;
+  /** Present if the joining peer takes all its requests back: the signature of shared/record/roster/withdrawal.ts. Such a request has no greetings. */
+  readonly withdrawal?: Uint8Array | undefined;
 }
 
 /** Where an invite's join requests are posted, and the key that encrypts them. */
@@ -124,6 +127,7 @@ export function sealJoinRequest(
     protocol,
     pushedAt = 0,
     signed,
+    withdrawal,
   }: Omit<JoinRequest, 'subscription'>,
   key: Uint8Array,
   sealer: Pick<Sealer, 'seal'>,
@@ -141,6 +145,10 @@ export function sealJoinRequest(
   w.u53(pushedAt);
   w.bytes(new Uint8Array(UNUSED_BYTES));
   w.u16(protocol);
+  if (withdrawal !== undefined) {
+    w.u8(1);
+    w.bytes(withdrawal);
+  }
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   const { approvalBox } = admission.invite;
@@ -172,25 +180,39 @@ export function openJoinRequest(
   const pushedAt = trailer.u53();
   trailer.bytes(UNUSED_BYTES);
   const protocol = trailer.u16() || UNNAMED_PROTOCOL;
+  const isWithdrawn = trailer.remaining > SIGNATURE_BYTES && trailer.u8() === 1;
+  const withdrawn = isWithdrawn && { withdrawal: trailer.bytes(SIGNATURE_BYTES) };
   if (r.error !== null || keys.member.key !== admission.joiner) return null;
   if (
     greetings.some(({ author, body }) => author !== admission.joiner || recordTypeOf(body) !== TEXT)
   )
     return null;
   return verifySignature(admission.joiner, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, greetings, isLearner, keys, protocol, pushedAt, signed, subscription }
+    ? {
+        admission,
+        greetings,
+        isLearner,
+        keys,
+        protocol,
+        pushedAt,
+        signed,
+        subscription,
+        ...withdrawn,
+      }
     : null;
 }
 
 /** Whether the request is from a holder of this invite, and was posted under its own Nostr key, `author`. */
 export function isAuthenticRequest(
-  { admission, keys }: JoinRequest,
+  { admission, keys, withdrawal: signature }: JoinRequest,
   invite: InviteKey,
   author: string,
 ): boolean {
   return (
     admission.invite.key === invite &&
     keys.nostr === author &&
-    verifyHolder(admission, verifySignature)
+    verifyHolder(admission, verifySignature) &&
+    (signature === undefined ||
+      isSignedByApplicant({ invite, applicant: admission.joiner, signature }, verifySignature))
   );
 }

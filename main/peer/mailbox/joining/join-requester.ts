@@ -1,8 +1,9 @@
-/** Keeps a joining peer's join request on the relays until it is answered. It needs no invite link, only the admission signed with one. */
+/** Keeps a joining peer's join request on the relays until it is answered, or posts its withdrawal. It needs no invite link, only the admission signed with one. */
 import { files } from '#platform/files';
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
+import { withdrawalSignedBytes } from '../../../../shared/record/roster/withdrawal.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { Guard } from '../../../util/guard.ts';
@@ -27,6 +28,8 @@ export interface JoinRequesterDeps {
   readonly guard: Guard;
   readonly checkedOptions: Pick<CheckedOptions, 'protocol'>;
   readonly admission: Admission;
+  /** The user has cancelled joining. */
+  readonly withdraws: boolean;
   readonly groupId: Uint8Array;
   readonly origin: Uint8Array;
   /** After this time a first request is pointless. 0 if the invite does not expire, or has already admitted this peer. */
@@ -52,6 +55,7 @@ export class JoinRequester {
   #hasFailed = false;
   /** The last post has reached a relay, though perhaps too few. */
   #isStored = false;
+  #hasWithdrawn = false;
 
   constructor(deps: JoinRequesterDeps) {
     this.#deps = deps;
@@ -59,19 +63,26 @@ export class JoinRequester {
     // No request with this invite is posted yet, so reset the greetings: they may be marked as posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
     const waitMs = this.#isOutdated ? 0 : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
-    this.#alarm.set(monotonicNow() + Math.max(SEED_TIMEOUT_MS, waitMs));
+    this.#alarm.set(monotonicNow() + (deps.withdraws ? 0 : Math.max(SEED_TIMEOUT_MS, waitMs)));
   }
 
   /** Whether the posted request lacks a greeting, or is from before an update: members admit no app with a lower protocol number. */
   get #isOutdated(): boolean {
-    const { checkedOptions, greetings, mailStore } = this.#deps;
+    const { checkedOptions, greetings, mailStore, withdraws } = this.#deps;
+    if (withdraws) return !this.#hasWithdrawn;
     const { invite, protocol } = mailStore.data.joining ?? {};
     return greetings.isDue || (invite !== undefined && protocol !== checkedOptions.protocol);
   }
 
-  /** No relay has the request, or its newest greeting. */
+  /** Whether enough relays have stored the withdrawal. */
+  get hasWithdrawn(): boolean {
+    return this.#hasWithdrawn;
+  }
+
+  /** No relay has the request, its newest greeting, or its withdrawal. */
   get isOwing(): boolean {
-    const { greetings, mailStore } = this.#deps;
+    const { greetings, mailStore, withdraws } = this.#deps;
+    if (withdraws) return !this.#isStored;
     const isFirstDue = mailStore.data.joining?.requestedAt === 0 && !this.hasExpiredUnposted;
     return isFirstDue || (greetings.isDue && !(this.#hasFailed && this.#isStored));
   }
@@ -113,15 +124,16 @@ export class JoinRequester {
   }
 
   async #postOnce(relays: readonly string[]): Promise<void> {
-    const { admission, greetings, groupId, keys, network, origin, mailStore } = this.#deps;
+    const { admission, greetings, groupId, keys, network, origin, mailStore, withdraws } =
+      this.#deps;
     const { key, tag } = rendezvousOf(groupId, admission.invite.key);
     let records: readonly Message[] = [];
     const build = async (): Promise<OutgoingEvent> => {
       // A browser writes late, and a request must not outlive the stored join that awaits its answer.
       await files.documents.whenDurable();
       this.#queuedPost = null;
-      records = greetings.sign(origin);
-      const signed = mailStore.data.subscriptions[keys.identity.publicKey];
+      records = withdraws ? [] : greetings.sign(origin);
+      const signed = withdraws ? undefined : mailStore.data.subscriptions[keys.identity.publicKey];
       const request = {
         admission,
         keys: signedMailKeys(keys, network.member),
@@ -130,6 +142,9 @@ export class JoinRequester {
         greetings: records,
         protocol: this.#deps.checkedOptions.protocol,
         pushedAt: mailStore.data.joining?.pushedAt,
+        ...(withdraws && {
+          withdrawal: keys.identity.sign(withdrawalSignedBytes(admission.invite.key)),
+        }),
       };
       return { signer: keys.signer, tag, content: sealJoinRequest(request, key, new Sealer(keys)) };
     };
@@ -143,7 +158,9 @@ export class JoinRequester {
     const copies = result?.storedAt.length ?? 0;
     this.#isStored = copies > 0;
     this.#hasFailed = copies < Math.min(2, relays.length);
-    this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
+    this.#hasWithdrawn = withdraws && !this.#hasFailed;
+    const isDone = withdraws ? this.#hasWithdrawn : copies > 0;
+    this.#alarm.set(monotonicNow() + (isDone ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;
     mailStore.updateJoin({ requestedAt: wallNow(), protocol: this.#deps.checkedOptions.protocol });
     this.#deps.onPosted(this.#hasFailed ? [] : greetings.markPosted(records.length));

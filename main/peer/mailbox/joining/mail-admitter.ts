@@ -40,7 +40,7 @@ export interface MailAdmitterDeps extends Pick<
   GroupParts,
   'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner'
 > {
-  readonly approvals: Pick<Approvals, 'receive'>;
+  readonly approvals: Pick<Approvals, 'receive' | 'withdraw'>;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
   readonly mailStore: Pick<MailStore, 'data' | 'trackInvitedTo'>;
   /** A browser's request was refused, because browsers are forbidden. */
@@ -90,6 +90,7 @@ function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest 
     dueAt: Math.min(a.dueAt, b.dueAt),
     signed: newer.signed ?? older.signed,
     subscription: newer.subscription ?? older.subscription,
+    withdrawal: newer.withdrawal ?? older.withdrawal,
   };
 }
 
@@ -101,6 +102,8 @@ export class MailAdmitter {
   /** The invites through which a peer can still be admitted. */
   #openInvites: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
+  /** The peers that have withdrawn lately. A slower relay may still serve their requests. */
+  readonly #withdrawn = new Set<PeerKey>();
   #isAdmitting = false;
   /** False until the first `admit`. Requests read before then get no delay, because a join push may be why the user opened the app. */
   #hasReadBacklog = false;
@@ -164,6 +167,7 @@ export class MailAdmitter {
     const { admission, keys } = request;
     const isValid = isAuthenticRequest(request, rendezvous.inviteKey, author);
     if (!isValid || isLowOrderKey(keys.box)) return true;
+    if (this.#withdrawn.has(admission.joiner)) return true;
     const isStaggered = this.#hasReadBacklog && isLive({ createdAt });
     const dueAt = monotonicNow() + (isStaggered ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
     const received = {
@@ -191,8 +195,14 @@ export class MailAdmitter {
     let nextDueAt: number | null = null;
     const admitted: Greeter[] = [];
     this.#isAdmitting = true;
-    for (const request of [...this.#requests.values()].sort((a, b) => a.firstAt - b.firstAt)) {
-      const { admission, isLearner, dueAt } = request;
+    for (const queued of [...this.#requests.values()].sort((a, b) => a.firstAt - b.firstAt)) {
+      // A withdrawal may have arrived while an earlier request was being handled.
+      const request = this.#requests.get(queued.admission.joiner) ?? queued;
+      const { admission, isLearner, dueAt, withdrawal } = request;
+      if (withdrawal !== undefined && !group.roster.admittedDevices.has(admission.joiner)) {
+        await this.#withdraw(request, withdrawal);
+        continue;
+      }
       if (!skipsDelays && dueAt > monotonicNow()) {
         nextDueAt = dueAt;
         break;
@@ -244,6 +254,20 @@ export class MailAdmitter {
     return invite.approvalBox !== undefined && !isAdmitted && this.#openInvites.has(invite.key);
   }
 
+  /** Drops a withdrawn request. If it needs approval, the log may have it, and must get the withdrawal too. */
+  async #withdraw(request: ReceivedRequest, signature: Uint8Array): Promise<void> {
+    const { invite, joiner: applicant } = request.admission;
+    const withdrawal = { invite: invite.key, applicant, signature };
+    if (
+      this.#needsApproval(request) &&
+      (await this.#deps.approvals.withdraw(withdrawal)) === 'later'
+    )
+      return;
+    this.#requests.delete(applicant);
+    const [oldest = applicant] = this.#withdrawn.add(applicant);
+    if (this.#withdrawn.size > REQUESTS_MAX) this.#withdrawn.delete(oldest);
+  }
+
   /** Has a request for approval recorded. If that is not possible now, it stays for the next call. */
   async #apply(request: ReceivedRequest): Promise<void> {
     const { approvals, mailStore, onApplied, onTurnedAway } = this.#deps;
@@ -258,6 +282,7 @@ export class MailAdmitter {
     });
     if (verdict === 'later') return;
     if (this.#requests.get(admission.joiner) === request) this.#requests.delete(admission.joiner);
+    if (verdict === 'withdrawn') return;
     if (verdict === 'recorded') mailStore.trackInvitedTo(admission.joiner, request.groupId);
     if (verdict === 'full') onTurnedAway(request, verdict);
     // Saying that it is recorded only spares the phones the applicant's join push.

@@ -42,7 +42,7 @@ export type JoinStage =
 
 export interface MailJoinerDeps extends Pick<
   JoinRequesterDeps,
-  'checkedOptions' | 'greetings' | 'guard' | 'keys' | 'network' | 'mailStore'
+  'checkedOptions' | 'greetings' | 'guard' | 'keys' | 'network' | 'mailStore' | 'withdraws'
 > {
   readonly stage: JoinStage;
   /** Whether a member has replied to a request for approval. That member notifies the phones. */
@@ -110,10 +110,11 @@ export class MailJoiner {
     if (mailStore.machine.pacing.isPageHidden) this.#deps.guard(() => this.flush());
   }
 
-  /** Undefined unless the invite needs approval, and refusal mail says anything. A welcome goes before that, so the relays are read first. */
+  /** Undefined unless the request is withdrawn, or the invite needs approval and refusal mail says anything. A welcome goes before that, so the relays are read first. */
   get approval(): OwnApproval | undefined {
     const { approval, isFull, isRefused } = this.#deps.mailStore.data.joining ?? {};
     const needsApproval = this.#inviteLink?.bearerInvite.invite.approvalBox !== undefined;
+    if (this.requester.hasWithdrawn && this.#isUnanswered) return 'ended';
     if (!needsApproval || !this.#isUnanswered) return undefined;
     return isRefused === true && isFull !== true && approval !== 'declined' ? 'ended' : approval;
   }
@@ -196,7 +197,7 @@ export class MailJoiner {
   get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.mailStore.data;
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
-    if (this.#deps.isRecorded()) return false;
+    if (this.#deps.withdraws || this.#deps.isRecorded()) return false;
     if (this.#hasRefusalMail || joining.notified !== undefined || joining.isRefused === true)
       return false;
     return this.#isFirstRequest || this.#isUnanswered;

@@ -13,6 +13,7 @@ import {
 import { LIST, LIST_PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { Rulings } from '../../../../shared/record/roster/rulings.ts';
+import type { DescriptionView } from '../../../../shared/status/group-info.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
   changesIn,
@@ -126,6 +127,19 @@ export class RecordIndex {
         matches(change) && hasAttribution(record) && hasValidSignature(record),
     );
     return found === undefined ? [] : [found.record];
+  }
+
+  /** The record that has set this description, after its text if that is a record of its own. */
+  async descriptionRecords(description: DescriptionView): Promise<readonly Message[]> {
+    const [record] = this.lastInfo(
+      ({ verb }) => verb === 'adopt' || verb === 'describe',
+      description,
+    );
+    if (record === undefined) return [];
+    const payload = payloadOf(record.body);
+    if (payload.kind !== 'group-info' || payload.change.verb !== 'adopt') return [record];
+    const text = await this.find(payload.change.description);
+    return text === undefined ? [] : [text, record];
   }
 
   /** The newest first. */

@@ -30,13 +30,7 @@ export async function highlightRecords(
     freeBytes -= bytes;
     for (const record of added) selected.set(record.id, record);
   };
-  if (description !== undefined)
-    selectIfPossible(
-      index.lastInfo(
-        (change) => change.verb === 'describe' && change.text === description.text,
-        description,
-      ),
-    );
+  if (description !== undefined) selectIfPossible(await index.descriptionRecords(description));
   // Include the restriction record. Otherwise the new member's UI would offer changes that the group ignores.
   if (infoRestricted === true)
     selectIfPossible(index.lastInfo((change) => change.verb === 'restrict' && change.isOn));

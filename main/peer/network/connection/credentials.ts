@@ -40,9 +40,11 @@ export type Credentials =
    * A joining peer with a join code. Only the code's maker has the invite, so this is just the signature by the
    * invite's private key.
    */
-  | { readonly kind: 'join-code'; readonly signature: Uint8Array };
+  | { readonly kind: 'join-code'; readonly signature: Uint8Array }
+  /** A joining peer that takes its request back. `signature` is that of shared/record/roster/withdrawal.ts. */
+  | { readonly kind: 'withdrawn'; readonly admission: Admission; readonly signature: Uint8Array };
 
-const KINDS = ['member', 'invited', 'join-code'] as const;
+const KINDS = ['member', 'invited', 'join-code', 'withdrawn'] as const;
 
 /** The longest invite chain that is sent. */
 export const INVITE_CHAIN_MAX = 250;
@@ -65,6 +67,10 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       if (credentials.firstMessage !== undefined) writeFirstMessage(w, credentials.firstMessage);
       return;
     case 'join-code':
+      w.bytes(credentials.signature);
+      return;
+    case 'withdrawn':
+      writeAdmission(w, credentials.admission);
       w.bytes(credentials.signature);
   }
 }
@@ -108,6 +114,8 @@ function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials 
     }
     case 'join-code':
       return { kind, signature: r.bytes(SIGNATURE_BYTES) };
+    case 'withdrawn':
+      return { kind, admission: readAdmission(r), signature: r.bytes(SIGNATURE_BYTES) };
   }
 }
 

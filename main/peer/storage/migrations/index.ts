@@ -19,6 +19,7 @@ import { wholeNamesMigration } from './0012-whole-names.ts';
 import { tapsMigration } from './0013-taps.ts';
 import { tombstonesMigration } from './0014-tombstones.ts';
 import { spareStateMigration } from './0015-spare-state.ts';
+import { replayedRecordsMigration } from './0016-replayed-records.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -37,6 +38,7 @@ const migrations: readonly string[] = [
   tapsMigration,
   tombstonesMigration,
   spareStateMigration,
+  replayedRecordsMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
