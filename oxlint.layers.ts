@@ -96,7 +96,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   ],
   'main/user/': [
     ['jobs/'],
-    ['common/', 'forward-file.ts'],
+    ['common/', 'forward-file.ts', 'withdrawal.ts'],
     ['calls/', 'devices/', 'call-servers.ts', 'leaving.ts'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],

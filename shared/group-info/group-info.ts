@@ -240,10 +240,14 @@ export class GroupInfo {
   applyPending(message: Message, rights: Rights): boolean {
     const { author, id } = message;
     const step = this.#stepOf(message, rights, () => rights.admins.has(author));
+    // A text needs no rights. In a welcome it arrives after the control records, and so after its author's removal.
+    if (step?.payload.kind === 'description') {
+      this.#trackText(step);
+      return true;
+    }
     if (step === null || this.#pending.has(id) || !rights.isAuthorised(author)) return false;
     this.#pending.set(id, step);
     this.#withPending?.apply(step);
-    this.#trackText(step);
     return this.#mayChange(step);
   }
 

@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { type Message, retainableCopy } from '../../../shared/protocol/types.ts';
 import { erase } from '../../../shared/record/erasure.ts';
-import { deletedIdIn, isControlRecord } from '../../../shared/record/record.ts';
+import { deletedIdIn, isControlRecord, isReplayedRecord } from '../../../shared/record/record.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
 import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -104,7 +104,11 @@ export class DetachedMessages implements MessageListener {
       if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
     }
     for (const message of messages) {
-      const isAccepted = group.roster.isAuthorised(message.author) && !group.isWithheld(message);
+      const { author, body } = message;
+      // A description stays in force after its author's removal.
+      const isKnown = isReplayedRecord(body) && group.roster.admittedDevices.has(author);
+      const isAccepted =
+        (isKnown || group.roster.isAuthorised(author)) && !group.isWithheld(message);
       if (!isControlRecord(message.body) && isAccepted) addIfNew(message);
     }
     if (added.length === 0) return;
@@ -226,7 +230,7 @@ export class DetachedMessages implements MessageListener {
     let count = content.length;
     let bytes = content.reduce((sum, { body }) => sum + body.length, 0);
     const isOverLimit = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
-    for (const { body, id } of isOverLimit() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
+    for (const { body, id } of isOverLimit() ? content.sort(byEvictionOrder) : []) {
       if (!isOverLimit()) break;
       this.#remove(id);
       count -= 1;
@@ -239,4 +243,9 @@ export class DetachedMessages implements MessageListener {
     if (this.#needsRewrite) this.#file.rewrite();
     this.#needsRewrite = false;
   }
+}
+
+/** The oldest first, but descriptions and admins' schedules last: they are in force however old they are. */
+function byEvictionOrder(a: Message, b: Message): number {
+  return Number(isReplayedRecord(a.body)) - Number(isReplayedRecord(b.body)) || a.sentAt - b.sentAt;
 }

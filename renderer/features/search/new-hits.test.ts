@@ -58,6 +58,6 @@ test('a hit disappears once its message is deleted or hidden, even by a pending 
   ];
   const now = rows.map((row) => (row.seq === 4 ? { ...row, kind: 'erased' as const } : row));
   const conversation = conversationFromSnapshot(conversationOf(now), changes);
-  const gone = rows.map((row) => isGoneSince(conversation, { row, marks: [] }));
+  const gone = rows.map((row) => isGoneSince(conversation, { row, marks: [] }, {}));
   expect(gone).toEqual([true, true, false, true]);
 });

@@ -4,10 +4,10 @@
  *
  *     a description   as admin? 1 · text
  */
-import { decodeWhole } from '../protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { descriptionProblem } from './group-info.ts';
+import { decodeWhole } from '../../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../../protocol/wire/utf8.ts';
+import { descriptionProblem } from '../group-info.ts';
 
 export interface Description {
   readonly text: string;
