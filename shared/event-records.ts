@@ -51,3 +51,9 @@ export function changeNoticeOf(
     (addressees && `\n${addressees}`);
   return { text, mentions, replyTo: change.message };
 }
+
+/** The text of a {@link changeNoticeOf} for a notification: its first line is worded from the schedule, and so has the place. */
+export function noticeWithPlace(text: string, change: ScheduleChange, event: Schedule): string {
+  const [, ...addressees] = text.split('\n');
+  return [describeScheduleChange(change, event, 'anywhere'), ...addressees].join('\n');
+}

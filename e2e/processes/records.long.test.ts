@@ -237,6 +237,7 @@ test('a program pins, describes and sets pictures, and the exports have all of i
   const message = await ben.say({ cmd: 'send', text: 'Booking <4711>' });
   await reads(ada, 'Booking <4711>');
   await ada.say({ cmd: 'pin', message });
+  await ada.say({ cmd: 'description', text: 'Door code 4711' });
   await ada.say({ cmd: 'description', text: '3 to 5 July\n#1 forged line' });
   await ada.say({ cmd: 'picture', file });
   await ada.say({ cmd: 'group-picture', file });
@@ -268,6 +269,7 @@ test('a program pins, describes and sets pictures, and the exports have all of i
   expect(page).toMatch(/class="pin">.*Booking &lt;4711&gt;/);
   expect(page.split(`data:image/jpeg;base64,${readFileSync(saved, 'base64')}`)).toHaveLength(3);
   expect(exported('chat.json')).toContain('"description":"3 to 5 July');
+  expect(readFileSync(join(folder, 'chat.json'), 'utf8')).not.toContain('Door code');
   expect(run('verify', join(folder, 'chat.json')).status).toBe(0);
 });
 

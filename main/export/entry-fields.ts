@@ -8,7 +8,12 @@ import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts'
 import type { Text } from '../../shared/record/contents.ts';
 import type { InfoChange, PictureFile } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
-import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
+import {
+  assignedTopicIn,
+  type Payload,
+  payloadOf,
+  type PayloadOfKind,
+} from '../../shared/record/payload.ts';
 import { textIn } from '../../shared/record/record.ts';
 import { allowedTopicAt, type Rulings } from '../../shared/record/roster/rulings.ts';
 import { isHole } from '../../shared/holes/holes.ts';
@@ -152,9 +157,8 @@ export function payloadFields(payload: Payload): {
     case 'hiding':
       return { hides: { message: payload.message, on: payload.isHidden } };
     case 'group-info':
-      return { ...infoFields(payload.change), ...(payload.asAdmin && { asAdmin: true }) };
     case 'description':
-      return { description: payload.text, ...(payload.asAdmin && { asAdmin: true }) };
+      return { ...infoFields(payload), ...(payload.asAdmin && { asAdmin: true }) };
     case 'member-picture':
       return { memberPicture: pictureFields(payload.picture) };
     case 'group-name':
@@ -199,7 +203,16 @@ export function payloadFields(payload: Payload): {
   }
 }
 
-function infoFields(change: InfoChange): Readonly<Record<string, unknown>> {
+function withoutKind(payload: Payload): object {
+  const { kind: _, ...fields } = payload;
+  return fields;
+}
+
+function infoFields(
+  payload: PayloadOfKind<'description' | 'group-info'>,
+): Readonly<Record<string, unknown>> {
+  if (payload.kind === 'description') return { description: payload.text };
+  const { change } = payload;
   switch (change.verb) {
     case 'pin':
     case 'unpin':

@@ -149,10 +149,9 @@ export class EntryFormatter {
         return ` added a smaller copy of the picture in ${this.#referenceTo(payload.message)}`;
       case 'deletion':
         return ` deleted ${this.#referenceTo(payload.message)}`;
-      case 'group-info':
-        return describeInfoRecord(payload.change, (id) => this.#referenceTo(id));
       case 'description':
-        return ` described the group: ${printable(payload.text)}`;
+      case 'group-info':
+        return describeInfoRecord(payload, (id) => this.#referenceTo(id));
       case 'hiding':
         return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#referenceTo(payload.message)}`;
       case 'pick':

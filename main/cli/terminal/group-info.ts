@@ -2,7 +2,7 @@
 import { personOf } from '../../../shared/persons.ts';
 import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
 import { type Lines, parseTarget, report, type SlashCommandTable, usageError } from './command.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -81,9 +81,11 @@ async function lastEditOf(peer: Peer, messageId: MessageId): Promise<string | nu
 
 /** Describes a record. The terminal prints this after the author's name. */
 export function describeInfoRecord(
-  change: InfoChange,
+  payload: PayloadOfKind<'description' | 'group-info'>,
   numberOf: (messageId: MessageId) => string,
 ): string {
+  const change: InfoChange =
+    payload.kind === 'description' ? { verb: 'describe', text: payload.text } : payload.change;
   switch (change.verb) {
     case 'pin':
       return ` pinned ${numberOf(change.message)}`;

@@ -32,7 +32,7 @@ import type { ServiceParts } from '../services/parts.ts';
 
 export interface InfoCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'history' | 'metadata' | 'outbox'
+  'files' | 'group' | 'guard' | 'history' | 'metadata' | 'outbox'
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'deleteSilently'>;
   readonly info: GroupInfo;
@@ -116,14 +116,14 @@ export class InfoCommands {
         'the description has control characters, or is not well-formed Unicode',
       );
     return this.#enqueueCommand(async () => {
-      const { cascadingDeletion, group, info } = this.#deps;
+      const { cascadingDeletion, group, guard, info } = this.#deps;
       const replaced = info.descriptionRecord;
       const sent = await (text === ''
         ? this.#change({ verb: 'describe', text }, given.tap)
         : this.#describe(text, given.tap));
       // The user's own text goes at once. Another member's goes once the replacement is final (description-eraser.ts).
       if (sent.ok && replaced?.by === group.selfPerson)
-        await cascadingDeletion.deleteSilently(replaced.id);
+        guard(() => cascadingDeletion.deleteSilently(replaced.id));
       return sent;
     });
   }

@@ -2,7 +2,7 @@
  * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment, seat notice, reminder and request for approval among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it. An edit that adds a mention is an alert too.
  */
-import { describeScheduleChange } from '../../../shared/i18n/event-text.ts';
+import { noticeWithPlace } from '../../../shared/event-records.ts';
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -116,14 +116,11 @@ export class PushRecordTracker {
     return tracked.listAuthor === null || isTakenBack(tracked, tracked.listAuthor);
   }
 
-  /** A reply that tells of an event's change has no place in its first line, so that line is worded from the schedule. */
   async #wordChange(alert: TextAlert, list: MessageId): Promise<void> {
     const change = this.#tracked.get(alert.id)?.change;
     if (change?.message !== list) return;
     const event = (await this.#deps.listIndex.listStateOf(list).catch(() => null))?.list.event;
-    if (event === undefined) return;
-    const [, ...mentions] = alert.text.split('\n');
-    alert.text = [describeScheduleChange(change, event, 'anywhere'), ...mentions].join('\n');
+    if (event !== undefined) alert.text = noticeWithPlace(alert.text, change, event);
   }
 
   isPosted(id: MessageId): boolean {

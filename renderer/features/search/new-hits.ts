@@ -36,14 +36,14 @@ const CHARACTERS_MAX = 256 * 1024;
 /** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
   {
+    blocks = {},
     conversation,
     referencedRows,
     status,
-  }: Pick<ChatState, 'conversation' | 'referencedRows' | 'status'>,
+  }: Pick<ChatState, 'conversation' | 'referencedRows' | 'status'> & { readonly blocks?: Blocks },
   query: string,
   searched: Seq,
   limit = Infinity,
-  blocks: Blocks = {},
 ): readonly NewHit[] {
   const wanted = parseSearch(query);
   const passes = searchFilterOf(

@@ -146,8 +146,8 @@ function useMergedHits(result: SearchOutcome | null, limit: number) {
     const edited = new Set(idsWithPendingEdits(conversation));
     const indexed = result.hits.filter(({ row }) => !edited.has(row.id));
     const indexedIds = new Set(indexed.map(({ row }) => row.id));
-    const state = { conversation, referencedRows, status };
-    const found = findNewHits(state, result.query, result.searched, limit + 1, blocks);
+    const state = { blocks, conversation, referencedRows, status };
+    const found = findNewHits(state, result.query, result.searched, limit + 1);
     if (found.length > limit) return { hits: found.slice(0, limit), isTruncated: true };
     const hits = [...found.filter(({ row }) => !indexedIds.has(row.id)), ...indexed];
     return {
