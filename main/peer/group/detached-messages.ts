@@ -105,11 +105,12 @@ export class DetachedMessages implements MessageListener {
     }
     for (const message of messages) {
       const { author, body } = message;
+      if (isControlRecord(body)) continue;
       // A description stays in force after its author's removal.
       const isKnown = isReplayedRecord(body) && group.roster.admittedDevices.has(author);
       const isAccepted =
         (isKnown || group.roster.isAuthorised(author)) && !group.isWithheld(message);
-      if (!isControlRecord(message.body) && isAccepted) addIfNew(message);
+      if (isAccepted) addIfNew(message);
     }
     if (added.length === 0) return;
     this.#evict();
