@@ -6,7 +6,7 @@ import { UNNAMED_PROTOCOL } from '../../shared/protocol-number.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import type { Text } from '../../shared/record/contents.ts';
-import type { InfoChange, PictureFile } from '../../shared/record/group-info.ts';
+import type { PictureFile } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
 import {
   assignedTopicIn,
@@ -201,11 +201,6 @@ export function payloadFields(payload: Payload): {
     default:
       return assertNever(payload, 'record');
   }
-}
-
-function withoutKind(payload: Payload): object {
-  const { kind: _, ...fields } = payload;
-  return fields;
 }
 
 function infoFields(

@@ -140,11 +140,11 @@ export class Leaving {
       const outcome = await this.#withdrawals.advance(job.join);
       if (outcome === 'later') return LATER;
       // The user may have given up meanwhile.
-      if (job.stage === 'withdrawing')
+      if (jobs.current(job).stage === 'withdrawing')
         await jobs.update(job, { stage: outcome === 'admitted' ? 'departing' : 'deleting' });
     }
     const session = manager.sessionOf(job.ref);
-    if (session !== null && job.stage !== 'deleting') {
+    if (session !== null && jobs.current(job).stage !== 'deleting') {
       session.markLeaving();
       if (job.stage === 'announcing') {
         if (!(await this.#announce(session))) return LATER;

@@ -14,6 +14,8 @@ export type Permission =
 export type Trait =
   /** It is deleted together with the message that it amends. */
   | 'deleted-with-message'
+  /** An admin can delete it by itself, although it is an amendment. */
+  | 'deleted-by-admins'
   /** The roster applies it (roster/roster-state.ts). */
   | 'membership'
   /** The app writes it automatically, so quitting before it is posted to the mailbox shows no warning. */

@@ -56,7 +56,7 @@ import {
   signature,
   topicId,
 } from './layouts/fields.ts';
-import { infoChange, picture } from './layouts/group-info.ts';
+import { description, infoChange, picture } from './layouts/group-info.ts';
 import {
   lastOccurrence,
   listOption,
@@ -233,7 +233,26 @@ export const SCHEDULE = define(40, 'member', {
   fields: byMember,
 });
 /** Who asks in the author's next record, an APPROVAL_REQUEST. It holds a push subscription, so ../application.ts, in a later layer, encodes it. */
-export const APPLICATION = define(41, 'member', { layout: bytes('rest') });
+export const APPLICATION = define(41, 'member', {
+  traits: ['deleted-by-admins'],
+  layout: bytes('rest'),
+});
+
+// Types 62 and 63 hold the typed text of a decision about the group. They can be deleted, and each start replays them with the control records.
+
+/** The text of a description. It takes effect with the group info record that adopts it. */
+export const DESCRIPTION = define(62, 'member', {
+  traits: ['deleted-by-admins'],
+  layout: description,
+  kind: 'description',
+});
+/** An admin moves or cancels another member's event. */
+export const ADMIN_RESCHEDULE = define(63, 'admin', {
+  traits: ['deleted-with-message'],
+  layout: scheduleChange,
+  kind: 'schedule',
+  fields: byAdmin,
+});
 
 // Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who
 // join later need them.
@@ -433,7 +452,12 @@ export const DEVICE_DELETION = define(89, 'member', {
   kind: 'deletion',
   fields: asDeletion,
 });
-// Types 90 and 91 are free: no version has used them.
+/** An applicant has withdrawn their request, and has signed that (roster/withdrawal.ts). */
+export const APPROVAL_WITHDRAWAL = define(90, 'custom', {
+  traits: ['membership'],
+  layout: struct({ invite: inviteKey, applicant: peerKey, signature }),
+});
+// Type 91 is free: no version has used it.
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
 export const DIRECT = define(92, 'custom', {
   traits: ['membership'],
@@ -499,7 +523,7 @@ export const HANDOVER = define(99, 'custom', {
     successor: peerKey,
   }),
 });
-/** An admin moves or cancels another member's event. */
+/** Like {@link ADMIN_RESCHEDULE}, in stored logs. Its place can't be erased. */
 export const ADMIN_SCHEDULE = define(100, 'admin', {
   layout: scheduleChange,
   kind: 'schedule',

@@ -4,8 +4,14 @@
  */
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { addedToIn, type AdminDeletion, adminDeletionIn } from '../../../shared/record/erasure.ts';
-import { ADMIN_DELETION, DELETED_ADDITIONS_MAX } from '../../../shared/record/record-types.ts';
+import {
+  ADMIN_DELETION,
+  ADMIN_RESCHEDULE,
+  DELETED_ADDITIONS_MAX,
+} from '../../../shared/record/record-types.ts';
+import { isErased, recordTypeOf } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';

@@ -15,7 +15,6 @@ import {
   type ApprovalState,
   type ApprovalSubject,
 } from '../../../shared/record/roster/approvals.ts';
-import { encodeWithdrawal } from '../../../shared/record/roster/withdrawal.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Tapped } from '../../../shared/taps.ts';
@@ -107,10 +106,7 @@ export class Approvals implements MessageListener, StatusExtension {
     if (!runner.isCaughtUp || this.#writing.has(key)) return 'later';
     if (known === undefined && !this.#hasRoomAt(withdrawal.invite)) return 'later';
     this.#writing.set(key, withdrawal);
-    const isStored = await outbox.sendWithoutEvent(
-      types.APPROVAL_WITHDRAWAL,
-      encodeWithdrawal(withdrawal),
-    );
+    const isStored = await outbox.sendWithoutEvent(types.APPROVAL_WITHDRAWAL, withdrawal);
     this.#writing.delete(key);
     return isStored ? 'withdrawn' : 'later';
   }

@@ -20,8 +20,13 @@ import { erasureTargetsOf } from '../../../shared/record/erasure.ts';
 import { containsUrl } from '../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { DELETION, DEVICE_DELETION, DEVICE_PATH_MAX } from '../../../shared/record/record-types.ts';
-import { isAddition } from '../../../shared/record/record.ts';
+import {
+  ADMIN_SCHEDULE,
+  DELETION,
+  DEVICE_DELETION,
+  DEVICE_PATH_MAX,
+} from '../../../shared/record/record-types.ts';
+import { isAddition, isErased, recordTypeOf } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
@@ -33,6 +38,11 @@ export type CascadingDeletionDeps = Pick<
   ServiceParts,
   'group' | 'guard' | 'history' | 'outbox' | 'status'
 >;
+
+/** An ADMIN_SCHEDULE can't be erased, but the reply that it names can. */
+function isTracked(body: Uint8Array): boolean {
+  return isAddition(body) || recordTypeOf(body) === ADMIN_SCHEDULE;
+}
 
 export class CascadingDeletion implements MessageListener {
   readonly wantsPlainTexts = false;
@@ -74,11 +84,12 @@ export class CascadingDeletion implements MessageListener {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(id);
     if (found === null || isErased(found.body) || this.#deleted.has(id)) return;
-    const deletion =
-      found.author === group.self ? ok(ownDeletionOf(id)) : this.#deletionFor(found.author, id);
-    if (!deletion.ok) return;
+    const across = found.author === group.self ? null : this.#deletionFor(found.author, id);
+    if (across?.ok === false) return;
     this.#deleted.add(id);
-    await outbox.sendWithoutEvent(deletion.value.type, deletion.value.content);
+    await (across === null
+      ? outbox.sendWithoutEvent(DELETION, { message: id })
+      : outbox.sendWithoutEvent(DEVICE_DELETION, across.value));
   }
 
   /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
@@ -203,7 +214,7 @@ export class CascadingDeletion implements MessageListener {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(messageId))) return;
     for (const id of this.#takeUndeletedAdditions(messageId))
-      void outbox.sendWithoutEvent(DELETION, { message: id });
+      if (!(await history.isErased(id))) void outbox.sendWithoutEvent(DELETION, { message: id });
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -8,7 +8,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { framedLength } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
-import { encodeDeletion, RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
+import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
@@ -71,7 +71,7 @@ export class Greetings {
   submit(hasWritten: boolean, origin: Uint8Array): void {
     const { earlyMessages, isLeaving } = this.#deps.options;
     for (const { id } of isLeaving?.() === true ? this.sign(origin) : [])
-      void this.#deps.outbox.send(DELETION, encodeDeletion(id));
+      void this.#deps.outbox.send(DELETION, { message: id });
     this.#stored = this.#deps.outbox
       .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
       .then((outcomes) => {

@@ -185,13 +185,17 @@ export class ListCommands {
         : [list];
     const closing = recordOf(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
     const followUps: SendCompletion['followUps'] = (notice) => [
-      recordOf(isOwn ? SCHEDULE : ADMIN_SCHEDULE, { ...change, notice }),
+      recordOf(isOwn ? SCHEDULE : ADMIN_RESCHEDULE, { ...change, notice }),
       // A schedule never affects who is on the list: only a closing ends the picks.
       ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
     const record = recordOf(
       TEXT_WITH_REFERENCES,
-      changeNoticeOf(change, { affected, event }, { members, selfPerson: group.selfPerson }),
+      changeNoticeOf(
+        change,
+        { affected, event, before: list.event },
+        { members, selfPerson: group.selfPerson },
+      ),
     );
     // If the topic is closed, the notice has none.
     this.#deps.topics.enqueueTopicAssignment(topic);

@@ -3,21 +3,18 @@
  * learns of the replacement does. What is due follows from the log, so a device that was closed meanwhile deletes at its next start.
  */
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { encodeAdminDeletion } from '../../../shared/record/erasure.ts';
 import { ADMIN_DELETION } from '../../../shared/record/record-types.ts';
-import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
-import type { Repeater } from '../repeats/repeater.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 export interface DescriptionEraserDeps extends Pick<
   ServiceParts,
   'group' | 'guard' | 'lifecycle' | 'outbox' | 'runner'
 > {
-  readonly cascadingDeletion: Pick<CascadingDeletion, 'deleteSilently'>;
+  readonly cascadingDeletion: { readonly deleteSilently: (id: MessageId) => Promise<void> };
   readonly info: Pick<GroupInfo, 'replacedDescriptions'>;
-  readonly repeater: Pick<Repeater, 'isRepeatDue'>;
+  readonly repeater: { readonly isRepeatDue: (device: PeerKey, record: MessageId) => boolean };
 }
 
 export class DescriptionEraser {
@@ -44,10 +41,11 @@ export class DescriptionEraser {
       this.#deleted.add(id);
       if (isOwn) guard(() => cascadingDeletion.deleteSilently(id));
       else
-        void outbox.sendWithoutEvent(
-          ADMIN_DELETION,
-          encodeAdminDeletion({ message: id, by: group.self, additions: [] }),
-        );
+        void outbox.sendWithoutEvent(ADMIN_DELETION, {
+          message: id,
+          by: group.self,
+          additions: [],
+        });
     }
   }
 }

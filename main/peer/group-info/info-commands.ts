@@ -24,9 +24,9 @@ import {
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
+import { recordOf } from '../record/encoded-record.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
-import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import { memberNameError, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -34,7 +34,7 @@ export interface InfoCommandsDeps extends Pick<
   ServiceParts,
   'files' | 'group' | 'guard' | 'history' | 'metadata' | 'outbox'
 > {
-  readonly cascadingDeletion: Pick<CascadingDeletion, 'deleteSilently'>;
+  readonly cascadingDeletion: { readonly deleteSilently: (id: MessageId) => Promise<void> };
   readonly info: GroupInfo;
 }
 
@@ -133,10 +133,8 @@ export class InfoCommands {
     const asAdmin = info.isRestricted;
     if (asAdmin && !group.isAdmin) return ADMINS_ONLY;
     const type = asAdmin ? ADMIN_GROUP_INFO : GROUP_INFO;
-    const followUps = (description: MessageId) => [
-      { type, content: encodeInfoChange({ verb: 'adopt', description }) },
-    ];
-    const record = { type: DESCRIPTION, content: encodeDescription({ asAdmin, text }) };
+    const followUps = (description: MessageId) => [recordOf(type, { verb: 'adopt', description })];
+    const record = recordOf(DESCRIPTION, { asAdmin, text });
     return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
   }
 

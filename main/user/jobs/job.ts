@@ -7,8 +7,7 @@ const origin = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 const place = v.object({ group: origin, person: key });
 
 const join = v.object({
-  ...v.omit(joinSchema, ['invite']).entries,
-  inviteLink: v.nullable(v.string()),
+  ...joinSchema.entries,
   seeds: v.pipe(v.array(v.string()), v.readonly()),
 });
 

@@ -21,6 +21,7 @@ import {
   approvalRecordIn,
   type ApprovalState,
 } from './approvals.ts';
+import { type Withdrawal, withdrawalIn } from './withdrawal.ts';
 import type { DirectTerms } from '../direct.ts';
 import type { Admission, Appointment, Invite, RecordedInvite } from '../membership.ts';
 import { payloadOf } from '../payload.ts';

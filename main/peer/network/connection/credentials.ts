@@ -70,7 +70,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       w.bytes(credentials.signature);
       return;
     case 'withdrawn':
-      writeAdmission(w, credentials.admission);
+      admissionLayout.write(w, credentials.admission);
       w.bytes(credentials.signature);
   }
 }
@@ -115,7 +115,7 @@ function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials 
     case 'join-code':
       return { kind, signature: r.bytes(SIGNATURE_BYTES) };
     case 'withdrawn':
-      return { kind, admission: readAdmission(r), signature: r.bytes(SIGNATURE_BYTES) };
+      return { kind, admission: admissionLayout.read(r), signature: r.bytes(SIGNATURE_BYTES) };
   }
 }
 
