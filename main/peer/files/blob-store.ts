@@ -27,7 +27,7 @@ import {
 const COPIES_FOLDER = 'opened.noindex';
 
 /** The suffixes of the manifest of a complete blob, and of a partial one. */
-const COMPLETE_SUFFIX = '.list';
+export const COMPLETE_SUFFIX = '.list';
 const PARTIAL_SUFFIX = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */

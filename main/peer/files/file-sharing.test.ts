@@ -13,12 +13,13 @@ import { DELETION, encodeValue, FILE } from '../../../shared/record/record-types
 import { encodeRecord } from '../../../shared/record/record.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { DiskQuota } from './disk-quota.ts';
+import { HOLD_MS } from './export-hold.ts';
 import { FileSharing } from './file-sharing.ts';
 import { diskUsageOf } from './usage.ts';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
 const film: Attachment = {
   digest: 'cd'.repeat(32),
@@ -198,6 +199,27 @@ test.each([
   const mayEvict = offered.includes(photo.digest) && (await files.mayEvict(photo.digest));
   expect(mayEvict).toBe(mayGo);
   expect(await files.evict(idOf(1), false)).toBe(!areNewcomers);
+  await files.close();
+});
+
+test('the quota evicts nothing while an export holds the files, until the hold expires', async () => {
+  let limit = Infinity;
+  const quota = new DiskQuota(() => limit);
+  const files = filesIn({ quota });
+  await files.load([]);
+  for (const id of [1, 2]) files.onConnected(linked(id));
+  const photo = await photoIn(files);
+  for (const author of [1, 2]) files.apply(sends(author, author, photo));
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const underWay = files.mayEvict(photo.digest);
+  await files.holdForExport([]);
+  expect(await underWay).toBe(false);
+  limit = 0;
+  await quota.evictToLimit();
+  expect(files.stateOf(idOf(1))?.localBytes).toBe(5);
+  vi.advanceTimersByTime(HOLD_MS + 1);
+  expect(await files.files()).toMatchObject([{ digest: photo.digest }]);
   await files.close();
 });
 

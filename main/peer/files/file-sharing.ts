@@ -31,6 +31,7 @@ import { DownloadPreferences } from './download-preferences.ts';
 import { DownloadQueue } from './download-queue.ts';
 import { evictionCandidates, precedingPeers, RECENT_USE_MS } from './eviction.ts';
 import { FileExchange } from './exchange.ts';
+import { ExportHold, type FetchProgress } from './export-hold.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
@@ -104,6 +105,11 @@ export class FileSharing implements QuotaTenant {
     if (this.#isPicture(digest)) this.#deps.onPicture();
   });
   readonly #quota: DiskQuota;
+  readonly #exportHold = new ExportHold({
+    download: (digest) => this.#downloadForExport(digest),
+    stateOf: (digest) => this.#stateOf(digest),
+    onEnded: () => void this.#quota.evictToLimit(),
+  });
   #components: Components | null = null;
   /** Work deferred until the load ends, in order; null afterwards. */
   #deferred: (() => void)[] | null = [];
@@ -225,6 +231,7 @@ export class FileSharing implements QuotaTenant {
 
   async close(): Promise<void> {
     const components = this.#components;
+    this.#exportHold.close();
     this.#isClosed = true;
     this.#components = null;
     this.#deferred = null;
@@ -347,7 +354,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   async files(): Promise<readonly EvictionCandidate[]> {
-    if (this.#components === null) return [];
+    if (this.#components === null || this.#exportHold.isActive) return [];
     const { blobs } = this.#components;
     const all = await evictionCandidates(this.#index.files, blobs, this.#deps.self);
     return all.filter(({ digest }) => !this.#isPicture(digest));
@@ -361,9 +368,13 @@ export class FileSharing implements QuotaTenant {
     const known = this.#index.files.get(digest);
     if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
     const holders = precedingPeers(digest, known, this.#credibleHolders, this.#deps.self);
-    return (
-      (await this.#components?.exchange.hasCopies(holders, MIN_OTHER_REPLICAS, digest)) === true
+    const hasCopies = await this.#components?.exchange.hasCopies(
+      holders,
+      MIN_OTHER_REPLICAS,
+      digest,
     );
+    // An export may have begun during the wait.
+    return hasCopies === true && !this.#exportHold.isActive;
   }
 
   /** The connected peers whose claim to hold a file counts. Only long-time voters do, since any holder of an invite can connect. */
@@ -493,6 +504,30 @@ export class FileSharing implements QuotaTenant {
     if (known === undefined || this.#isDownloaded(digest)) return;
     known.isDownloadRequested = true;
     this.#components?.downloads.fetch(digest);
+  }
+
+  /** Begins or extends the {@link ExportHold}, and downloads the files of these messages. Null if the group is closed. */
+  async holdForExport(messages: readonly MessageId[]): Promise<FetchProgress | null> {
+    await this.loaded;
+    if (this.#components === null) return null;
+    return this.#exportHold.renew(messages.flatMap((id) => this.#index.digestOf(id) ?? []));
+  }
+
+  releaseExportHold(): void {
+    this.#exportHold.release();
+  }
+
+  #downloadForExport(digest: string): () => void {
+    const before = this.#components?.preferences.of(digest) ?? null;
+    this.#downloadOnRequest(digest);
+    return () => {
+      const known = this.#index.files.get(digest);
+      const preferences = this.#components?.preferences;
+      if (known === undefined || before === 'asked' || preferences?.of(digest) !== 'asked') return;
+      known.isDownloadRequested = false;
+      preferences.set(digest, before);
+      if (before !== 'wanted') this.#components?.downloads.stop(digest);
+    };
   }
 
   /** Marks a message's audio file as played. */
