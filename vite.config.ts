@@ -11,6 +11,7 @@ import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
 import { environmentInLaunchers, splitByPrograms, requireExternals } from './build/fast-start.ts';
+import { inlineFormulaStyle } from './build/formula-style.ts';
 import { webPeerConfig } from './build/web-peer.ts';
 import { repositoryFiles } from './e2e/repository-files.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
@@ -100,7 +101,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
   return nodeConfig(folder, ['electron', 'better-sqlite3'], {
     // A club server's worker is not among the roots: it would split the chunks that every start loads.
     input: { ...input, 'stores-worker': `${root}main/server/stores/stores-worker.ts` },
-    plugins: [addonsOfDht(), requireExternals('cli'), asciiTemplates()],
+    plugins: [addonsOfDht(), inlineFormulaStyle(), requireExternals('cli'), asciiTemplates()],
     output: {
       format: 'es',
       // Node parses a short, ASCII-only file faster.

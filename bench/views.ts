@@ -8,7 +8,7 @@ import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { verifyFile } from '../main/cli/commands/verify.ts';
-import { EXPORT_FORMATS } from '../main/export/formats.ts';
+import { TEXT_WRITERS } from '../main/export/formats.ts';
 import { writeFileAtomically } from '../main/platform/fs/atomic-write.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
@@ -151,7 +151,7 @@ for (const query of [
   );
 }
 
-for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
+for (const [name, write] of Object.entries(TEXT_WRITERS)) {
   const path = join(folder, `export.${name}`);
   const memory = process.memoryUsage.rss();
   let peakMemory = memory;
@@ -161,6 +161,7 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
     names: new Map(),
     commit: last,
     rowCount: again.rowCount(),
+    files: { open: () => Promise.resolve(null), hold: null },
     readEntries: (from) => store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
     readRows: (from, limit) => again.view.query({ kind: 'rows', from, limit }),
     findRows: (ids) => again.view.query({ kind: 'find', ids }),

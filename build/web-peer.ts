@@ -8,6 +8,7 @@ import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { PROTOCOL } from '../shared/protocol-number.ts';
 import { writeBrotliCopies } from './brotli-copies.ts';
 import { classicScript } from './classic-script.ts';
+import { inlineFormulaStyle } from './formula-style.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
 
@@ -223,6 +224,7 @@ export const webPeerConfig: InlineConfig = {
     noiseAtStart(),
     withoutEntities(),
     withoutCatalogues(),
+    inlineFormulaStyle(),
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),

@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unzipped } from '../../main/export/testing/unzipped.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { english } from '../../web/peer/i18n/en.ts';
@@ -239,8 +240,18 @@ describe('with OPFS', () => {
     await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
     await tap('menuitem', t.group.manage);
     await tap('menuitem', t.group.export);
-    await expect.poll(() => page.getByRole('radio').count()).toBe(2);
+    await expect.poll(() => page.getByRole('radio').count()).toBe(3);
     await phone.app.saveScreenshots('browser-export');
+    await tap('button', t.export.save);
+    await tap('button', english.saving.check.yes);
+    await page.getByText(t.export.savedAs('Lake weekend.zip')).waitFor();
+    await expect
+      .poll(async () => {
+        const zip = await unzipped(readFileSync(join(launcher.folder, 'Lake weekend.zip')));
+        return [String(zip['index.html']), Object.keys(zip).length > 1];
+      })
+      .toEqual([expect.stringMatching(asPage), true]);
+    await tap('radio', t.export.forms.page.name);
     await expectDownload('Lake weekend.html', asPage);
 
     // A share sheet that opens once, and then refuses, as it does when the tap is too long ago.
@@ -266,6 +277,7 @@ describe('with OPFS', () => {
     await tap('button', t.groups.title);
     await phone.app.group('Lake weekend').click({ button: 'right' });
     await tap('menuitem', t.group.export);
+    await tap('radio', t.export.forms.page.name);
     await expectDownload('Lake weekend.html', asPage);
     await tap('button', t.common.close);
     await phone.tap(phone.app.group('Lake weekend'));

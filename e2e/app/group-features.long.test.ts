@@ -184,6 +184,7 @@ test('a bug stops only its group, which can be exported and opened again', async
   const path = join(launcher.folder, 'choir.html');
   await answerFileDialogs(ada, path);
   await page.getByRole('button', { name: t.group.export }).click();
+  await page.getByRole('radio', { name: t.export.forms.page.name }).check();
   await page.getByRole('dialog').getByRole('button', { name: t.export.save }).click();
   await page.getByText(t.export.savedAs(path)).waitFor();
   expect(readFileSync(path, 'utf8')).toContain(POISON);

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { unzipped } from '../../main/export/testing/unzipped.ts';
 import { createIdentity } from '../../main/peer/keys/identity.ts';
 import { finalAt } from '../../main/peer/testing/peers.ts';
 import { createCertificate } from '../../main/platform/network/certificate.ts';
@@ -103,6 +104,13 @@ test('the palette renames, finds a day, exports, and leaves the only group', asy
   }
 
   await choose(t.commands['leave-group']);
+  const zip = join(launcher.folder, 'Cabin weekend.zip');
+  await answerFileDialogs(ada, zip);
+  await button(t.leaving.exportFirst).click();
+  await button(t.export.save).click();
+  await page.getByText(t.export.savedAs(zip)).waitFor();
+  expect(String((await unzipped(readFileSync(zip)))['index.html'])).toContain('Who drives');
+  await page.keyboard.press('Escape');
   await button(t.leaving.leave).click();
   await page.getByRole('button', { name: t.start.invite.door }).waitFor();
   await recordAt(ben, { kind: 'departure' });

@@ -3,7 +3,8 @@
  * to a remote page.
  */
 import { clipboard, shell } from 'electron';
-import type { ExportFormat, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
+import type { LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
+import type { ExportFormat } from '../../shared/ipc/export.ts';
 import { isInviteLink } from '../../shared/invites/join-text.ts';
 import {
   type BACKUP_REQUESTS,
@@ -15,21 +16,19 @@ import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
 import { ok } from '../../shared/util/result.ts';
 import { calendarFileName } from '../../shared/files/names.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { exportClosedFolder } from '../export/closed-folder.ts';
-import { EXPORT_FORMATS } from '../export/formats.ts';
+import { ExportRunner } from '../export/export-task.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
-import type { ExportSource } from '../view/export-source.ts';
 import {
   type AttachmentHandlerOptions,
   createAttachmentHandlers,
 } from './files/attachment-requests.ts';
-import { saveFile, writeTo } from './files/save-dialog.ts';
+import { exportToDisk } from './files/export-to-disk.ts';
+import { saveFile } from './files/save-dialog.ts';
 import { createDraftFiles } from '../groups/group-drafts/draft-files.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { WindowController } from '../user/window/window-controller.ts';
 import type { WebClientHosting } from './web-client-hosting.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
-import { groupTitleOf } from '../groups/group-title.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly controller: Pick<WindowController, 'startScreen'>;
@@ -61,31 +60,17 @@ export function createSystemHandlers(
   const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let lastSavedPath: string | null = null;
+  const exporter = new ExportRunner(showProgress);
   return {
-    exportConversation: async ({ format, group }) => {
-      const save = async (source: ExportSource) => {
-        const path = await askExportPath(source.title, format);
-        if (path === null) return ok(null);
-        const written = await writeTo(path, EXPORT_FORMATS[format].write(source));
-        showProgress(null);
-        if (!written.ok) return written;
-        lastSavedPath = path;
-        return ok(path);
-      };
-      const session = manager.get(group);
-      if (session?.phase.kind === 'ended') {
-        await session.opener.stopPeer();
-        const overrides = { title: session.card().name, onRead: showProgress };
-        return exportClosedFolder(settingsStore.folderOf(group), (source) =>
-          save({ ...source, ...overrides }),
-        );
-      }
-      if (!session?.openGroup) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
-      const { status } = session.snapshot();
-      const title = (status && groupTitleOf(status)) || session.card().name;
-      const source = await session.openGroup.queries.exportSource(title, showProgress);
-      return source.ok ? save(source.value) : source;
-    },
+    exportConversation: ({ format, group }) =>
+      exporter.run(group, async (task) => {
+        const from = { session: manager.get(group), folder: settingsStore.folderOf(group) };
+        const saved = await exportToDisk(from, format, task, askExportPath);
+        if (saved.ok && saved.value !== null) lastSavedPath = saved.value;
+        return saved;
+      }),
+    getExportProgress: ({ group }) => exporter.progressOf(group),
+    answerExport: ({ choice, group }) => exporter.choose(group, choice),
     ...createAttachmentHandlers(options, (path) => (lastSavedPath = path)),
     ...createDraftFiles(settingsStore),
     ...options.backups,

@@ -39,6 +39,11 @@ export function controlHandlersOf(
         : changeMember(peer, name, `/${command}`);
     },
     log: (from) => logBatchOf(peer, from),
+    hold: (messages) => peer.files.holdForExport(messages),
+    unhold: () => {
+      peer.files.releaseExportHold();
+      return null;
+    },
     probe: async () =>
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
     address: async () => {

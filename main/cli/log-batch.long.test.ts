@@ -13,9 +13,12 @@ import {
   SILENT,
   startPeer,
   temporaryFolder,
+  until,
   valueOf,
 } from '../peer/testing/peers.ts';
+import { unzipped } from '../export/testing/unzipped.ts';
 import { exportAs } from './commands/export.ts';
+import { controlHandlersOf } from './control-handlers.ts';
 import { serveControlSocket } from '../platform/control-socket.ts';
 import { logBatchOf, decodePendingMessages } from './log-batch.ts';
 
@@ -63,6 +66,32 @@ test('a running peer exports its pending messages as a closed one does', async (
   server.close();
   await peer.close();
   expect(whileRunning).toBe(await exported());
+});
+
+test('a ZIP export has the running peer fetch what it lacks', async () => {
+  const other = await startPeer(2);
+  const { data, peer } = await joinPeer(1, other.peer);
+  // More than fit into one request.
+  const names = Array.from({ length: 30 }, (_, n) => `note ${n}.txt`);
+  const messages: string[] = [];
+  for (const name of names) {
+    const intake = await other.peer.files.startImport();
+    await intake.add(Buffer.from(name));
+    const file = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0), name };
+    const sent = { ...file, size: name.length, digest: await intake.end() };
+    messages.push(await finalAt(peer, other.peer.messages.sendFile(sent, { text: '' })));
+  }
+  for (const message of messages) {
+    await until(() => expect(peer.files.stateOf(message).localBytes).toBeGreaterThan(0));
+    await peer.files.evict(message, true);
+  }
+  const server = serveControlSocket(data, controlHandlersOf(peer, null, null), SILENT);
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const path = join(temporaryFolder(), 'chat.zip');
+  expect(await exportAs([path, '--data', data])).toMatchObject({ code: 0, note: null });
+  const packed = await unzipped(readFileSync(path));
+  expect(names.map((name) => String(packed[`files/${name}`]))).toEqual(names);
 });
 
 test('the export of a closed folder ignores the pending deletion of a retired device', async () => {

@@ -71,8 +71,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
        lockstep coturn --data DIR     the configuration of coturn, for a club's calls: a secret
-       lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
-                                      FILE ends: .html, .txt or .json
+       lockstep export FILE --data DIR  saves the conversation: with all files if FILE ends with
+                                      .zip, or without them as .html, .txt or .json
        lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
        lockstep check HOST:PORT       whether a peer answers there, and what stands in the way
        lockstep check URL …           whether these relays or file servers keep what they are given;

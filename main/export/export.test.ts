@@ -76,6 +76,7 @@ function sourceOf(part: Partial<ExportSource>): ExportSource {
     names: new Map(members.map(({ key, name }) => [key, name])),
     commit: 0,
     rowCount: 0,
+    files: { open: async () => null, hold: null },
     readEntries: async () => new Uint8Array(0),
     readRows: async () => [],
     findRows: async () => [],

@@ -1,8 +1,10 @@
 /** Renders a message's text as static HTML, with the same markup as in the app. */
 import { t } from '../../shared/i18n/texts.ts';
+import { texOf } from '../../shared/markup/formulas.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
+import { typeset } from '../../shared/markup/typeset.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { NO_SEQ } from '../view/export-source.ts';
@@ -63,9 +65,49 @@ function htmlOf(node: TextNode): string {
     case 'blockquote':
       return `<blockquote dir="auto">${inner}</blockquote>`;
     case 'formula':
+      return formulaHtml(children.filter((child) => typeof child === 'string').join(''));
     case 'code':
       return `<code dir="ltr">${inner}</code>`;
     default:
       return `<${tag}>${inner}</${tag}>`;
   }
+}
+
+/** A formula that the typesetter refuses is shown as its source. */
+function formulaHtml(source: string): string {
+  const { isDisplay, tex } = texOf(source);
+  const math = typeset(tex, isDisplay) as TemmlNode | null;
+  const escaped = escapeExportHtml(source);
+  if (math === null) return `<code dir="ltr">${escaped}</code>`;
+  return `<span class="formula${isDisplay ? ' display' : ''}" dir="ltr" title="${escaped}">${mathHtml(math)}</span>`;
+}
+
+/** An element, a text or a fragment of Temml's tree. An element without a `type` is a `span`. */
+interface TemmlNode {
+  readonly type?: string;
+  readonly text?: string;
+  readonly attributes?: Readonly<Record<string, unknown>>;
+  readonly classes?: readonly string[];
+  readonly style?: Readonly<Record<string, string>>;
+  readonly children?: readonly TemmlNode[];
+}
+
+/** Temml's own `toMarkup` does not escape styles. */
+function mathHtml(node: TemmlNode): string {
+  const { attributes, children = [], classes = [], style = {}, text, type = 'span' } = node;
+  if (text !== undefined) return escapeExportHtml(text);
+  const inner = children.map(mathHtml).join('');
+  if (attributes === undefined) return inner;
+  const declarations = Object.entries(style).map(([name, value]) =>
+    name === 'cssText' ? value : `${name.replaceAll(/[A-Z]/g, '-$&').toLowerCase()}:${value}`,
+  );
+  const all: Readonly<Record<string, unknown>> = {
+    ...attributes,
+    ...(classes.length > 0 && { class: classes.join(' ') }),
+    ...(declarations.length > 0 && { style: declarations.join(';') }),
+  };
+  const list = Object.entries(all).map(
+    ([name, value]) => ` ${name}="${escapeExportHtml(String(value))}"`,
+  );
+  return `<${type}${list.join('')}>${inner}</${type}>`;
 }

@@ -30,10 +30,16 @@ import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { orderDecodedBacklog } from '../../shared/view/backlog-order.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/files/picture-readers.ts';
+import { openStoredFile } from '../peer/files/stored-file.ts';
 import { forkPointsOf, type GroupIdentity, isDirectChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
-import { type ExportSource, readExportEntries, withPending } from '../view/export-source.ts';
+import {
+  type ExportFileHold,
+  type ExportSource,
+  readExportEntries,
+  withPending,
+} from '../view/export-source.ts';
 import { ViewDatabase } from '../view/view-database.ts';
 import { hexOf } from '../util/bytes.ts';
 
@@ -47,15 +53,25 @@ export interface ExportableLog {
   /** The pending messages as a running peer has decoded them, or as they lie on disk. */
   readonly pending?: readonly DecodedMessage[];
   readonly storedPending?: readonly Message[];
-  /** The data folder, which has the pictures. */
+  /** The data folder, which has the pictures and files. */
   readonly folder?: string;
+  /** Present if a peer runs on the folder. */
+  readonly hold?: ExportFileHold;
 }
 
 /** Reads the whole log once to project its rows; `close` releases them. Throws `ExportInterrupted`. */
 export async function sourceOfLog(
   exportable: ExportableLog,
 ): Promise<{ readonly source: ExportSource; readonly close: () => void }> {
-  const { commit, folder, group, pending, readEntries, storedPending = [] } = exportable;
+  const {
+    commit,
+    folder,
+    group,
+    hold = null,
+    pending,
+    readEntries,
+    storedPending = [],
+  } = exportable;
   const directory = new DirectoryFromLog(group);
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
@@ -64,6 +80,10 @@ export async function sourceOfLog(
     names: new Map(),
     commit,
     rowCount: 0,
+    files: {
+      open: async (_, file) => (folder === undefined ? null : openStoredFile(folder, file)),
+      hold,
+    },
     readEntries,
     readRows: async (from, limit) => view.rows(from, limit),
     findRows: async (ids) => view.find(ids),

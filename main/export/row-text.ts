@@ -18,7 +18,7 @@ export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.common.somebody;
 }
 
-/** The attachment's kind, name and size; empty if there is none. Its content is not exported. */
+/** The attachment's kind, name and size; empty if there is none. */
 export function exportedFileLabel(row: Row): string {
   const file = row.kind === 'text' ? row.file : undefined;
   if (file === undefined) return '';

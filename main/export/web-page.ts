@@ -1,13 +1,16 @@
-/** The HTML export format: a self-contained page without scripts or external resources. */
+/** The HTML export format: a page without scripts, which loads nothing but the files that a ZIP export has packed beside it. */
 import { language, locale, t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import { isMessageRow, type Row } from '../../shared/view/row.ts';
+import { inTimeSlices } from '../util/clock.ts';
 import {
   type ExportRowBatch,
   type ExportSource,
   NO_SEQ,
   readExportRows,
 } from '../view/export-source.ts';
+import { FILE_STYLE, fileHtml, type PackedFiles } from './file-html.ts';
+import { TEMML_STYLE } from './formula-style.ts';
 import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
 import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
 import {
@@ -44,7 +47,7 @@ blockquote { padding-inline-start: 12px; border-inline-start: 2px solid var(--li
 .spoiler :not(:checked) + span { visibility: hidden; }
 code { font: 13px ui-monospace, monospace; }
 pre { padding: 8px 12px; border-radius: 8px; background: light-dark(#f6f6f4, #141514); overflow-x: auto; }
-article { display: grid; grid-template-columns: 1fr auto; gap: 0 16px; padding: 2px 0; }
+article { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 16px; padding: 2px 0; }
 article:has(header) { margin-top: 12px; }
 article:target { background: light-dark(#e3efeb, #20332d); }
 header { grid-column: 1 / 3; }
@@ -57,23 +60,48 @@ small { display: block; }
 a { color: light-dark(#2f6f5e, #7cc4ae); }
 `;
 
-/** Streams the page in chunks. */
-export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
+/** As in the app, a formula's box clips it, because TeX can move its parts over other messages. */
+const FORMULA_STYLE = `<style>${TEMML_STYLE}
+.formula { display: inline-flex; max-width: 100%; max-height: 30em; padding-inline: 1px; overflow: auto hidden; contain: paint;
+  font-size: 1.1em; white-space: normal; overflow-wrap: normal; counter-reset: tmlEqnNo; }
+.formula.display { display: flex; padding-block: 6px; overflow: auto; }
+.formula math { font-family: 'Cambria Math', 'STIX Two Math', STIXTwoMath-Regular, 'Latin Modern Math', 'DejaVu Math TeX Gyre', 'Noto Sans Math', serif; }
+</style>
+`;
+
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; img-src data:";
+/** Browsers differ in whether `'self'` covers the neighbours of a local file. */
+const POLICY_WITH_FILES = `${POLICY} 'self' file:; media-src 'self' file:`;
+
+/** Streams the page in chunks. With `packed`, it shows those files, and marks all others as missing. */
+export async function* webPageOf(
+  source: ExportSource,
+  packed?: PackedFiles,
+): AsyncGenerator<string> {
   const title = sanitizeExportText(escapeExportHtml(source.title));
   const pictures = await pictureRulesOf(source);
   yield `<!doctype html>
 <html lang="${language}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${pictures.size > 0 ? '; img-src data:' : ''}">
+<meta http-equiv="Content-Security-Policy" content="${packed === undefined ? POLICY : POLICY_WITH_FILES}">
 <title>${title}</title>
-<style>${STYLE}${[...pictures.values()].join('')}</style>
+<style>${STYLE}${packed === undefined ? '' : FILE_STYLE}${[...pictures.values()].join('')}</style>
 <h1>${pictureOf(pictures, null)}<bdi>${title}</bdi></h1>
 `;
-  yield sanitizeExportText(await infoHtmlOf(source));
-  const writer = new PageWriter(source, pictures);
-  for await (const batch of readExportRows(source)) {
-    yield sanitizeExportText(batch.rows.map((row) => writer.add(row, batch.replyTargets)).join(''));
+  let hasFormulaStyle = false;
+  const finished = (html: string): string => {
+    const needsStyle = !hasFormulaStyle && html.includes('<math');
+    hasFormulaStyle ||= needsStyle;
+    return (needsStyle ? FORMULA_STYLE : '') + sanitizeExportText(html);
+  };
+  yield finished(await infoHtmlOf(source));
+  const writer = new PageWriter(source, pictures, packed);
+  for await (const { replyTargets, rows } of readExportRows(source)) {
+    let html = '';
+    // Typesetting is slow, and the peers share this thread.
+    for await (const row of inTimeSlices(rows)) html += writer.add(row, replyTargets);
+    yield finished(html);
   }
   yield '</section>\n</html>\n';
 }
@@ -84,11 +112,13 @@ class PageWriter {
   readonly #topics: ExportSource['topics'];
   readonly #today = localDayAndTime(Date.now()).day;
   readonly #pictures: PictureRules;
+  readonly #packed: PackedFiles | undefined;
   readonly #days = new Intl.DateTimeFormat(locale(), DAY_FORMAT);
   #day = '';
   #previous: Row | null = null;
 
-  constructor({ names, topics }: ExportSource, pictures: PictureRules) {
+  constructor({ names, topics }: ExportSource, pictures: PictureRules, packed?: PackedFiles) {
+    this.#packed = packed;
     this.#pictures = pictures;
     this.#names = names;
     this.#topics = topics;
@@ -141,17 +171,23 @@ class PageWriter {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
     const parent = row.replyTo === undefined ? undefined : answered.get(row.replyTo);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
-    const file = exportedFileLabel(row);
     return [
       ...(parent === undefined
         ? []
         : [small(t.exported.to(rowLinkHtml(this.#names, parent)).join(''))]),
-      ...(file === '' ? [] : [small(escapeExportHtml(file))]),
+      this.#file(row),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
       ...(row.mayBeForged === true ? [small(unsignedWarning)] : []),
       ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
+  }
+
+  #file(row: Extract<Row, { readonly kind: 'text' }>): string {
+    if (row.file === undefined) return '';
+    const label = exportedFileLabel(row);
+    if (this.#packed === undefined) return small(escapeExportHtml(label));
+    return fileHtml(row.file, label, this.#packed.get(row.id));
   }
 }
 

@@ -17,6 +17,7 @@ import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import { INVITE_USES_MAX, type Seq } from '../../shared/model.ts';
 import { parseJson } from '../../shared/util/parse-json.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
+import type { FetchProgress } from '../peer/files/export-hold.ts';
 import type { Logger } from '../util/logger.ts';
 import { type DatabasePin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 
@@ -32,6 +33,10 @@ export interface ControlResponses {
   readonly invite: string | { readonly refusal: string } | null;
   /** Null while the group is not known. */
   readonly log: ControlLogBatch | null;
+  /** Begins or extends an export's hold on the files. Null if the group is closed. */
+  readonly hold: FetchProgress | null;
+  /** Ends that hold. */
+  readonly unhold: null;
   /** Empty unless the peer uses the mailbox. */
   readonly probe: readonly ServerProbe[];
   /** Null without `--serve`. */
@@ -67,6 +72,9 @@ const ARGUMENTS = {
   }),
   /** The first sequence number. */
   log: v.optional(count, 1),
+  /** The messages whose files the peer is to download. */
+  hold: v.array(v.string()),
+  unhold: v.unknown(),
   probe: v.unknown(),
   address: v.unknown(),
   coturn: v.unknown(),
@@ -82,7 +90,7 @@ export type ControlHandlers = {
   ) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const REQUEST = /^(status|invite|member|log|probe|address|coturn)(?: ([^\n]+))?\n$/;
+const REQUEST = /^(status|invite|member|log|hold|unhold|probe|address|coturn)(?: ([^\n]+))?\n$/;
 /** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */

@@ -1,4 +1,5 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
+import type { Attachment } from '../../shared/files/attachment.ts';
 import type { MessageId, Seq, TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -7,6 +8,8 @@ import type { GroupInfoView } from '../../shared/status/group-info.ts';
 import { rowAfter } from '../../shared/view/changes.ts';
 import { foldPending } from '../../shared/view/fold-pending.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
+import type { CompleteFile } from '../peer/files/complete-file.ts';
+import type { FetchProgress } from '../peer/files/export-hold.ts';
 import type { PictureReaders } from '../peer/files/picture-readers.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 
@@ -15,6 +18,24 @@ const ROWS = 500;
 
 /** The seq and row index of a row that is not final. */
 export const NO_SEQ = 0;
+
+/** A running peer's hold on its files, see main/peer/files/export-hold.ts. Neither function rejects. */
+export interface ExportFileHold {
+  /** Begins or extends the hold, and downloads the files of these messages. Null if the peer has ended. */
+  readonly renew: (messages: readonly MessageId[]) => Promise<FetchProgress | null>;
+  readonly release: () => Promise<void>;
+}
+
+/** The files of a conversation's messages. */
+export interface ExportFiles {
+  /** Null unless all of the file is here. */
+  readonly open: (
+    message: MessageId,
+    file: Pick<Attachment, 'digest' | 'size'>,
+  ) => Promise<CompleteFile | null>;
+  /** Null if no peer runs. */
+  readonly hold: ExportFileHold | null;
+}
 
 /** An open conversation. */
 export interface ExportSource {
@@ -29,6 +50,7 @@ export interface ExportSource {
   /** The pins and the description. */
   readonly info?: Pick<GroupInfoView, 'description' | 'pins'>;
   readonly pictures?: PictureReaders;
+  readonly files: ExportFiles;
   /** The last entry to export. */
   readonly commit: Seq;
   /** The index of the last row to export. */

@@ -549,9 +549,6 @@ export interface GroupSnapshot {
   readonly warning: PeerError | null;
 }
 
-/** Export formats: a self-contained web page, plain text, or verifiable JSON. */
-export type ExportFormat = 'page' | 'text' | 'json';
-
 export type Theme = 'system' | 'light' | 'dark';
 
 /** Zoom levels, percent. */

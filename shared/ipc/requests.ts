@@ -42,6 +42,7 @@ import type {
   RendererEvent,
   SearchResult,
 } from './contract.ts';
+import { EXPORT_CHOICES, EXPORT_FORMAT_NAMES, type ExportProgress } from './export.ts';
 import { PAIRING_MEDIA } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
@@ -841,12 +842,16 @@ export const BACKUP_REQUESTS = {
  */
 export const SYSTEM_REQUESTS = {
   ...BACKUP_REQUESTS,
-  /** Exports the whole conversation through a save dialog. Returns the path; null if the user cancels, and in a browser. */
+  /** Exports the whole conversation through a save dialog. Returns the path, in a browser only a ZIP file's name; else null. */
   exportConversation: groupRequest(
     'awaited',
-    { format: v.picklist(['page', 'text', 'json']) },
+    { format: v.picklist(EXPORT_FORMAT_NAMES) },
     orError<string | null>,
   ),
+  /** Null unless an export of this group is running. */
+  getExportProgress: groupRequest('transient', {}, orNull<ExportProgress>),
+  /** Passes the user's choice to the group's running export. */
+  answerExport: groupRequest('transient', { choice: v.picklist(EXPORT_CHOICES) }, noResult),
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
   saveFile: groupRequest('awaited', { message }, orError<string | null>),
   /** Saves a new recovery file through a save dialog. False if the user cancels. */

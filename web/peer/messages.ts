@@ -73,8 +73,8 @@ export type WorkerCall =
   | BackupCall
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
-  /** Its result is a `Result` with the `File`. */
-  | { readonly kind: 'export'; readonly group: GroupRef; readonly format: 'page' | 'text' }
+  /** Its result is a `Result` with the `File`, or with null if the user cancels. */
+  | { readonly kind: 'export'; readonly group: GroupRef; readonly format: 'zip' | 'page' | 'text' }
   | { readonly kind: 'device-links' }
   /** Opens the group whose cached screen (last-screen.ts) the page is showing. */
   | { readonly kind: 'open'; readonly group: GroupRef }

@@ -3,12 +3,11 @@ import type { BrowserWindow, SaveDialogOptions } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
 import { portableFileName } from '../../../shared/files/names.ts';
-import type { ExportFormat } from '../../../shared/ipc/contract.ts';
+import { EXPORT_EXTENSIONS, type ExportFormat } from '../../../shared/ipc/export.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { fileErrorText } from '../../groups/error-text.ts';
 import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
@@ -33,7 +32,7 @@ export function askExportPath(
   title: string,
   form: ExportFormat,
 ): Promise<string | null> {
-  const { extension } = EXPORT_FORMATS[form];
+  const extension = EXPORT_EXTENSIONS[form];
   return askPath(window, {
     title: t.export.dialog,
     defaultPath: `${fileName(title)}.${extension}`,

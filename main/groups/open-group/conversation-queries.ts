@@ -117,6 +117,7 @@ export class ConversationQueries {
       readEntries: async (from) => (await peerHandle.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.#deps.files.completeFile(message)),
+      files: this.#deps.files.forExport(),
       readRows: (from, limit) => conversation.query({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.query({ kind: 'find', ids }),
     };

@@ -11,6 +11,7 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 import type { FileImport } from '../../peer/files/import.ts';
+import type { ExportFiles } from '../../view/export-source.ts';
 import { fileErrorText, localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
@@ -155,6 +156,19 @@ export class GroupFiles {
       const path = await files.createTemporaryCopy(messageId, name);
       return path === null ? notReady(t.files.notHere) : ok(path);
     });
+  }
+
+  forExport(): ExportFiles {
+    return {
+      open: async (message) => {
+        await this.#whenFilesLoaded();
+        return this.completeFile(message);
+      },
+      hold: {
+        renew: async (messages) => (await this.#whenFilesLoaded()).holdForExport(messages),
+        release: async () => this.#peerHandle.newestInstance.files.releaseExportHold(),
+      },
+    };
   }
 
   /** A message's file; null until it is complete. */

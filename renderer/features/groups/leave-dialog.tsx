@@ -18,10 +18,13 @@ import {
   removerName,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { Select } from '../../ui/select.tsx';
+import { ExportDialog } from './export-dialog.tsx';
+import { ExportProgressDialog, useExportProgress } from './export-progress.tsx';
 import '../../ui/menu/menu.css';
 
 export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
@@ -29,6 +32,9 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
   const { leaveGroup, setAdmin } = useActions();
   const [chosen, setChosen] = useState<PersonKey | null>(null);
   const [isLeaving, setLeaving] = useState(false);
+  const [isExporting, setExporting] = useState(false);
+  // Leaving would end an export that is still being written.
+  const earlierExport = useExportProgress(group.ref, false);
   // Null until the group's selection has taken effect.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
   const othersPresence = status === null ? 'here' : otherMembersPresence(status);
@@ -56,6 +62,9 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
     await leaveGroup({ group: group.ref });
     return appointed;
   }
+  if (isExporting) return <ExportDialog group={group} onClose={() => setExporting(false)} />;
+  if (earlierExport !== null)
+    return <ExportProgressDialog group={group} progress={earlierExport} />;
   if (isLeaving) {
     return (
       <Dialog title={title} onClose={onClose}>
@@ -73,6 +82,13 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
       onClose={onClose}
     >
       <p>{othersPresence === 'none' ? t.leaving.last : texts.body}</p>
+      {(group.phase === 'open' || group.phase === 'ended') && (
+        <p>
+          <Button look="link" onClick={() => setExporting(true)}>
+            {t.leaving.exportFirst}
+          </Button>
+        </p>
+      )}
       {successor !== undefined && (
         <Select
           label={t.leaving.successor}

@@ -210,15 +210,35 @@ export const app = {
     title: (group: string) => `${group} exportieren`,
     as: 'Als',
     forms: {
-      page: { name: 'Webseite', hint: 'Zum Lesen in jedem Browser, auch ohne Netz.' },
-      text: { name: 'Text', hint: 'Für jedes Programm.' },
+      zip: {
+        name: 'Alles',
+        hint: 'Eine ZIP-Datei mit allen Nachrichten, Bildern und Dateien. Entpacke sie, und öffne index.html.',
+      },
+      page: { name: 'Webseite', hint: 'Zum Lesen in jedem Browser. Ohne Bilder und Dateien.' },
+      text: { name: 'Text', hint: 'Für jedes Programm. Ohne Bilder und Dateien.' },
       json: {
         name: 'JSON',
         hint: 'Mit allen Unterschriften: „lockstep verify DATEI“ sagt, ob etwas geändert wurde. Auch die Adressen der Computer aller Mitglieder stehen darin. Wer den Export hat, kann die Dateien der Gruppe öffnen, auch ausgeblendete, solange sie auf Dateiservern liegen.',
       },
     },
-    writing:
-      'Wird geschrieben. Bei einer langen Unterhaltung dauert das ein paar Minuten; du kannst das hier schließen.',
+    steps: {
+      checking: 'Was hier ist, wird geprüft …',
+      fetching: 'Dateien, die nicht auf diesem Gerät sind, werden geholt …',
+      writing: 'Wird geschrieben. Bei einer langen Unterhaltung dauert das ein paar Minuten.',
+    },
+    skip: 'Nicht warten',
+    missing: {
+      count: (files) =>
+        plural(files, { one: 'Eine Datei fehlt.', other: `${count(files)} Dateien fehlen.` }),
+      remedy:
+        'Versuch es noch einmal, wenn jemand online ist, der das Fehlende hat, und auf diesem Gerät Platz dafür ist.',
+      notOpen: 'Diese Gruppe ist nicht geöffnet, deshalb lässt sich nichts holen.',
+      reduced: 'nur eine kleinere Kopie',
+      more: (files) => `und ${count(files)} weitere`,
+      retry: 'Noch einmal',
+      saveAnyway: 'Trotzdem speichern',
+    },
+    isBusy: 'Ein anderer Export wird noch geschrieben. Versuch es noch einmal, wenn er fertig ist.',
     unreadable: (why) => `Die Daten der Gruppe lassen sich nicht lesen: ${why}`,
     savedAs: (path: string) => `Gespeichert als ${path}`,
     showInFolder: 'Im Ordner zeigen',
@@ -236,6 +256,9 @@ export const app = {
     to: <Part>(message: Part) => sentence`an ${message}`,
     edited: 'bearbeitet',
     unsigned: 'nicht unterschrieben',
+    missing: 'Diese Datei fehlt im Export.',
+    reduced: 'Das ist eine kleinere Kopie. Das Original fehlt im Export.',
+    reducedName: 'kleinere Kopie',
   },
 
   notifications: {

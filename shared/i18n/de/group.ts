@@ -71,6 +71,7 @@ export const group = {
       delete: 'Aufgeben',
     },
     last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
+    exportFirst: 'Vorher Nachrichten und Dateien exportieren …',
     successor: 'Admin nach dir',
     underWay: 'Lass Lockstep noch einen Moment offen …',
     stay: 'Bleiben',

@@ -204,14 +204,35 @@ export const app = {
     title: (group: string) => `Export ${group}`,
     as: 'As',
     forms: {
-      page: { name: 'Web page', hint: 'To read in any browser, also without a network.' },
-      text: { name: 'Text', hint: 'For every program.' },
+      zip: {
+        name: 'Everything',
+        hint: 'A ZIP file with all messages, pictures and files. Unpack it, and open index.html.',
+      },
+      page: { name: 'Web page', hint: 'To read in any browser. Without pictures and files.' },
+      text: { name: 'Text', hint: 'For every program. Without pictures and files.' },
       json: {
         name: 'JSON',
         hint: 'With all signatures: “lockstep verify FILE” tells whether anything was changed. It also has the addresses of the members’ computers. Whoever has it can open the group’s files, hidden ones too, while file servers keep them.',
       },
     },
-    writing: 'Writing. A long conversation takes a few minutes; you can close this.',
+    steps: {
+      checking: 'Checking what is here…',
+      fetching: 'Getting the files that are not on this device…',
+      writing: 'Writing. A long conversation takes a few minutes.',
+    },
+    skip: 'Don’t wait',
+    missing: {
+      count: (files: number) =>
+        plural(files, { one: 'One file is missing.', other: `${count(files)} files are missing.` }),
+      remedy:
+        'Try again when somebody who has what is missing is online, and this device has room for it.',
+      notOpen: 'This group is not open, so nothing can be fetched.',
+      reduced: 'only a smaller copy',
+      more: (files: number) => `and ${count(files)} more`,
+      retry: 'Try again',
+      saveAnyway: 'Save anyway',
+    },
+    isBusy: 'Another export is still being written. Try again when it is finished.',
     unreadable: (why: string) => `The group’s data can’t be read: ${why}`,
     savedAs: (path: string) => `Saved as ${path}`,
     showInFolder: 'Show in folder',
@@ -229,6 +250,10 @@ export const app = {
     edited: 'edited',
     unsigned: 'not signed by them',
     notFinal: 'not final',
+    missing: 'This file is missing from the export.',
+    reduced: 'This is a smaller copy. The original is missing from the export.',
+    /** Part of a file name. */
+    reducedName: 'smaller copy',
   },
 
   notifications: {

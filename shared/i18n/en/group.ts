@@ -73,6 +73,7 @@ export const group = {
       delete: 'Stop trying',
     },
     last: 'Nobody else is in it, so the conversation will be gone for good.',
+    exportFirst: 'Export messages and files first…',
     successor: 'Admin after you',
     underWay: 'Keep Lockstep open for a moment…',
     stay: 'Stay',

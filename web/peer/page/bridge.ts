@@ -82,9 +82,14 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
         .ask({ kind: 'export', group, format })
         .catch(({ message }: Error) =>
           fallback(t.export.failed(t.export.fileName, message)),
-        )) as Result<File, PeerError>;
+        )) as Result<File | null, PeerError>;
       if (!exported.ok) return exported;
-      return withoutPath(await saveFile(exported.value, { prefersSheet: true }));
+      const file = exported.value;
+      if (file === null) return ok(null);
+      if (format !== 'zip') return withoutPath(await saveFile(file, { prefersSheet: true }));
+      // The user may leave the group next, which deletes its files.
+      const saved = await saveFile(file, { mustBeKept: true });
+      return saved.ok && saved.value ? ok(file.name) : withoutPath(saved);
     },
     saveRecoveryFile: ({ text }) =>
       saveFile(new File([text], RECOVERY_FILE_NAME, { type: 'text/plain' }), { mustBeKept: true }),

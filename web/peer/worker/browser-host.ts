@@ -1,4 +1,5 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app. It also decides the first screen, and follows the page's visibility. */
+import { ExportRunner } from '../../../main/export/export-task.ts';
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
@@ -89,6 +90,7 @@ interface HostStorage extends MountedStorage {
 export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
   readonly #settingsStore: SettingsStore;
+  readonly #exporter = new ExportRunner();
   readonly #manager: GroupManager;
   readonly #user: UserServices;
   readonly #window: WindowController;
@@ -184,6 +186,7 @@ export class BrowserHost {
     };
     const system = createSystemHandlers({
       applySettings,
+      exporter: this.#exporter,
       manager,
       quota,
       settingsStore,
@@ -261,7 +264,11 @@ export class BrowserHost {
     if (call.kind === 'export') {
       const { format, group } = call;
       const { exportFile } = await import('./export-file.ts');
-      return exportFile(this.#manager.get(group), this.#settingsStore.folderOf(group), format);
+      const from = {
+        session: this.#manager.get(group),
+        folder: this.#settingsStore.folderOf(group),
+      };
+      return this.#exporter.run(group, (task) => exportFile(from, format, task));
     }
     if (
       call.kind === 'save-backup' ||

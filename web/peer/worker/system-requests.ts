@@ -1,5 +1,6 @@
 /** The worker's part of the requests that involve the device. page/bridge.ts answers those that need the page. */
 import { BackupStore } from '../../../main/backup/backup-store.ts';
+import type { ExportRunner } from '../../../main/export/export-task.ts';
 import { type CompleteFile, streamChunks } from '../../../main/peer/files/complete-file.ts';
 import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
 import { isAnimated } from '../../../main/peer/files/first-frame.ts';
@@ -21,6 +22,7 @@ export interface SystemHandlerOptions {
   readonly controller: Pick<WindowController, 'startScreen'>;
   readonly settingsStore: SettingsStore;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
+  readonly exporter: Pick<ExportRunner, 'choose' | 'progressOf'>;
   readonly applySettings: () => void;
 }
 
@@ -37,7 +39,7 @@ export const DATA_ROOT = '/data';
 export const loadBackups = () => import('./backup/page-backups.ts');
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
-  const { applySettings, manager, quota, settingsStore, controller } = options;
+  const { applySettings, exporter, manager, quota, settingsStore, controller } = options;
   return {
     ...FALLBACK_HANDLERS,
     ...createDraftFiles(settingsStore),
@@ -57,6 +59,8 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     }),
     getBackupProgress: async () => (await loadBackups()).getBackupProgress(),
     cancelBackup: async () => (await loadBackups()).cancelBackup(),
+    getExportProgress: ({ group }) => exporter.progressOf(group),
+    answerExport: ({ choice, group }) => exporter.choose(group, choice),
     getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {

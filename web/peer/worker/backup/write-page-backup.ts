@@ -26,6 +26,7 @@ import { yieldToEventLoop } from '../../../../main/util/clock.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { files } from '../../platform/files.ts';
 import { mounted } from '../../platform/storage/mount.ts';
+import { blobOf } from '../blob-of.ts';
 import { blobReader, sizeOf, snapshotReader } from './snapshots.ts';
 
 /** The peers share this thread, so a log is checked in steps. */
@@ -56,13 +57,7 @@ export function writePageBackup(
     const leftOut = leftOutOf(groups, (ref) => copies.has(ref));
     if (!leftOut.ok) return leftOut;
     const plaintext = encodeEntries(entriesOf([documents, ...copies.values()].flat(), task));
-    // One blob per chunk, so that the browser can keep a large file on disk.
-    const parts: Blob[] = [];
-    for await (const chunk of sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor))
-      parts.push(new Blob([chunk as BlobPart]));
-    const blob = new Blob(parts);
-    // A blob for which the browser had no room fails only when it is read.
-    await blobReader(blob)(new Uint8Array(1), blob.size - 1);
+    const blob = await blobOf(sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor));
     return ok({ blob, leftOut: leftOut.value.map(({ title }) => title) });
   });
 }
