@@ -45,7 +45,7 @@ x^2_1 + \sqrt[3]{x} + \int^1_0 f''(x) * y\,dx
 /** A typed part, and what must be seen of it if it is typeset. */
 const PARTS: readonly (readonly [string, string])[] = [
   ...[
-    ...'axn0157%+-=/,.:;!?@#()[]|<>"\'€é',
+    ...'axn0157%+-=/,.:;!?@#()[]|<>"\'€é'.split(''),
     'PM10',
     '25',
     '3.14',

@@ -65,9 +65,6 @@ export interface ListRef {
 /** A member picks an option, or withdraws the pick. */
 export type OptionPick = ValueOf<typeof LIST_PICK>;
 
-/** An option that the list's author adds later, with its number. */
-export type AddedOption = ValueOf<typeof LIST_OPTION>;
-
 /** Closes a list: later picks have no effect. */
 export type Closing = ValueOf<typeof LIST_CLOSING>;
 

@@ -19,9 +19,6 @@ export const TOPIC_ID_BYTES = 8;
 /** The author's next record belongs to this topic. */
 export type TopicAssignment = ValueOf<typeof TOPIC_ASSIGNMENT>;
 
-/** Moves a message to another topic. */
-export type Move = ValueOf<typeof TOPIC_MOVE>;
-
 /** An operation on a topic. topic-directory.ts has the permissions. */
 export type TopicAction = ValueOf<typeof TOPIC>;
 
