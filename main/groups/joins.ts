@@ -3,7 +3,7 @@
  * for each group, and a join request that may be in the mailbox keeps its key.
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
-import type { Result } from '../../shared/util/result.ts';
+import { err, type Result } from '../../shared/util/result.ts';
 import { joinLines } from '../../shared/util/join-lines.ts';
 import {
   isByMail,
@@ -96,8 +96,9 @@ export function renewMailJoin(
 }
 
 /**
- * Starts a peer, and cancels the older joins to its group. The join is stored only once the peer runs, so that a failure, which the user
- * sees, leaves nothing to resume. With `mayUseOtherPort`, a free port replaces one that is in use.
+ * Starts a peer, and cancels the older joins to its group. The join is stored first: a request that left without it could spend the invite
+ * on a key that the next start doesn't know. A failure, which the user sees, leaves nothing to resume. With `mayUseOtherPort`, a free port
+ * replaces one that is in use.
  */
 export async function beginJoin(
   { manager, settingsStore }: JoinsDeps,
@@ -106,16 +107,21 @@ export async function beginJoin(
 ): JoinOutcome {
   const { ref, target } = join;
   const opening = { ...joinParams(join.requested, target), stayedOutAt: join.stayedOutAt };
-  const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
-  if (!opened.ok) return opened;
-  for (const older of joinsTo(settingsStore, target)) {
-    const session = manager.get(older.ref);
-    if (session !== null) void manager.removeAndStop(session);
-  }
   // A waiting join request names the id, so a resumed join must keep it.
   const picked = leavesRequest(target) && { pickedId: opening.profile.id };
-  if (manager.get(ref)?.phase.kind === 'joining')
-    settingsStore.saveJoin({ ...storedJoinOf(join), ...picked });
+  const saved = await settingsStore.store.transactDurably(() =>
+    settingsStore.saveJoin({ ...storedJoinOf(join), ...picked }),
+  );
+  if (!saved.ok) return err({ field: null, code: saved.error.code, message: saved.error.message });
+  const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
+  if (!opened.ok) {
+    settingsStore.forgetJoin(ref);
+    return opened;
+  }
+  for (const older of joinsTo(settingsStore, target)) {
+    const session = older.ref === ref ? null : manager.get(older.ref);
+    if (session !== null) void manager.removeAndStop(session);
+  }
   return opened;
 }
 
