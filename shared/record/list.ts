@@ -2,7 +2,7 @@
 import type { MessageId, PersonKey } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { ValueOf } from './declaration.ts';
-import type { LIST_CLOSING, LIST_OPTION, LIST_PICK, SEAT_NOTICE } from './record-types.ts';
+import type { LIST_CLOSING, LIST_PICK, SEAT_NOTICE } from './record-types.ts';
 import type { CalendarEvent } from './schedule.ts';
 
 /** How a list is displayed. All styles follow the same rules. */

@@ -12,7 +12,7 @@ import {
   type TopicId,
 } from '../model.ts';
 import type { ValueOf } from './declaration.ts';
-import type { TOPIC, TOPIC_ASSIGNMENT, TOPIC_MOVE } from './record-types.ts';
+import type { TOPIC, TOPIC_ASSIGNMENT } from './record-types.ts';
 
 export const TOPIC_ID_BYTES = 8;
 
