@@ -20,7 +20,7 @@ import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
-import type { Place } from './place.ts';
+import type { Place } from './composer/place.ts';
 import type { HeldText } from './tap-journal.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 

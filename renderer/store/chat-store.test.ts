@@ -19,7 +19,7 @@ import {
 } from '../testing/samples.ts';
 import { createChatStore } from './chat-store.ts';
 import { finalRowAt } from './conversation/conversation.ts';
-import { draftAt } from './drafts.ts';
+import { draftAt } from './composer/drafts.ts';
 
 const HERE = { group: 'here' };
 

@@ -10,7 +10,7 @@ import type { MessageId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatActions, RowAddress } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
-import { createComposerActions } from './composer-actions.ts';
+import { createComposerActions } from './composer/composer-actions.ts';
 import {
   finalRowAt,
   isPageComplete,
@@ -27,13 +27,13 @@ import {
   rowIndexOf,
 } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
-import { Drafts, type DraftsState } from './drafts.ts';
+import { Drafts, type DraftsState } from './composer/drafts.ts';
 import { createFeed } from './feed.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
 import { SendOrder } from './files/send-order.ts';
 import { openJournal } from './open-journal.ts';
-import { type PlaceActions, PlaceSwitcher } from './place-switcher.ts';
+import { type PlaceActions, PlaceSwitcher } from './composer/place-switcher.ts';
 import { reportReadInThread, reportReadMark, reportReadUpTo } from './read-mark.ts';
 import { INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, type IpcRequests } from './requests.ts';

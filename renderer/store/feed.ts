@@ -2,7 +2,7 @@
 import type { AppView, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { OpenJournal } from './open-journal.ts';
-import { draftArgsOf, type Place, placeIn, shownPlace } from './place.ts';
+import { draftArgsOf, type Place, placeIn, shownPlace } from './composer/place.ts';
 import type { ChatEvent } from './reducer.ts';
 import { describeFailure } from './requests.ts';
 import type { StateStore } from './state-store.ts';

@@ -4,7 +4,7 @@ import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatState } from './chat-state.ts';
 import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
 import { isText, rowAt, totalRowCount } from './conversation/rows.ts';
-import { isSamePlace, type Place, shownPlace } from './place.ts';
+import { isSamePlace, type Place, shownPlace } from './composer/place.ts';
 import { isSelfPerson } from './selectors.ts';
 import type { IpcRequests } from './requests.ts';
 import type { StateStore } from './state-store.ts';

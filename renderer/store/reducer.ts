@@ -43,7 +43,7 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
-import { type Place, placeIn, placeKey } from './place.ts';
+import { type Place, placeIn, placeKey } from './composer/place.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 

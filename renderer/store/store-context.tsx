@@ -5,8 +5,8 @@ import { must } from '../../shared/util/assert.ts';
 import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatStore } from './chat-store.ts';
-import { type Draft, draftAt } from './drafts.ts';
-import type { Place } from './place.ts';
+import { type Draft, draftAt } from './composer/drafts.ts';
+import type { Place } from './composer/place.ts';
 
 const ChatContext = createContext<ChatStore | null>(null);
 

@@ -3,7 +3,7 @@ import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import { mayWriteIn } from '../../shared/topic-rights.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
-import type { Place } from './place.ts';
+import type { Place } from './composer/place.ts';
 import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 

@@ -12,7 +12,7 @@ import type { ImportedChat } from '../../../shared/archive/imported-chat.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
-import { shownPlace } from '../../store/place.ts';
+import { shownPlace } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';

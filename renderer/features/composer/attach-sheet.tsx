@@ -2,7 +2,7 @@
 import { Camera, Image, Paperclip, Plus } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Place } from '../../store/place.ts';
+import type { Place } from '../../store/composer/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';

@@ -1,7 +1,7 @@
 /** Confirmation before a reply or another edit replaces an edit that has changes. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DraftTarget } from '../../../shared/ipc/contract.ts';
-import type { Place } from '../../store/place.ts';
+import type { Place } from '../../store/composer/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 

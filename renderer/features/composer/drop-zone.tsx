@@ -11,7 +11,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { isFormField } from '../../hooks/input-method.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { type Place, placeIn } from '../../store/place.ts';
+import { type Place, placeIn } from '../../store/composer/place.ts';
 import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';

@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
-import { belongsTo, type Place } from '../../store/place.ts';
+import { belongsTo, type Place } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';

@@ -2,7 +2,7 @@
 import { Hourglass } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
-import { belongsTo, type Place } from '../../store/place.ts';
+import { belongsTo, type Place } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 

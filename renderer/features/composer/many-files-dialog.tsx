@@ -1,6 +1,6 @@
 /** Confirmation before attaching many files: a whole folder is easily dropped by accident. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Place } from '../../store/place.ts';
+import type { Place } from '../../store/composer/place.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 

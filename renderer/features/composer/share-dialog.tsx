@@ -7,7 +7,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { shownPlace } from '../../store/place.ts';
+import { shownPlace } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

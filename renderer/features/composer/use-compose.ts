@@ -1,7 +1,7 @@
 /** The text in a composer's field, and its submission. The text of an edit temporarily replaces that of the new message. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
-import type { Place } from '../../store/place.ts';
+import type { Place } from '../../store/composer/place.ts';
 import { useActions, useDraft } from '../../store/store-context.tsx';
 import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { parseListCommand } from '../lists/list-draft.ts';

@@ -8,7 +8,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
 import { LEVELS_PER_SECOND, recordVoice } from '../media/audio/recording.ts';
 import { onBeforeUnload } from '../../store/before-unload.ts';
-import { belongsTo, draftArgsOf, type Place } from '../../store/place.ts';
+import { belongsTo, draftArgsOf, type Place } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
 import { ComposerHint } from './composer-hint.tsx';

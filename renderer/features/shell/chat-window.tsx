@@ -9,7 +9,7 @@ import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
-import { shownPlace } from '../../store/place.ts';
+import { shownPlace } from '../../store/composer/place.ts';
 import { describePartnerLastSeen, removerName, selectedGroup } from '../../store/selectors.ts';
 import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { BannerPlace } from '../../ui/banner.tsx';

@@ -6,7 +6,7 @@ import { X } from 'lucide-react';
 import { type KeyboardEvent, lazy, useEffect, useMemo, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import type { Place } from '../../store/place.ts';
+import type { Place } from '../../store/composer/place.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';

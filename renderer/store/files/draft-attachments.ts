@@ -13,7 +13,7 @@ import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type Caption, FileSender, type FileSenderDeps, hasMailbox } from './file-sender.ts';
 import type { SendOrder } from './send-order.ts';
-import { belongsTo, draftArgsOf, type Place } from '../place.ts';
+import { belongsTo, draftArgsOf, type Place } from '../composer/place.ts';
 import type { StateStore } from '../state-store.ts';
 
 export interface DraftAttachment extends Place {

@@ -7,7 +7,7 @@ import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { saveDrafts } from '../before-unload.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
-import { draftAt } from '../drafts.ts';
+import { draftAt } from '../composer/drafts.ts';
 
 const HERE = { group: 'here' };
 

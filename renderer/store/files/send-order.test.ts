@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { createChatStore } from '../chat-store.ts';
-import { draftAt } from '../drafts.ts';
+import { draftAt } from '../composer/drafts.ts';
 
 const HERE = { group: 'here' };
 const REFUSAL = err({ code: 'BAD_COMMAND', message: 'No.', fatal: false });

@@ -5,7 +5,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { ResponseTo } from '../../../shared/ipc/requests.ts';
-import type { Drafts } from '../drafts.ts';
+import type { Drafts } from '../composer/drafts.ts';
 import type { StateStore } from '../state-store.ts';
 import type { HeldText, TextOrder } from '../tap-journal.ts';
 

@@ -1,9 +1,9 @@
 /** From the tap that leaves a place nothing is sent to it, and nothing that is typed is dropped, however late the answers come. */
 import { expect, onTestFinished, test } from 'vitest';
-import { err, ok } from '../../shared/util/result.ts';
-import { createFakeBridge } from '../testing/fake-bridge.ts';
-import { appView, changeTo, groupCard, keyOf, snapshot } from '../testing/samples.ts';
-import { createChatStore } from './chat-store.ts';
+import { err, ok } from '../../../shared/util/result.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { appView, changeTo, groupCard, keyOf, snapshot } from '../../testing/samples.ts';
+import { createChatStore } from '../chat-store.ts';
 import { draftAt } from './drafts.ts';
 import { shownPlace } from './place.ts';
 

@@ -2,12 +2,12 @@
  * The one way to another conversation. The store leaves the old place in the tap, before any request, so that nothing can be sent there
  * any more. The requests that select are overridden here, so no component can go round it.
  */
-import type { GroupRef } from '../../shared/ipc/contract.ts';
-import type { LockstepBridge, ResponseTo } from '../../shared/ipc/requests.ts';
-import type { TopicId } from '../../shared/model.ts';
-import { must } from '../../shared/util/assert.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { LockstepBridge, ResponseTo } from '../../../shared/ipc/requests.ts';
+import type { TopicId } from '../../../shared/model.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { Drafts } from './drafts.ts';
-import type { Feed } from './feed.ts';
+import type { Feed } from '../feed.ts';
 import {
   type ChosenPerson,
   draftArgsOf,
@@ -16,9 +16,9 @@ import {
   placeIn,
   shownPlace,
 } from './place.ts';
-import type { IpcRequests } from './requests.ts';
-import type { StateStore } from './state-store.ts';
-import type { TapJournal } from './tap-journal.ts';
+import type { IpcRequests } from '../requests.ts';
+import type { StateStore } from '../state-store.ts';
+import type { TapJournal } from '../tap-journal.ts';
 
 /** Each resolves once the main process has followed. `group` defaults to the selected group. */
 export interface PlaceActions {

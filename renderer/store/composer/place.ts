@@ -1,7 +1,7 @@
 /** Places: where a composer's text goes. Drafts, attachments and held texts are keyed by their place. Pure. */
-import type { DraftScope, GroupRef } from '../../shared/ipc/contract.ts';
-import type { PersonKey } from '../../shared/model.ts';
-import type { ChatState } from './chat-state.ts';
+import type { DraftScope, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import type { ChatState } from '../chat-state.ts';
 
 /** A group's view of all topics, a topic or a thread; or the chat of two with a person, while that chat's ref is unknown. */
 export interface Place extends DraftScope {

@@ -1,8 +1,8 @@
 /** Saves drafts and their reply or edit targets: throttled while the user types, and at once when a draft is emptied. */
-import type { DraftTarget } from '../../shared/ipc/contract.ts';
+import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { draftArgsOf, type Place, placeKey } from './place.ts';
-import type { StateStore } from './state-store.ts';
-import type { Call, TapJournal } from './tap-journal.ts';
+import type { StateStore } from '../state-store.ts';
+import type { Call, TapJournal } from '../tap-journal.ts';
 
 /** Maximum delay before typed text is saved. It bounds what a crash can lose. */
 const DRAFT_SAVE_MS = 400;

@@ -1,20 +1,20 @@
 /** The actions of a composer. Each takes its place as an argument, and none sends to what happens to be on screen. */
-import type { DraftTarget } from '../../shared/ipc/contract.ts';
-import { withoutSpoilerMarks } from '../../shared/markup/spoilers.ts';
-import type { MessageId } from '../../shared/model.ts';
-import type { LinkPreview } from '../../shared/record/link-preview.ts';
-import { joinLines } from '../../shared/util/join-lines.ts';
-import { editTargetFor, isEditable, lastMessage } from './conversation/references.ts';
+import type { DraftTarget } from '../../../shared/ipc/contract.ts';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import type { LinkPreview } from '../../../shared/record/link-preview.ts';
+import { joinLines } from '../../../shared/util/join-lines.ts';
+import { editTargetFor, isEditable, lastMessage } from '../conversation/references.ts';
 import type { Drafts } from './drafts.ts';
-import type { DraftAttachments } from './files/draft-attachments.ts';
-import type { SendOrder } from './files/send-order.ts';
+import type { DraftAttachments } from '../files/draft-attachments.ts';
+import type { SendOrder } from '../files/send-order.ts';
 import { draftArgsOf, type Place } from './place.ts';
 import type { PlaceSwitcher } from './place-switcher.ts';
-import { reportReadByWriting } from './read-mark.ts';
-import type { IpcRequests } from './requests.ts';
-import type { StateStore } from './state-store.ts';
-import type { TapJournal } from './tap-journal.ts';
-import { topicFor } from './topics.ts';
+import { reportReadByWriting } from '../read-mark.ts';
+import type { IpcRequests } from '../requests.ts';
+import type { StateStore } from '../state-store.ts';
+import type { TapJournal } from '../tap-journal.ts';
+import { topicFor } from '../topics.ts';
 
 export interface ComposerActions extends Pick<IpcRequests, 'deleteMessage'> {
   /** Sets the text in the field: that of the edit in progress, or else that of the new message. */

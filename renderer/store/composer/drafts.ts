@@ -6,13 +6,13 @@
  * was typed is joined with that draft when it arrives, or is added to it by the main process if the user leaves first.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { DraftTarget, StoredDraft } from '../../shared/ipc/contract.ts';
-import { joinLines } from '../../shared/util/join-lines.ts';
-import type { ChatState } from './chat-state.ts';
+import type { DraftTarget, StoredDraft } from '../../../shared/ipc/contract.ts';
+import { joinLines } from '../../../shared/util/join-lines.ts';
+import type { ChatState } from '../chat-state.ts';
 import { createDraftSaver, type DraftSaver } from './draft-saver.ts';
 import { draftArgsOf, isSamePlace, type Place, placeKey, shownPlace } from './place.ts';
-import type { StateStore } from './state-store.ts';
-import type { TapJournal } from './tap-journal.ts';
+import type { StateStore } from '../state-store.ts';
+import type { TapJournal } from '../tap-journal.ts';
 
 /** A submitted text that the peer has not stored durably yet. */
 export interface SubmittedText {
