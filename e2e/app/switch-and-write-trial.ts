@@ -51,7 +51,7 @@ async function furnish() {
   const { groups } = await lockstep.getApp({});
   const refs = Object.fromEntries(groups.map(({ name, ref }) => [name, ref]));
   for (const { name, ref: group } of groups)
-    await lockstep.sendText({ group, text: `Landmark-${name}`, replyTo: null });
+    await lockstep.sendText({ group, text: `Landmark beside ${name}`, replyTo: null });
   await lockstep.getOrCreateTopic({ group: refs['Club'], name: 'Trip' });
   return refs;
 }
@@ -127,7 +127,7 @@ function waysOf({ phone: { app }, refs }: Awaited<ReturnType<typeof openScene>>)
     async 'search hit'() {
       const name = await other();
       await list(`Landmark ${name}`);
-      return { by: page.locator('.listed', { hasText: `-${name}` }), name };
+      return { by: page.locator('.listed', { hasText: `beside ${name}` }), name };
     },
     async notification() {
       const name = await other();
