@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 import { namesWith } from '../shared/ipc/requests.ts';
 import { repositoryFiles } from './repository-files.ts';
 
-const AWAITED = new Set<string>(namesWith('awaited'));
+/** A screen's `openDirectChat` is the place switcher's, which waits for the request, and shows a failure in the composer. */
+const AWAITED = new Set<string>(namesWith('awaited').filter((name) => name !== 'openDirectChat'));
 
 /** The names of the functions whose results are the value of this expression. */
 function calledBy(node): readonly string[] {
