@@ -113,8 +113,6 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   stopWeeklyBackups: LOCAL,
   restoreBackup: LOCAL,
   exportConversation: LOCAL,
-  getExportProgress: READS,
-  answerExport: LOCAL,
   saveFile: LOCAL,
   saveRecoveryFile: LOCAL,
   saveCalendarFile: LOCAL,
