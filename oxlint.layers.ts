@@ -97,6 +97,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'main/user/': [
     ['jobs/'],
     ['common/', 'forward-file.ts', 'withdrawal.ts'],
+    ['synced/'],
     ['calls/', 'devices/', 'call-servers.ts', 'leaving.ts'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],

@@ -5,13 +5,14 @@ import type { PeopleServiceDeps } from './people/people-context.ts';
 import { PeopleService } from './people/people-service.ts';
 import type { RecoveryContext } from './recovery/recovery-file-store.ts';
 import { RecoveryService } from './recovery/recovery-service.ts';
+import { syncedValuesOf } from './synced/open.ts';
 
 export { DeviceService } from './devices/device-service.ts';
 
 export type ServicesDeps = ClubMoverDeps &
-  DirectServiceDeps &
-  Omit<PeopleServiceDeps, 'direct'> &
-  Omit<RecoveryContext, 'noteServices' | 'recoveryStore'>;
+  Omit<DirectServiceDeps, 'synced'> &
+  Omit<PeopleServiceDeps, 'direct' | 'synced'> &
+  Omit<RecoveryContext, 'onBoxesChanged' | 'recoveryStore'>;
 
 export class Services {
   readonly direct: DirectService;
@@ -20,9 +21,11 @@ export class Services {
   readonly clubMover: ClubMover;
 
   constructor(deps: ServicesDeps) {
-    this.direct = new DirectService(deps);
-    this.people = new PeopleService({ ...deps, direct: this.direct });
-    this.recovery = new RecoveryService({ ...deps, noteServices: [this.direct, this.people] });
+    const synced = syncedValuesOf(deps.settingsStore);
+    this.direct = new DirectService({ ...deps, synced });
+    this.people = new PeopleService({ ...deps, direct: this.direct, synced });
+    const onBoxesChanged = (): void => this.people.reconciler.reconcile();
+    this.recovery = new RecoveryService({ ...deps, onBoxesChanged });
     this.clubMover = new ClubMover(deps);
   }
 

@@ -1,6 +1,6 @@
 /** Delivers one channel's notes from all of the user's groups to a handler: each at least once, also across restarts and forks. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { MemberDevice, MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
@@ -117,12 +117,6 @@ export class NoteBus<Content> {
     }
   }
 }
-
-/** Reads the new notes of a channel that the user's earlier devices have sealed for the recovery file. */
-export type ReadRecovered = <Content>(
-  channel: NoteChannel,
-  schema: v.GenericSchema<unknown, Content>,
-) => Promise<readonly { readonly author: MemberDevice; readonly content: Content }[]>;
 
 /** Resolves with the note's id once it is durable here, or with null. */
 export function writeNote(

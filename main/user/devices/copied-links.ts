@@ -10,7 +10,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { revokeDeviceInvites } from '../common/active-membership.ts';
 import { stayedOutAtOf } from '../common/staying-out.ts';
-import { type GroupOffer, OFFERED_BY_MAX, onlyTheNo } from './device-note.ts';
+import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { SyncedGroup } from './synced-groups.ts';
 
 const VALID_MS = 3_600_000;
@@ -59,7 +59,7 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
       invite: formatInvite(parsed.value),
       name: inviterName,
       offeredBy,
-      ...onlyTheNo(out === undefined ? undefined : Number(out)),
+      ...(out !== undefined && { stayedOutAt: Number(out) }),
     };
   });
 }

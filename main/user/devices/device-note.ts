@@ -4,7 +4,8 @@ import { integer, key, shortString, link, message, topic } from '../../../shared
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { membershipSchema } from '../../groups/settings/settings-schema.ts';
 import { encodeNote } from '../common/note-format.ts';
-import { NO_MUTES, syncedMutesSchema } from './synced-mutes.ts';
+import { oldChoices, rowsOfChoices } from '../synced/old-formats.ts';
+import { rowsSchema } from '../synced/synced-values.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
@@ -50,7 +51,7 @@ export const readMarksSchema = v.object({
   readPending: v.optional(v.record(key, message)),
 });
 
-export const groupOfferSchema = v.object({
+const offerFields = v.object({
   /** `GroupSettings.origin`. */
   group: groupId,
   /** A device link. */
@@ -62,8 +63,19 @@ export const groupOfferSchema = v.object({
   /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */
   offeredBy: v.optional(v.array(installationId)),
   marks: v.optional(readMarksSchema),
-  choices: v.optional(syncedMutesSchema),
+  /** When the user chose to stay out, if the sender does. The join must know that. */
+  stayedOutAt: v.optional(integer(0, TIME_MAX)),
+  values: v.optional(rowsSchema),
 });
+
+export const groupOfferSchema = v.pipe(
+  v.object({ ...offerFields.entries, choices: v.optional(oldChoices) }),
+  v.transform(({ choices, ...offer }): v.InferOutput<typeof offerFields> =>
+    choices === undefined
+      ? offer
+      : { ...offer, stayedOutAt: choices.stayedOutAt, values: rowsOfChoices(offer.group, choices) },
+  ),
+);
 
 /** What a device needs to join one of the user's groups. */
 export type GroupOffer = Inferred<typeof groupOfferSchema>;
@@ -93,8 +105,9 @@ export const deviceNote = v.variant('kind', [
     /** The signature of the device's proof of the key of the note's author. */
     proof,
     marks: readMarksSchema,
-    choices: syncedMutesSchema,
+    choices: v.optional(oldChoices),
   }),
+  v.object({ kind: v.literal('values'), values: rowsSchema }),
   v.object({ kind: v.literal('groups'), groups: v.array(groupOfferSchema) }),
   /** The user has left the group. Only the memberships with these keys end, never a later one. */
   v.object({ kind: v.literal('left'), group: groupId, keys: v.array(key) }),
@@ -109,19 +122,14 @@ export const deviceNote = v.variant('kind', [
 
 export type DeviceNote = Inferred<typeof deviceNote>;
 
-/** The `choices` of an offer that says only whether the user stays out. */
-export function onlyTheNo(stayedOutAt: number | undefined): Pick<GroupOffer, 'choices'> {
-  return stayedOutAt === undefined ? {} : { choices: { ...NO_MUTES, stayedOutAt } };
-}
-
-/** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings, but never its no. */
+/** Packs offers into as few notes as possible. An oversized offer loses its marks and values, which later notes bring, but never its no. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
   const fitsInOneNote = (groups: GroupOffer[]): boolean =>
     encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
   const parts: GroupOffer[][] = [];
   for (const fullOffer of offers) {
-    const { group, invite, name, offeredBy } = fullOffer;
-    const bare = { group, invite, name, offeredBy, ...onlyTheNo(fullOffer.choices?.stayedOutAt) };
+    const { group, invite, name, offeredBy, stayedOutAt } = fullOffer;
+    const bare = { group, invite, name, offeredBy, stayedOutAt };
     const offer = fitsInOneNote([fullOffer]) ? fullOffer : bare;
     const last = parts.at(-1);
     if (last !== undefined && fitsInOneNote([...last, offer])) last.push(offer);

@@ -90,6 +90,7 @@ export class DeviceRetirer {
       const { commit, peers } = status;
       if (!this.#handOverTargets.has(ref)) {
         this.#handOverTargets.set(ref, commit);
+        await this.#deps.valueSync.send();
         if (await sendStateIfDue(this.#deps, membership, true)) this.#deps.deviceStore.save();
       }
       const storedTo = (key: string): Seq =>

@@ -6,6 +6,7 @@ import type { Result } from '../../../shared/util/result.ts';
 import type { PeerHandleOpener } from '../../groups/peer-handle/peer-handle.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { OpenWindows } from '../common/windows.ts';
+import type { SyncedLabels } from '../synced/kinds.ts';
 
 /** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
@@ -27,7 +28,8 @@ export interface DeviceServiceDeps extends ServiceDeps {
     readonly isServing: (ref: GroupRef) => boolean;
     readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
+  readonly labels: SyncedLabels;
   readonly windows: OpenWindows;
-  /** The public keys of the recovery files that open this group. What the user's other devices are told is sealed for them too. */
+  /** The public keys of the recovery files that open this group. The synced values are sealed for them too. */
   readonly recoveryBoxesOf: (ref: GroupRef) => readonly string[];
 }

@@ -15,9 +15,11 @@ import { ALL_INTERFACES } from '../../util/addresses.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import type { ReadRecovered } from '../common/note-bus.ts';
+import { syncedValuesOf } from '../synced/open.ts';
+import type { Row } from '../synced/synced-values.ts';
+import { ValueSync } from './value-sync.ts';
 import { aliasesOf, listDevices } from './device-list.ts';
-import { deviceNote, type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
+import { type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
@@ -32,7 +34,6 @@ import {
 } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
-import { adoptMarksAndMutes } from './state-notes.ts';
 import { DeviceRetirer } from './device-retirer.ts';
 
 type TargetDevice = Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>;
@@ -47,6 +48,7 @@ const DEVICE_BY_MEDIUM: Readonly<Record<PairingMedium, TargetDevice>> = {
 export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly linking: Linking;
   readonly sync: DeviceSync;
+  readonly valueSync: ValueSync;
   readonly #deps: DeviceContext;
   readonly #deviceStore: DeviceStore;
   readonly #retirer: DeviceRetirer;
@@ -54,9 +56,12 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   constructor(options: DeviceServiceDeps) {
     const { defaultName, host = ALL_INTERFACES } = options;
+    const synced = syncedValuesOf(options.settingsStore);
     this.#deviceStore = new DeviceStore(options, createLocalDevice(options, defaultName));
-    const base = { ...options, host, deviceStore: this.#deviceStore };
-    this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
+    const base = { ...options, host, deviceStore: this.#deviceStore, synced };
+    const syncedGroups = new SyncedGroups(base);
+    this.valueSync = new ValueSync({ ...base, syncedGroups });
+    this.#deps = { ...base, syncedGroups, valueSync: this.valueSync };
     this.#retirer = new DeviceRetirer(this.#deps);
     this.sync = new DeviceSync(this.#deps, this.#retirer);
     this.#pairing = new Pairing(this.#deps);
@@ -118,14 +123,12 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return this.#deviceStore.save();
   }
 
-  /** Takes over the mutes and the no during a restore. */
-  async applyRecovered({ session }: ActiveMembership, read: ReadRecovered): Promise<void> {
-    for (const { content: note } of await read('devices', deviceNote)) {
-      const membership = this.#deps.syncedGroups.get(session.ref);
-      if (membership === null || note.kind !== 'state') continue;
-      adoptMarksAndMutes(this.#deps, membership, { choices: note.choices });
-      this.#saveAndNotify();
-    }
+  /** Takes over the values that a group holds for the recovery file. */
+  applyRecovered({ session }: ActiveMembership, rows: readonly Row[]): void {
+    const membership = this.#deps.syncedGroups.get(session.ref);
+    if (membership === null || rows.length === 0) return;
+    this.valueSync.receive(rows, membership);
+    this.#saveAndNotify();
   }
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */

@@ -13,8 +13,6 @@ import {
   vouchedSchema,
 } from './device-note.ts';
 import { DEVICES_TABLE } from './device-service-deps.ts';
-import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
-import { syncedPrivacySchema } from './synced-privacy.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 
@@ -34,18 +32,23 @@ const groupStateSchema = v.object({
   issued: v.record(v.string(), installationId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
   offeredBy: v.array(installationId),
-  choices: syncedMutesSchema,
+  /** The synced values that the table has about this group have yet to be applied to this membership. */
+  isFresh: v.optional(v.boolean()),
   /** The state that was last sent to the other devices. */
   told: v.object({
     keys: v.array(v.string()),
     version: v.number(),
-    choices: syncedMutesSchema,
     marks: readMarksSchema,
     /** The group's `activeAt` when the other devices last had all read marks. */
     activeAt: v.number(),
   }),
-  /** The choices that were last sealed for recovery files, and those files' keys. */
-  toldFiles: v.optional(v.object({ boxes: v.array(v.string()), choices: syncedMutesSchema })),
+  /** By the key of a device or a recovery file: the digests of the synced values that it has got through this group. */
+  toldValues: v.optional(
+    v.record(
+      v.string(),
+      v.object({ group: v.optional(v.string()), person: v.optional(v.string()) }),
+    ),
+  ),
 });
 
 const stateSchema = v.object({
@@ -70,7 +73,6 @@ const stateSchema = v.object({
   withheld: v.array(v.string()),
   /** This device is retiring: it hands its groups over to the user's other devices, and leaves them. */
   isMoving: v.boolean(),
-  privacy: v.optional(syncedPrivacySchema),
 });
 
 /** A field gets a new value, and is never changed in place: the values are shared with notes and snapshots. */
@@ -152,8 +154,8 @@ export class DeviceStore extends StoredDocument<DeviceState> {
   group(ref: GroupRef): GroupSyncState {
     const known = this.data.groups[ref];
     if (known !== undefined) return known;
-    const told = { keys: [], version: 0, choices: NO_MUTES, marks: { readTo: 0 }, activeAt: 0 };
-    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_MUTES, told };
+    const told = { keys: [], version: 0, marks: { readTo: 0 }, activeAt: 0 };
+    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], isFresh: true, told };
     this.data.groups = { ...this.data.groups, [ref]: fresh };
     return fresh;
   }

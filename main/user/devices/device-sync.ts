@@ -4,6 +4,7 @@ import { canPostMail } from '../../../shared/mailbox/availability.ts';
 import { Alarm, allInTimeSlices } from '../../util/clock.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
+import { rowsOfChoices } from '../synced/old-formats.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
@@ -64,7 +65,7 @@ export class DeviceSync {
     if (!this.#deps.manager.isShutDown) this.#reconcileDue.within(delayMs);
   }
 
-  /** Sends the read marks and mutes that the other devices lack. Resolves with whether a note was written. */
+  /** Sends the read marks and values that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
     this.#readMarksDue.clear();
     const isSent = await this.#sendStates(true);
@@ -73,10 +74,13 @@ export class DeviceSync {
   }
 
   async #sendStates(includesReadMarks: boolean): Promise<boolean> {
-    const sent = await allInTimeSlices(this.#deps.syncedGroups.all(), (membership) =>
-      sendStateIfDue(this.#deps, membership, includesReadMarks),
-    );
-    return sent.includes(true);
+    const sent = await Promise.all([
+      allInTimeSlices(this.#deps.syncedGroups.all(), (membership) =>
+        sendStateIfDue(this.#deps, membership, includesReadMarks),
+      ),
+      this.#deps.valueSync.send(),
+    ]);
+    return sent.flat().includes(true);
   }
 
   close(): void {
@@ -97,6 +101,7 @@ export class DeviceSync {
     await revokeUnneededInvites(deps, syncedGroups.all());
     await inviteMissingDevices(deps, syncedGroups.all());
     if (await this.#sendStates(false)) deviceStore.save();
+    if (deps.labels.settlesInMs > 0) this.scheduleReconcile(deps.labels.settlesInMs);
     const unsent = syncedGroups.all().filter(hasUnsentReadMarks);
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.data.isMoving) return;
@@ -109,7 +114,7 @@ export class DeviceSync {
 
   #onNote(ref: GroupRef, parsed: ParsedNote<DeviceNote>): 'done' | 'later' {
     const { author: key, content: note } = parsed;
-    const { deviceStore, manager, syncedGroups } = this.#deps;
+    const { deviceStore, manager, syncedGroups, valueSync } = this.#deps;
     const membership = syncedGroups.get(ref);
     if (membership === null) return 'later';
     const { ownDevices, status } = membership;
@@ -122,7 +127,12 @@ export class DeviceSync {
       trackDeviceProof(membership, key, { id: note.device.id, proof: note.proof });
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!syncedGroups.trust().trusts(key)) return 'later';
-    if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
+    if (note.kind === 'state') {
+      applyStateNote(this.#deps, membership, { ...parsed, content: note });
+      valueSync.receive(rowsOfChoices(membership.origin, note.choices), membership);
+    } else if (note.kind === 'values')
+      // This device's own note may be from before a restored backup, and says nothing about who has been told since.
+      valueSync.receive(note.values, membership, key === status.key ? undefined : author);
     else if (note.kind === 'groups')
       addOffers(
         this.#deps,

@@ -12,6 +12,7 @@ import {
   personCountOf,
   revokeDeviceInvites,
 } from '../common/active-membership.ts';
+import { stayedOutAtOf } from '../common/staying-out.ts';
 import { invitedDevicesIn } from './device-list.ts';
 import {
   type DeviceNote,
@@ -25,7 +26,7 @@ import {
   joinObstacleFor,
   type SyncedGroup,
 } from './synced-groups.ts';
-import { ownDeviceProofIn, sharedStateIn } from './state-notes.ts';
+import { ownDeviceProofIn, readMarksIn } from './state-notes.ts';
 
 /** A note about one group is sent through at most this many other groups, its carriers. */
 const CARRIERS_MAX = 2;
@@ -50,7 +51,11 @@ export async function makeOffers(
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const { name, origin } = settings;
         const { offeredBy } = syncState;
-        const current = sharedStateIn(deps, membership);
+        const current = {
+          marks: readMarksIn(membership),
+          stayedOutAt: stayedOutAtOf(membership.session.settings),
+          values: deps.valueSync.offeredIn(membership),
+        };
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );

@@ -95,6 +95,11 @@ export class LazyDeviceService extends LazyService<DeviceService> {
     return (await this.loaded?.sync.sendReadMarks()) ?? false;
   }
 
+  /** Resolves once the notes about changed synced values are written. */
+  async sendChangedValues(): Promise<void> {
+    await this.loaded?.valueSync.sendChanges();
+  }
+
   /** Wraps `peers`, so that the read marks are sent before they are suspended. */
   withReadMarkFlush(peers: Suspendable): Suspendable {
     let isAsleep = false;

@@ -6,7 +6,7 @@ import { joinTargetOf, leadsToPublicServers } from '../../groups/opener/join-tar
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
-import { adoptMarksAndMutes, adoptPrivacy, trackDeviceProof } from './state-notes.ts';
+import { trackDeviceProof } from './state-notes.ts';
 import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../../groups/joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
@@ -14,7 +14,7 @@ export function addOffers(deps: DeviceContext, offers: readonly GroupOffer[]): v
   const { data } = deps.deviceStore;
   for (const offer of offers) {
     // Before the join, or the first read receipt would be out already.
-    adoptPrivacy(deps, offer.choices?.privacy);
+    deps.valueSync.receive(offer.values ?? [], null);
     const key = inviteKeyOf(offer.invite);
     if (key !== null && !data.spent.includes(key))
       data.arrivals = { ...data.arrivals, [offer.group]: offer };
@@ -52,7 +52,11 @@ async function advanceOffer(
     for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
       trackDeviceProof(membership, key, deviceProof);
     if (!isTrusted) return true;
-    adoptMarksAndMutes(deps, membership, offer);
+    const { session } = membership;
+    if (offer.marks !== undefined) session.readTracker.sync.adopt(offer.marks);
+    if (offer.stayedOutAt !== undefined) void session.reach.adoptStayingOut(offer.stayedOutAt);
+    deps.valueSync.receive(offer.values ?? [], membership);
+    void session.recountUnread();
     for (const earlier of memberships)
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
     return true;
@@ -75,7 +79,7 @@ async function advanceOffer(
 
 async function join(
   deps: DeviceContext,
-  { choices, invite, name, offeredBy = [] }: GroupOffer,
+  { invite, name, offeredBy = [], stayedOutAt }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
   const { deviceStore, host, settingsStore, windows } = deps;
@@ -83,9 +87,8 @@ async function join(
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
   // A device whose user has yet to agree makes links without public servers.
-  if (choices?.stayedOutAt === undefined && leadsToPublicServers(target))
-    settingsStore.allowPublicServers();
-  const start = storeJoin(deps, { ref, requested, target, stayedOutAt: choices?.stayedOutAt });
+  if (stayedOutAt === undefined && leadsToPublicServers(target)) settingsStore.allowPublicServers();
+  const start = storeJoin(deps, { ref, requested, target, stayedOutAt });
   deviceStore.group(ref).offeredBy = offeredBy;
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();

@@ -1,23 +1,14 @@
 /**
- * Syncs a group's read marks and mutes, and the privacy settings, between the user's devices, and announces this device's profile. A note stays on
+ * Syncs a group's read marks between the user's devices, and announces this device's profile. A note stays on
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../../groups/reading/read-state.ts';
-import { type ParsedNote, writeNoteFor } from '../common/note-bus.ts';
-import { stayedOutAtOf } from '../common/staying-out.ts';
+import { type ParsedNote, writeNote } from '../common/note-bus.ts';
 import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
-import type { DeviceProof, DeviceNote, GroupOffer } from './device-note.ts';
+import type { DeviceProof, DeviceNote } from './device-note.ts';
 import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
-import { type SyncedMutes, mergeMutes, NO_MUTES, withLocalMutes } from './synced-mutes.ts';
-import {
-  mergePrivacy,
-  settingsWithPrivacy,
-  type SyncedPrivacy,
-  withLocalPrivacy,
-} from './synced-privacy.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -29,56 +20,16 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
 }
 
-/** The user's privacy settings. As a side effect, stores changed ones with a new timestamp. */
-function privacyIn({ deviceStore: { data }, settingsStore }: DeviceContext): SyncedPrivacy {
-  data.privacy = withLocalPrivacy(data.privacy ?? {}, settingsStore.settings(), wallNow());
-  return data.privacy;
-}
-
-/** Merges another device's privacy settings into this device's. */
-export function adoptPrivacy(deps: DeviceContext, privacy: SyncedPrivacy | undefined): void {
-  if (privacy === undefined) return;
-  const { deviceStore, manager, settingsStore } = deps;
-  deviceStore.data.privacy = mergePrivacy(privacyIn(deps), privacy);
-  const settings = settingsWithPrivacy(settingsStore.settings(), deviceStore.data.privacy);
-  if (isDeepEqual(settings, settingsStore.settings())) return;
-  settingsStore.saveSettings(settings);
-  manager.applySettings();
-}
-
-/** What the user's other devices get of a group. */
-export function sharedStateIn(
-  deps: DeviceContext,
-  membership: SyncedGroup,
-): ReturnType<typeof marksAndMutesIn> {
-  const { choices, marks } = marksAndMutesIn(membership);
-  const privacy = privacyIn(deps);
-  return { marks, choices: isDeepEqual(privacy, {}) ? choices : { ...choices, privacy } };
-}
-
-/** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
-function marksAndMutesIn({ session, settings: stored, status, syncState }: SyncedGroup): {
-  marks: ReadMarks;
-  choices: SyncedMutes;
-} {
+export function readMarksIn({ session, settings: stored }: SyncedGroup): ReadMarks {
   const settings = session.settings ?? stored;
   const { readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  syncState.choices = withLocalMutes(syncState.choices, settings, wallNow());
-  const marks = {
+  return {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
     ...(readPending && { readPending }),
   };
-  const stayedOutAt = stayedOutAtOf(settings);
-  const allowsPublicServers = status.reach?.isAnywhere === true && session.reach.hasConsent;
-  const choices = {
-    ...syncState.choices,
-    ...(stayedOutAt && { stayedOutAt }),
-    ...(allowsPublicServers && { allowsPublicServers }),
-  };
-  return { marks, choices };
 }
 
 /**
@@ -88,7 +39,7 @@ function marksAndMutesIn({ session, settings: stored, status, syncState }: Synce
 export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
   const { session, settings, siblings, syncState, status } = membership;
   if (siblings.length === 0 || settings.activeAt === syncState.told.activeAt) return false;
-  const { marks } = marksAndMutesIn(membership);
+  const marks = readMarksIn(membership);
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
@@ -97,8 +48,8 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
 }
 
 /**
- * Writes a state note if there is a new device, or the mutes, the privacy settings or this device's name have changed. With `includesReadMarks`, unsent read
- * marks also trigger a note. Recovery files get one only for the mutes, the privacy settings and the answers about servers. Resolves with whether a note was written.
+ * Writes a state note if there is a new device, or this device's name has changed. With `includesReadMarks`, unsent read marks also
+ * trigger a note. Resolves with whether a note was written.
  * The caller saves the store, once for all groups.
  */
 export async function sendStateIfDue(
@@ -106,30 +57,23 @@ export async function sendStateIfDue(
   membership: SyncedGroup,
   includesReadMarks: boolean,
 ): Promise<boolean> {
-  const { session, peer, ref, settings, siblings, syncState } = membership;
-  const files = deps.recoveryBoxesOf(ref);
-  if (siblings.length + files.length === 0) return false;
+  const { session, peer, settings, siblings, syncState } = membership;
+  if (siblings.length === 0) return false;
   const device = deps.deviceStore.data.self;
   const { version = 0 } = device;
-  const { choices, marks } = sharedStateIn(deps, membership);
-  const { told, toldFiles } = syncState;
+  const { told } = syncState;
+  const keys = siblings.map(({ key }) => key);
   const isDue =
-    siblings.some(({ key }) => !told.keys.includes(key)) ||
+    keys.some((key) => !told.keys.includes(key)) ||
     version !== told.version ||
-    !isDeepEqual(choices, told.choices) ||
     (includesReadMarks && hasUnsentReadMarks(membership));
-  const keys = isDue ? siblings.map(({ key }) => key) : [];
-  const informed = isDeepEqual(choices, toldFiles?.choices) ? (toldFiles?.boxes ?? []) : [];
-  const boxes = isDeepEqual(choices, NO_MUTES)
-    ? []
-    : files.filter((box) => !informed.includes(box));
-  if (keys.length + boxes.length === 0) return false;
+  if (!isDue) return false;
+  const marks = readMarksIn(membership);
   const activeAt = session.isAllRead ? settings.activeAt : told.activeAt;
   const { proof } = ownDeviceProofIn(deps, membership);
-  const note: StateNote = { kind: 'state', device, proof, marks, choices };
-  if ((await writeNoteFor(peer, 'devices', note, { devices: keys, boxes })) === null) return false;
-  if (keys.length > 0) syncState.told = { keys, version, choices, marks, activeAt };
-  if (boxes.length > 0) syncState.toldFiles = { boxes: [...files], choices };
+  const note: StateNote = { kind: 'state', device, proof, marks };
+  if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
+  syncState.told = { keys, version, marks, activeAt };
   return true;
 }
 
@@ -163,35 +107,6 @@ export function applyStateNote(
   }
   // Cap the read mark at the note's own seq, because a mark from before a fork may lie beyond it.
   const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
-  adoptMarksAndMutes(deps, membership, { ...note, marks: { ...note.marks, readTo } });
-}
-
-/** Merges another device's read marks and mutes into this device's settings. */
-export function adoptMarksAndMutes(
-  deps: DeviceContext,
-  membership: SyncedGroup,
-  { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
-): void {
-  const { session, ref, syncState } = membership;
-  const { settingsStore } = deps;
-  adoptPrivacy(deps, choices?.privacy);
-  if (marks !== undefined) session.readTracker.sync.adopt(marks);
-  if (choices === undefined) return;
-  marksAndMutesIn(membership);
-  const before = syncState.choices;
-  syncState.choices = mergeMutes(before, choices);
-  syncState.told = { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) };
-  if (choices.stayedOutAt !== undefined) void session.reach.adoptStayingOut(choices.stayedOutAt);
-  if (choices.allowsPublicServers) settingsStore.allowPublicServers();
-  const { mute, topics } = syncState.choices;
-  if (mute !== undefined && mute !== before.mute)
-    session.setNotificationLevel({
-      notificationLevel: mute.announced,
-      mutedUntil: mute.mutedUntil,
-    });
-  for (const [topic, { isMuted }] of Object.entries(topics)) {
-    if (isMuted !== (before.topics[topic]?.isMuted ?? false))
-      settingsStore.muteTopic(ref, topic, isMuted);
-  }
-  void session.recountUnread();
+  membership.session.readTracker.sync.adopt({ ...note.marks, readTo });
+  void membership.session.recountUnread();
 }

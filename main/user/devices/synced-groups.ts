@@ -6,6 +6,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../../groups/settings/settings-schema.ts';
 import { type ActiveMembership, activeMembershipOf } from '../common/active-membership.ts';
+import type { Row, SyncedValues } from '../synced/synced-values.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import type { DeviceStore, GroupSyncState } from './device-store.ts';
@@ -27,17 +28,26 @@ export interface SyncedGroup extends ActiveMembership {
   readonly siblings: readonly UserDevice[];
 }
 
+/** See `ValueSync`. */
+export interface ValueExchange {
+  send(): Promise<boolean>;
+  offeredIn(group: SyncedGroup): readonly Row[];
+  receive(rows: readonly Row[], group: SyncedGroup | null, author?: UserDevice): void;
+}
+
 /** What the multi-device classes share. */
 export interface DeviceContext extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
   readonly syncedGroups: SyncedGroups;
+  readonly synced: SyncedValues;
+  readonly valueSync: ValueExchange;
 }
 
 export class SyncedGroups {
-  readonly #deps: Omit<DeviceContext, 'syncedGroups'>;
+  readonly #deps: Omit<DeviceContext, 'syncedGroups' | 'valueSync'>;
 
-  constructor(deps: Omit<DeviceContext, 'syncedGroups'>) {
+  constructor(deps: Omit<DeviceContext, 'syncedGroups' | 'valueSync'>) {
     this.#deps = deps;
   }
 

@@ -7,9 +7,9 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { BlockChoice } from '../common/address-book.ts';
 import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
+import { PERSON, rowOf, type SyncedValues } from '../synced/synced-values.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import type { DirectInbox } from './direct-inbox.ts';
-import type { DirectStore } from './direct-store.ts';
 
 /** Applies the later of a chat's own choice and this one. An ended block closes no chat: it may be older than the chat. */
 export function blockChat({ closing }: GroupSession, { at, isOn }: BlockChoice): void {
@@ -54,12 +54,15 @@ export function foldBlocked({ book, groups }: ChatFinder): void {
 /** Merges each group's closing with the list that the user's devices share. Cancels the join to a chat that is closed. */
 export async function syncClosings(
   { manager }: ServiceDeps,
-  store: DirectStore,
+  synced: SyncedValues,
   finder: ChatFinder,
 ): Promise<void> {
-  for (const { settings } of manager.list())
-    if (settings?.closing !== undefined) store.mergeClosing(settings.origin, settings.closing);
-  for (const [origin, choice] of Object.entries(store.data.closings ?? {})) {
+  for (const { settings } of manager.list()) {
+    if (settings?.closing === undefined) continue;
+    const { closing: value, origin } = settings;
+    synced.merge([rowOf(PERSON, 'closing', origin, { value, at: value.at })]);
+  }
+  for (const { id: origin, value: choice } of synced.all('closing', PERSON)) {
     const session = finder.sessionWithOrigin(origin);
     if (session?.settings === null && choice.kind === 'block') await manager.removeAndStop(session);
     else if (session?.settings) await close(session, choice);

@@ -1,14 +1,9 @@
 /** The notes about direct chats. They travel sealed, in a group that both people are in. */
-import { key } from '../../../shared/ipc/schemas.ts';
-import { closingSchema } from '../../groups/settings/settings-schema.ts';
+import { oldDirectNote } from '../synced/old-formats.ts';
 import * as v from 'valibot';
 
 /** Maximum number of the sender's aliases, one per group, in an invitation. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
-/** How many of the newest blocks, and of the newest answers to invitations, one sync note carries. */
-export const ANSWERS_MAX = 64;
-/** How many of the newest closed chats and groups it carries. */
-export const CLOSINGS_MAX = 24;
 
 /** Limits on the first messages that are sent with an invitation. They keep it within one note, even as escaped JSON. */
 export const FIRST_TEXTS_MAX = 5;
@@ -17,11 +12,6 @@ export const FIRST_TEXT_LENGTH_MAX = 500;
 export const chatId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
 /** `ALIAS_BYTES` in base64url. */
 export const alias = v.pipe(v.string(), v.regex(/^[\w-]{107}$/));
-export const block = v.object({
-  person: key,
-  isOn: v.boolean(),
-  at: v.pipe(v.number(), v.finite()),
-});
 
 /** Milliseconds since 1970, within the range of a `Date`. */
 const time = v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15));
@@ -53,17 +43,7 @@ export const directNote = v.variant('kind', [
     chat: chatId,
     keys: v.pipe(v.string(), v.regex(/^(?:[\w-]{4}){1,256}(?:[\w-]{2,3})?$/)),
   }),
-  /** Syncs blocks and ignored invitations to the sender's other devices. */
-  v.object({
-    kind: v.literal('answers'),
-    blocks: v.pipe(v.array(block), v.maxLength(ANSWERS_MAX)),
-    ignored: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
-    closed: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
-    /** By the group's origin. */
-    closings: v.optional(
-      v.pipe(v.array(v.tuple([chatId, closingSchema])), v.maxLength(CLOSINGS_MAX)),
-    ),
-  }),
+  oldDirectNote,
 ]);
 
 export type DirectNote = v.InferOutput<typeof directNote>;

@@ -18,6 +18,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { inTimeSlices, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../../groups/error-text.ts';
 import { groupTitleOf } from '../../groups/group-title.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
@@ -26,7 +27,7 @@ import type { GroupSession } from '../../groups/session/group-session.ts';
 import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
 import { timestampAfter } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { type ReadRecovered, writeNote } from '../common/note-bus.ts';
+import { writeNote } from '../common/note-bus.ts';
 import {
   type ActiveMembership,
   activeMembershipOf,
@@ -36,6 +37,7 @@ import { Reconciler } from '../common/reconciler.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
+import { PERSON, type SyncedValues } from '../synced/synced-values.ts';
 import {
   aliasesIn,
   ChatFinder,
@@ -67,7 +69,8 @@ import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
 
 export interface DirectServiceDeps
   extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'recoveryBoxesOf' | 'windows'> {
-  readonly devices: ChatFinderDeps['devices'];
+  readonly devices: ChatFinderDeps['devices'] & Pick<LazyDeviceService, 'sendChangedValues'>;
+  readonly synced: SyncedValues;
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly labels: {
     readonly partnerLabels: (
@@ -96,12 +99,12 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#directStore = new DirectStore(deps);
+    this.#directStore = new DirectStore(deps, deps.synced);
     this.#inbox = new DirectInbox(
       this.#directStore,
       () => this.#finder(),
       () => this.reconciler.reconcile(),
-      deps.logger,
+      deps,
     );
     this.reconciler = new Reconciler({
       ...deps,
@@ -205,11 +208,6 @@ export class DirectService {
       this.#inbox.spreadBlocks();
       foldBlocked(this.#finder());
     });
-  }
-
-  /** Takes over the blocks during a restore. */
-  async applyRecovered(carrier: ActiveMembership, read: ReadRecovered): Promise<void> {
-    if (await this.#inbox.applyRecovered(carrier, read)) await this.reconciler.command(() => null);
   }
 
   /** See `OwnKnowledge.blocks`. */
@@ -343,6 +341,7 @@ export class DirectService {
   async #reconcileNow(): Promise<void> {
     closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
+    this.#inbox.followAnswers();
     await this.#reconcileClosings();
     await this.#deps.jobs.resume(['chat-founding', 'chat-acceptance'], this.#work);
     // These may have added a chat.
@@ -362,8 +361,7 @@ export class DirectService {
     await this.#cancelWithdrawnJoins(finder);
     this.#archiveSuperseded(finder);
     notifyInviters(finder, this.#deps.settingsStore);
-    for (const carrier of finder.groups)
-      await this.#inbox.notifyOwnDevices(carrier, this.#deps.recoveryBoxesOf(carrier.session.ref));
+    await this.#deps.devices.sendChangedValues();
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
@@ -372,9 +370,9 @@ export class DirectService {
   async #reconcileClosings(): Promise<void> {
     const { manager, settingsStore } = this.#deps;
     this.#inbox.spreadBlocks();
-    await syncClosings(this.#deps, this.#directStore, this.#finder());
+    await syncClosings(this.#deps, this.#deps.synced, this.#finder());
     this.#applyBlocks();
-    await syncClosings(this.#deps, this.#directStore, this.#finder());
+    await syncClosings(this.#deps, this.#deps.synced, this.#finder());
     const finder = this.#finder();
     // A group that is still opening may be the one with the block.
     if (
@@ -590,8 +588,11 @@ export class DirectService {
     for (const [chat, { group }] of Object.entries(sentInvitations))
       if (!origins.has(group)) delete sentInvitations[chat];
     // An app without groups may pass to another user.
-    if (this.#deps.settingsStore.refs().length === 0)
-      Object.assign(this.#directStore.data, { blocks: undefined, closings: undefined });
+    const isEmpty = this.#deps.settingsStore.refs().length === 0;
+    if (isEmpty) this.#directStore.data.blocks = undefined;
+    this.#deps.synced.forget(({ kind, scope }) =>
+      scope === PERSON ? isEmpty && kind === 'closing' : !origins.has(scope),
+    );
   }
 
   #updateView(): void {

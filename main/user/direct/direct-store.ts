@@ -1,13 +1,12 @@
 /** What this device remembers about direct chats outside their logs. */
 import { group, key } from '../../../shared/ipc/schemas.ts';
-import { type ClosingChoice, closingSchema } from '../../groups/settings/settings-schema.ts';
-import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { BlockChoice } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
-import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { alias, block, chatId } from './direct-note.ts';
+import type { SyncedValues } from '../synced/synced-values.ts';
+import { alias, chatId } from './direct-note.ts';
 import { DIRECT_TABLE } from './held-chats.ts';
 import * as v from 'valibot';
 
@@ -35,10 +34,7 @@ const inbox = v.object({
   from: v.number(),
   fork: v.string(),
   invitations: v.array(invitation),
-  blocks: v.array(block),
-  /** The user's other devices, and recovery files, that know how the user has answered the chat invitations. */
-  told: v.array(key),
-  /** Set if the user's responses and blocks were lost to damage. Invitations reread from the log are then stored as `ignored`. */
+  /** Set if the user's responses were lost to damage. Invitations reread from the log are then stored as `ignored`. */
   hasLostAnswers: v.optional(v.boolean()),
 });
 
@@ -65,9 +61,9 @@ const schema = v.object({
   /** Only in an old file, in place of jobs. */
   foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
   /** By device id. They outlast the groups in which the user has met that person. */
-  blocks: v.optional(v.record(key, v.omit(block, ['person']))),
-  /** The chats and groups that the user has closed on any device, by origin. */
-  closings: v.optional(v.record(chatId, closingSchema)),
+  blocks: v.optional(
+    v.record(key, v.object({ isOn: v.boolean(), at: v.pipe(v.number(), v.finite()) })),
+  ),
   /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
@@ -80,7 +76,9 @@ type DirectState = v.InferOutput<typeof schema>;
 
 /** If a group's inbox is lost, its invitations are read from its log again. */
 export class DirectStore extends StoredDocument<DirectState> {
-  constructor({ jobs, settingsStore }: ServiceDeps) {
+  readonly #synced: SyncedValues;
+
+  constructor({ jobs, settingsStore }: ServiceDeps, synced: SyncedValues) {
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (left: DirectState): DirectState => {
       const lost = settingsStore
@@ -90,6 +88,7 @@ export class DirectStore extends StoredDocument<DirectState> {
     };
     const split = { inboxes: 'entries', offers: 'entries', moved: 'entries' } as const;
     super(settingsStore.store, { name: DIRECT_TABLE, schema, split, empty, failSafe });
+    this.#synced = synced;
     settingsStore.inOneWrite(() => this.#handOverTo(jobs));
   }
 
@@ -111,22 +110,13 @@ export class DirectStore extends StoredDocument<DirectState> {
 
   /** See `OwnKnowledge.blocks`. */
   get blocks(): ReadonlyMap<string, BlockChoice> {
-    const inGroups = Object.entries(this.data.inboxes).flatMap(([origin, { blocks }]) =>
-      blocks.map(
-        ({ at, isOn, person }) => [markOf({ carrier: { origin }, person }), { isOn, at }] as const,
-      ),
-    );
+    const inGroups = this.#synced
+      .all('block')
+      .map(
+        ({ at, id: person, scope: origin, value: isOn }) =>
+          [markOf({ carrier: { origin }, person: person as PersonKey }), { isOn, at }] as const,
+      );
     return new Map([...inGroups, ...Object.entries(this.data.blocks ?? {})]);
-  }
-
-  /** Keeps the later choice. A new one is due for the user's other devices. Returns whether it is new. */
-  mergeClosing(origin: string, choice: ClosingChoice): boolean {
-    const closings = (this.data.closings ??= {});
-    const known = closings[origin];
-    if (isDeepEqual(lastWriteOf(known, choice), known)) return false;
-    closings[origin] = choice;
-    for (const one of Object.values(this.data.inboxes)) one.told = [];
-    return true;
   }
 
   inboxOf(origin: string): Inbox {
@@ -135,5 +125,5 @@ export class DirectStore extends StoredDocument<DirectState> {
 }
 
 function emptyInbox(): Inbox {
-  return { from: 1, fork: '', invitations: [], blocks: [], told: [] };
+  return { from: 1, fork: '', invitations: [] };
 }

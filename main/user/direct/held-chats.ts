@@ -2,11 +2,16 @@
 import * as v from 'valibot';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { peekDocument } from '../../groups/store/stored-document.ts';
+import { mayHaveBlocks } from '../synced/synced-table.ts';
 
 export const DIRECT_TABLE = 'direct';
 
+/** An old table has the blocks until the services have loaded once. */
 const withBlocks = v.object({
-  inboxes: v.record(v.string(), v.object({ blocks: v.array(v.object({ isOn: v.boolean() })) })),
+  inboxes: v.record(
+    v.string(),
+    v.object({ blocks: v.optional(v.array(v.object({ isOn: v.boolean() }))) }),
+  ),
 });
 
 /** Returns whether any chat is held. */
@@ -20,7 +25,8 @@ export function holdChats({
   if (unchecked.length === 0) return false;
   const stored = peekDocument(settingsStore.store, DIRECT_TABLE);
   const inboxes = v.is(withBlocks, stored) ? stored.inboxes : {};
-  if (!Object.values(inboxes).some(({ blocks }) => blocks.some(({ isOn }) => isOn))) return false;
+  const hasOld = Object.values(inboxes).some(({ blocks }) => blocks?.some(({ isOn }) => isOn));
+  if (!hasOld && !mayHaveBlocks(settingsStore.store)) return false;
   for (const { closing } of unchecked) closing.isHeld = true;
   return true;
 }

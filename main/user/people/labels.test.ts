@@ -85,6 +85,24 @@ test('no admin of another group can merge two current members of this one', () =
   expect(see('club', ...club)).toEqual(['Tom', 'Tom (2)']);
 });
 
+test('a label that another device has given first is taken from whoever has it here', () => {
+  const logger = createLogger({ level: 'silent' });
+  const settingsStore = openSettingsStore(temporaryFolder(), logger);
+  const labels = new Labels({ logger, settingsStore, onMerged() {}, onPartnerKnown() {} });
+  const members = ['self', 'a', 'b', 'c'].map((key, i) => {
+    return { id: APP_FOUNDER_ID - i, key, name: i === 0 ? 'Ada' : 'Tom', nameSeq: i };
+  });
+  const see = () =>
+    labels.labelled('club', { key: 'self', groupId: 'club', members }).members.map((m) => m.label);
+  expect(see()).toEqual(['Ada', 'Tom', 'Tom (2)', 'Tom (3)']);
+  labels.adopt([
+    { scope: 'club', id: 'c Tom', value: 1, at: 5 },
+    { scope: 'club', id: 'b Tom', value: 1, at: 9 },
+    { scope: 'club', id: 'a Tom', value: 2, at: 9 },
+  ]);
+  expect(see()).toEqual(['Ada', 'Tom (2)', 'Tom', 'Tom (3)']);
+});
+
 test('a group with typed ids has no labels', () => {
   expect(device()('lab', { key: 'a', id: 1, foundedAs: 1 })).toEqual([undefined]);
 });

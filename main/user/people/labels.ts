@@ -1,6 +1,6 @@
 /**
  * What each person is called on this device. A label is the person's name, with a number if this device has met somebody
- * else under that name before. A label that was given is never given to another person.
+ * else under that name before. A label that was given is never given to another person, unless another device of the user gave it first.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { partnerOf } from '../../../shared/direct-partner.ts';
@@ -23,9 +23,12 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { skeletonOf } from '../../../shared/util/confusables.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
+import { wallNow } from '../../util/clock.ts';
+import { indexed } from '../../util/indexed.ts';
 import { isLostDevice, markOf } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { StoredContact } from '../common/through-carrier.ts';
+import type { SyncedLabel, SyncedLabels } from '../synced/kinds.ts';
 import * as v from 'valibot';
 
 const personSchema = v.object({
@@ -47,9 +50,15 @@ type Person = v.InferOutput<typeof personSchema>;
 type LabelsState = v.InferOutput<typeof schema>;
 
 const SELF_MARK = 'self';
+/** Stands for the member's key in the synced label of a chat's partner. */
+const PARTNER = 'partner';
+/** A known person who joins by a link is their own namesake until their proof arrives. That must cause no note. */
+const SETTLE_MS = 30_000;
+
+type Namesake = readonly [origin: string, id: string, number: number];
 
 export interface LabelsDeps extends Pick<ServiceDeps, 'logger' | 'settingsStore'> {
-  /** Two members have turned out to be one person, so a status that was labelled earlier may be outdated. */
+  /** Two members have turned out to be one person, or numbers were adopted, so a status that was labelled earlier may be outdated. */
   readonly onMerged: () => void;
   /** The partner in the chat with this origin has become known, so its status lacks a label. */
   readonly onPartnerKnown: (chat: string) => void;
@@ -62,7 +71,7 @@ interface ChatPartner {
   readonly contacts: readonly StoredContact[];
 }
 
-export class Labels {
+export class Labels implements SyncedLabels {
   readonly #deps: LabelsDeps;
   readonly #document: StoredDocument<LabelsState>;
   readonly #byMark = new Map<string, Person>();
@@ -72,6 +81,9 @@ export class Labels {
   readonly #lastNumbers = new Map<string, number>();
   /** Spares a status that brings nothing new the comparison of all rows. */
   #isDirty = false;
+  /** By origin; null after a change. */
+  #namesakes: ReadonlyMap<string, readonly Namesake[]> | null = null;
+  #numberedAt = 0;
 
   constructor(deps: LabelsDeps) {
     this.#deps = deps;
@@ -124,12 +136,64 @@ export class Labels {
     return labels;
   }
 
+  /** How long {@link namesakesIn} still holds back its answers. */
+  get settlesInMs(): number {
+    const age = wallNow() - this.#numberedAt;
+    return age >= 0 && age < SETTLE_MS ? SETTLE_MS - age : 0;
+  }
+
+  /** The ids and numbers of the labels in a group or chat that another device could give differently. */
+  namesakesIn(origin: string): readonly (readonly [id: string, number: number])[] {
+    if (this.settlesInMs > 0) return [];
+    this.#namesakes ??= indexed(this.#findNamesakes(), ([scope]) => [scope]);
+    return (this.#namesakes.get(origin) ?? []).map(([, id, number]) => [id, number]);
+  }
+
+  #findNamesakes(): Namesake[] {
+    const held = this.#document.data.people.flatMap((person) =>
+      [...new Set(person.labels.map(([name]) => name))].map((name) => ({ person, name })),
+    );
+    return [...indexed(held, ({ name }) => [skeletonOf(name)]).values()].flatMap((alike) =>
+      alike.flatMap(({ name, person }) => {
+        const number = Math.min(...numbersOf(person, name));
+        if (number === 1 && alike.every((other) => other.person === person)) return [];
+        return person.marks.flatMap((mark): Namesake[] => {
+          const [first = '', second = ''] = mark.split(' ');
+          if (first === 'chat') return [[second, `${PARTNER} ${name}`, number]];
+          return /^[\da-f]+$/.test(first) && second ? [[first, `${second} ${name}`, number]] : [];
+        });
+      }),
+    );
+  }
+
+  /** Gives each of these members their label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. */
+  adopt(synced: readonly SyncedLabel[]): void {
+    const claimed = new Set<string>();
+    for (const { id, scope, value: number } of synced.toSorted((a, b) => b.at - a.at)) {
+      const [key = '', ...words] = id.split(' ');
+      const name = words.join(' ');
+      const label = skeletonOf(numberedName(name, number));
+      if (claimed.has(label)) continue;
+      claimed.add(label);
+      const person = this.#personWith(key === PARTNER ? `chat ${scope}` : `${scope} ${key}`);
+      if (numbersOf(person, name).includes(number)) continue;
+      for (const other of this.#given.has(label) ? this.#document.data.people : [])
+        other.labels = other.labels.filter((one) => skeletonOf(numberedName(...one)) !== label);
+      person.labels.push([name, number]);
+      this.#given.add(label);
+      this.#isDirty = true;
+    }
+    if (this.#isDirty) this.#deps.onMerged();
+    this.#save();
+  }
+
   /** For an app without groups, which may pass to somebody else. */
   forgetAll(): void {
     Object.assign(this.#document.data, { people: [], lostIds: [] });
     this.#byMark.clear();
     this.#given.clear();
     this.#lastNumbers.clear();
+    this.#namesakes = null;
     this.#document.save();
   }
 
@@ -237,14 +301,13 @@ export class Labels {
   }
 
   #labelOf(person: Person, name: string): string {
-    const numbers = person.labels
-      .filter(([known]) => known === name || skeletonOf(known) === skeletonOf(name))
-      .map(([, number]) => number);
+    const numbers = numbersOf(person, name);
     if (numbers.length > 0) return numberedName(name, Math.min(...numbers));
     let number = this.#lastNumbers.get(name) ?? 1;
     while (this.#given.has(skeletonOf(numberedName(name, number)))) number += 1;
     this.#given.add(skeletonOf(numberedName(name, number)));
     this.#lastNumbers.set(name, number);
+    if (number > 1) this.#numberedAt = wallNow();
     person.labels.push([name, number]);
     this.#isDirty = true;
     return numberedName(name, number);
@@ -253,6 +316,13 @@ export class Labels {
   #save(): void {
     if (!this.#isDirty) return;
     this.#isDirty = false;
+    this.#namesakes = null;
     this.#document.save();
   }
+}
+
+function numbersOf({ labels }: Person, name: string): number[] {
+  return labels
+    .filter(([known]) => known === name || skeletonOf(known) === skeletonOf(name))
+    .map(([, number]) => number);
 }

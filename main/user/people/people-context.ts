@@ -5,7 +5,7 @@ import type { DirectService, DirectServiceDeps } from '../direct/direct-service.
 import type { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { writeNoteFor } from '../common/note-bus.ts';
+import { writeNote } from '../common/note-bus.ts';
 import type { AddressBook } from '../common/address-book.ts';
 import type { Labels } from './labels.ts';
 import type { PeopleNote } from './people-note.ts';
@@ -14,8 +14,11 @@ import type { PeopleStore } from './people-store.ts';
 export interface PeopleServiceDeps
   extends
     ServiceDeps,
-    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'recoveryBoxesOf' | 'windows'> {
-  readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
+    Pick<
+      DirectServiceDeps,
+      'capabilities' | 'notifier' | 'pages' | 'recoveryBoxesOf' | 'synced' | 'windows'
+    > {
+  readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld' | 'sendChangedValues'>;
   /** Direct chats keep the blocks. */
   readonly direct: Pick<DirectService, 'block' | 'blocks'>;
   readonly labels: Labels;
@@ -45,9 +48,8 @@ export function sendNote(
   { peer }: ActiveMembership,
   note: PeopleNote,
   devices: readonly PeerKey[],
-  boxes: readonly string[] = [],
 ): Promise<MessageId | null> {
-  return writeNoteFor(peer, 'people', note, { devices, boxes });
+  return writeNote(peer, 'people', note, devices);
 }
 
 /** Whether the user is in the group with this origin, open or not. */

@@ -14,10 +14,11 @@ import {
   afterRestarts,
   allActiveMemberships,
 } from '../common/active-membership.ts';
-import { NoteBus, type ParsedNote, type ReadRecovered } from '../common/note-bus.ts';
+import { NoteBus, type ParsedNote } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { AddressBook, type LinkedContacts, personViewOf, placeOf } from '../common/address-book.ts';
+import { rowsOfPeopleNote } from '../synced/old-formats.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
@@ -48,7 +49,6 @@ import {
   offerViewOf,
   shownOffer,
   subjectOf,
-  tellAnswers,
   writeClaims,
 } from './received-invitations.ts';
 import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
@@ -87,6 +87,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       onLiveNote: () => this.reconciler.reconcile(),
       logger: deps.logger,
     });
+    deps.synced.onReceived(() => this.reconciler.reconcile());
     for (const { invitations } of Object.values(store.data.inboxes))
       for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
   }
@@ -216,15 +217,6 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return null;
   }
 
-  /** Takes over the profile during a restore. */
-  async applyRecovered(carrier: ActiveMembership, read: ReadRecovered): Promise<void> {
-    for (const { author, content: note } of await read('people', peopleNote)) {
-      if (note.kind !== 'profile' || !carriesProfile(this.#deps, carrier)) continue;
-      this.profile.applyNote(this.#context(), author, note);
-      this.reconciler.reconcile();
-    }
-  }
-
   #context(): PeopleContext {
     const memberships = allActiveMemberships(this.#deps.manager);
     const known = { blocks: this.#deps.direct.blocks, joined: this.#store.data.joined };
@@ -256,16 +248,17 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     if (!isCurrentMember(author)) return 'done';
     const inbox = this.#store.inboxOf(origin);
     const isOwn = personKeyOf(author) === personKeyOf(status);
-    const close = (ids: readonly string[], by?: string): void => {
-      for (const one of inbox.invitations)
-        if (ids.includes(one.id) && (by ?? one.author) === one.author) one.isOpen = false;
-    };
     if (note.kind === 'invitation' && !isOwn) applyInvitation(inbox, carrier, key, note);
-    else if (note.kind === 'withdrawal') close([note.id], key);
-    else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
-    else if (note.kind === 'answers' && isOwn) close(note.ids);
-    else if (note.kind === 'profile' && isOwn && carriesProfile(this.#deps, carrier))
-      this.profile.applyNote(this.#context(), author, note);
+    else if (note.kind === 'withdrawal') {
+      for (const one of inbox.invitations)
+        if (one.id === note.id && one.author === key) one.isOpen = false;
+    } else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
+    else if (
+      note.kind !== 'invitation' &&
+      isOwn &&
+      (note.kind === 'answers' || carriesProfile(this.#deps, carrier))
+    )
+      this.#deps.synced.receive(rowsOfPeopleNote(origin, note));
     return 'done';
   }
 
@@ -279,8 +272,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       publishDeviceProofs(context).then(() => writeClaims(context)),
       this.profile.reconcile(context),
       enforceLockOuts(context).then(() => advanceInvitations(context)),
-      ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
     ]);
+    await context.devices.sendChangedValues();
     drainSucceeded(context);
     this.#forgetLeftGroups(context);
     this.#updateView();

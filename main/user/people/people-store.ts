@@ -21,8 +21,6 @@ const inbox = v.object({
   fork: v.string(),
   /** Oldest first. */
   invitations: v.array(received),
-  /** The user's other devices that know which of them are answered. */
-  told: v.array(key),
   /** The devices that `author` has reported lost. */
   lost: v.array(v.object({ author: key, device: key })),
 });
@@ -100,7 +98,6 @@ export class PeopleStore extends StoredDocument<PeopleState> {
       from: 1,
       fork: '',
       invitations: [],
-      told: [],
       lost: [],
     });
   }

@@ -1,40 +1,32 @@
 /**
- * The user's one name and picture. Each change is copied once into every group and chat, as ordinary records, and sent to
- * the user's other devices and recovery files. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
+ * The user's one name and picture. Each change is copied once into every group and chat, as ordinary records, and is a synced
+ * value. Until the first change the profile is that of the oldest group. A name that the profile never had is a nickname,
  * and stays.
  */
-import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
-import type { MemberDevice, PeerError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { isSameName } from '../../../shared/names.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
-import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { memberNameError } from '../../peer/peer-options.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { allInTimeSlices, wallNow } from '../../util/clock.ts';
-import { isDeepEqual } from '../../util/deep-equal.ts';
+import { allInTimeSlices } from '../../util/clock.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
 import { localised, notReady, reasonText } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { lastWriteOf, timestampAfter } from '../common/last-writer-wins.ts';
+import { ONLY, pictureFile, shortIdOf } from '../synced/kinds.ts';
+import { PERSON, rowOf, type SyncedValues } from '../synced/synced-values.ts';
 import { oldestFirst, ownColourOf } from './device-proofs.ts';
-import {
-  carriesProfile,
-  type PeopleContext,
-  type PeopleServiceDeps,
-  sendNote,
-} from './people-context.ts';
+import { carriesProfile, type PeopleContext, type PeopleServiceDeps } from './people-context.ts';
 import { PROFILE_TABLE } from './profile-table.ts';
-import { LISTED_MAX, type NoteOfKind, type Profile, profileSchema } from './people-note.ts';
 import * as v from 'valibot';
 
-/** A change that is dated further ahead is ignored: a thief could otherwise make one that no later change outdates. */
-const AHEAD_MAX_MS = 366 * DAY_MS;
+/** The most groups that a change lists as `copiedInto`. Other devices copy it into the rest too. */
+const LISTED_MAX = 250;
 
 const FORMER_NAMES_MAX = 16;
 
@@ -42,15 +34,17 @@ const FORMER_NAMES_MAX = 16;
 const ADOPTED_AT = 1;
 
 const schema = v.object({
-  profile: profileSchema,
+  /** The synced name and picture as this device has last taken them over. */
+  profile: v.object({
+    name: v.optional(v.object({ value: v.string(), at: v.number() })),
+    picture: v.optional(v.object({ file: pictureFile, at: v.number() })),
+  }),
   /** The picture's file, in base64url. Absent while another device's picture has not arrived. */
   bytes: v.optional(v.string()),
   /** By `GroupRef`: the timestamps of the name and the picture that the group has got. */
   copied: v.record(v.string(), v.object({ name: v.number(), picture: v.number() })),
   /** The profile's earlier names, oldest first. Absent until the first change under this version. */
   formerNames: v.optional(v.array(v.string())),
-  /** The user's other devices that have this profile, by id or key, and each recovery file with each group that holds it for the file. */
-  told: v.array(v.string()),
 });
 
 type ProfileState = v.InferOutput<typeof schema>;
@@ -58,9 +52,11 @@ type Outcome = Result<null, PeerError>;
 
 export class ProfileKeeper {
   readonly #document: StoredDocument<ProfileState>;
+  readonly #synced: SyncedValues;
 
-  constructor({ settingsStore }: PeopleServiceDeps) {
-    const empty = (): ProfileState => ({ profile: { ownNames: {} }, copied: {}, told: [] });
+  constructor({ settingsStore, synced }: PeopleServiceDeps) {
+    this.#synced = synced;
+    const empty = (): ProfileState => ({ profile: {}, copied: {} });
     this.#document = new StoredDocument<ProfileState>(settingsStore.store, {
       name: PROFILE_TABLE,
       schema,
@@ -68,9 +64,11 @@ export class ProfileKeeper {
       empty: empty(),
       failSafe: (left, isHeadLost) => (isHeadLost ? empty() : left),
     });
+    // Drops the fields of an old table, which must be translated only once.
+    this.#document.save();
   }
 
-  get #profile(): Profile {
+  get #profile(): ProfileState['profile'] {
     return this.#document.data.profile;
   }
 
@@ -107,7 +105,7 @@ export class ProfileKeeper {
   }
 
   #keepsName({ origin }: ActiveMembership): boolean {
-    return this.#profile.ownNames[origin]?.isOn === true;
+    return this.#synced.get(origin, 'keepsName')?.value === true;
   }
 
   /** Whether a change of the profile renames the user in this group or chat. */
@@ -134,8 +132,9 @@ export class ProfileKeeper {
   async setName(context: PeopleContext, value: string): Promise<Outcome> {
     const problem = memberNameError(value);
     if (problem !== null) return notReady(reasonText(problem.reason));
-    const name = { value, at: timestampAfter(this.#profile.name, wallNow()) };
-    return this.#edit(context, { name });
+    return this.#edit(context, (copiedInto) =>
+      this.#synced.set(PERSON, 'name', ONLY, { name: value, copiedInto }),
+    );
   }
 
   async setPicture(context: PeopleContext, original: Uint8Array | null): Promise<Outcome> {
@@ -143,10 +142,9 @@ export class ProfileKeeper {
     if (original !== null && (bytes === null || pictureTypeOf(bytes) === null))
       return notReady(reasonText('invalid-argument'));
     const file = bytes && fileOf(bytes);
-    const picture = { file, at: timestampAfter(this.#profile.picture, wallNow()) };
     return this.#edit(
       context,
-      { picture },
+      (copiedInto) => this.#synced.set(PERSON, 'picture', ONLY, { file, copiedInto }),
       { bytes: bytes === null ? undefined : base64UrlOf(bytes) },
     );
   }
@@ -163,27 +161,23 @@ export class ProfileKeeper {
       if (!renamed.ok) return renamed;
     }
     this.#setKeepsName(group, name !== shownName);
-    this.#document.save();
     return ok(null);
   }
 
   #setKeepsName(group: ActiveMembership, isOn: boolean): void {
-    if (isOn === this.#keepsName(group)) return;
-    const { ownNames } = this.#profile;
-    ownNames[group.origin] = { isOn, at: timestampAfter(ownNames[group.origin], wallNow()) };
-    this.#document.data.told = [];
+    if (isOn !== this.#keepsName(group)) this.#synced.set(group.origin, 'keepsName', ONLY, isOn);
   }
 
   async #edit(
     context: PeopleContext,
-    change: Partial<Profile>,
+    change: (copiedInto: string[]) => void,
     file: Pick<ProfileState, 'bytes'> = {},
   ): Promise<Outcome> {
-    const { data } = this.#document;
     const saved = await this.#document.transactDurably(() => {
-      if (change.name !== undefined) this.#rememberName(context);
-      this.#trackGroups(context);
-      Object.assign(data, { ...file, profile: { ...data.profile, ...change }, told: [] });
+      this.#takeOver(context, 'elsewhere');
+      change(sharedGroupsOf(context));
+      this.#takeOver(context, 'here');
+      Object.assign(this.#document.data, file);
     });
     if (!saved.ok) return saved;
     await this.#copyToGroups(context);
@@ -196,47 +190,41 @@ export class ProfileKeeper {
       this.#document.data.copied[ref] ??= { name: 0, picture: 0 };
   }
 
-  /** Takes a note that a device of the user has written. */
-  applyNote(context: PeopleContext, author: MemberDevice, note: NoteOfKind<'profile'>): void {
-    const { name, ownNames, picture } = note.profile;
-    if (
-      [name, picture, ...Object.values(ownNames)].some(
-        (one) => (one?.at ?? 0) > wallNow() + AHEAD_MAX_MS,
-      )
-    )
-      return;
+  /** Makes the synced name and picture the profile. A change from elsewhere is not copied into the groups that its device has. */
+  #takeOver(context: PeopleContext, madeWhere: 'elsewhere' | 'here'): void {
     const { data } = this.#document;
-    const before = data.profile;
-    if (mergeProfiles(before, note.profile).name !== before.name) this.#rememberName(context);
-    const merged = mergeProfiles(before, note.profile);
-    if (!isDeepEqual(merged, before)) {
+    const [name, picture] = [this.#synced.get(PERSON, 'name'), this.#synced.get(PERSON, 'picture')];
+    const track = (field: 'name' | 'picture', at: number, copiedInto: readonly string[]): void => {
       this.#trackGroups(context);
-      if (merged.picture?.file?.hash !== before.picture?.file?.hash) data.bytes = undefined;
-      Object.assign(data, { profile: merged, told: [] });
-      for (const { origin, ref } of context.settingsStore.groups()) {
+      for (const { origin, ref } of madeWhere === 'here' ? [] : context.settingsStore.groups()) {
         const copied = data.copied[ref];
-        if (
-          copied === undefined ||
-          !(note.groups.includes(origin) || context.devices.isWithheld(ref))
-        )
-          continue;
-        if (merged.name !== before.name) copied.name = merged.name?.at ?? 0;
-        if (merged.picture !== before.picture) copied.picture = merged.picture?.at ?? 0;
+        if (copied && (copiedInto.includes(shortIdOf(origin)) || context.devices.isWithheld(ref)))
+          copied[field] = at;
       }
+    };
+    const before = data.profile;
+    if (name && (name.at !== before.name?.at || name.value.name !== before.name.value)) {
+      this.#rememberName(context);
+      track('name', name.at, name.value.copiedInto);
+      data.profile = { ...data.profile, name: { value: name.value.name, at: name.at } };
     }
-    if (isDeepEqual(merged, note.profile) && !data.told.includes(labelOf(author)))
-      data.told.push(labelOf(author));
-    this.#document.save();
+    const isOtherFile = picture?.value.file?.hash !== before.picture?.file?.hash;
+    if (picture && (picture.at !== before.picture?.at || isOtherFile)) {
+      if (isOtherFile) data.bytes = undefined;
+      track('picture', picture.at, picture.value.copiedInto);
+      data.profile = { ...data.profile, picture: { file: picture.value.file, at: picture.at } };
+    }
+    if (data.profile !== before) this.#document.save();
   }
 
   async reconcile(context: PeopleContext): Promise<void> {
+    this.#takeOver(context, 'elsewhere');
     this.#adoptName(context);
     await this.#adoptPicture(context);
-    const { name, ownNames, picture } = this.#profile;
-    if (name === undefined && picture === undefined && Object.keys(ownNames).length === 0) return;
+    const { name, picture } = this.#profile;
+    if (name === undefined && picture === undefined) return;
     await this.#fetchPicture(context);
     await this.#copyToGroups(context);
-    await this.#tellOwnDevices(context);
   }
 
   /** A restored device joins all groups at once, so it can't tell the name from a nickname by the oldest group. The file is told which it is. */
@@ -248,12 +236,11 @@ export class ProfileKeeper {
     const value = this.shownName(context);
     const isOnlyName = book.groups.every((group) => ownNameIn(group) === value);
     if (isOnlyName || memberNameError(value) !== null) return;
-    const { data } = this.#document;
-    this.#rememberName(context);
-    this.#trackGroups(context);
-    data.profile.name = { value, at: ADOPTED_AT };
-    data.told = [];
-    this.#document.save();
+    const adopted = { name: value, copiedInto: sharedGroupsOf(context) };
+    context.settingsStore.inOneWrite(() => {
+      this.#synced.merge([rowOf(PERSON, 'name', ONLY, { value: adopted, at: ADOPTED_AT })]);
+      this.#takeOver(context, 'here');
+    });
   }
 
   /** An earlier version kept the picture in each group alone. The one that the settings show goes to the groups that are joined from now on. An inherited one stays in its group. */
@@ -267,7 +254,11 @@ export class ProfileKeeper {
         data.copied[ref] = { name: data.copied[ref]?.name ?? 0, picture: ADOPTED_AT };
     data.profile.picture = { file: fileOf(bytes), at: ADOPTED_AT };
     data.bytes = base64UrlOf(bytes);
-    this.#document.save();
+    const value = { file: fileOf(bytes), copiedInto: sharedGroupsOf(context) };
+    context.settingsStore.inOneWrite(() => {
+      this.#synced.merge([rowOf(PERSON, 'picture', ONLY, { value, at: ADOPTED_AT })]);
+      this.#document.save();
+    });
   }
 
   async #fetchPicture({ memberships }: PeopleContext): Promise<void> {
@@ -330,33 +321,6 @@ export class ProfileKeeper {
     if (!isLinked && direct === undefined && isOther) this.#setKeepsName(group, true);
     return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
   }
-
-  async #tellOwnDevices(context: PeopleContext): Promise<void> {
-    const { book, settingsStore } = context;
-    const { data } = this.#document;
-    const groups = settingsStore.groups().map(({ origin }) => origin);
-    const ownNames = Object.entries(data.profile.ownNames)
-      .filter(([origin]) => groups.includes(origin))
-      .slice(0, LISTED_MAX / 2);
-    const profile = { ...data.profile, ownNames: Object.fromEntries(ownNames) };
-    const note = { kind: 'profile', profile, groups: groups.slice(0, LISTED_MAX) } as const;
-    // A change meanwhile replaces the list, and so is sent by the next reconciliation.
-    const { told } = data;
-    for (const carrier of book.groups) {
-      const { status } = carrier;
-      const untold = currentDevicesOf(personKeyOf(status), status).filter(
-        (device) => device.key !== status.key && !told.includes(labelOf(device)),
-      );
-      // Every group holds it for a file, since the user may leave any of them.
-      const labelIn = (box: string): string => `${box} ${carrier.origin}`;
-      const boxes = filesIn(context, carrier).filter((box) => !told.includes(labelIn(box)));
-      if (untold.length + boxes.length === 0 || !carriesProfile(context, carrier)) continue;
-      const keys = untold.map(({ key }) => key);
-      if ((await sendNote(carrier, note, keys, boxes)) === null) continue;
-      told.push(...untold.map(labelOf), ...boxes.map(labelIn));
-      this.#document.save();
-    }
-  }
 }
 
 /** The keys of the recovery files that get the profile through this group. */
@@ -365,23 +329,13 @@ function filesIn(context: PeopleContext, group: ActiveMembership): readonly stri
   return boxes.length > 0 && carriesProfile(context, group) ? boxes : [];
 }
 
-function mergeProfiles(known: Profile, other: Profile): Profile {
-  const later = <Value extends { readonly at: number }>(a?: Value, b?: Value): Value | undefined =>
-    b === undefined || isDeepEqual(a, b) ? a : lastWriteOf(a, b);
-  const ownNames = { ...known.ownNames };
-  for (const [origin, choice] of Object.entries(other.ownNames))
-    ownNames[origin] = lastWriteOf(ownNames[origin], choice);
-  const name = later(known.name, other.name);
-  const picture = later(known.picture, other.picture);
-  return { ...(name && { name }), ...(picture && { picture }), ownNames };
+function sharedGroupsOf({ devices, settingsStore }: PeopleContext): string[] {
+  const shared = settingsStore.groups().filter(({ ref }) => !devices.isWithheld(ref));
+  return shared.slice(0, LISTED_MAX).map(({ origin }) => shortIdOf(origin));
 }
 
 function fileOf(bytes: Uint8Array): { hash: string; size: number } {
   return { hash: hexOf(sha256(bytes)), size: bytes.length };
-}
-
-function labelOf({ deviceId, key }: MemberDevice): string {
-  return deviceId ?? key;
 }
 
 function ownNameIn({ status }: ActiveMembership): string {

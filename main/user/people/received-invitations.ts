@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
-import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { personOf, selfMemberOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
@@ -14,17 +14,12 @@ import { isRefusedJoin, joinsTo } from '../../groups/joins.ts';
 import { joinTargetOf } from '../../groups/opener/join-target.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import {
-  type Contact,
-  deviceKeysOf,
-  joinThrough,
-  recordedNameOf,
-} from '../common/through-carrier.ts';
+import { type Contact, joinThrough, recordedNameOf } from '../common/through-carrier.ts';
 import { personViewOf } from '../common/address-book.ts';
 import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
-import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
-import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
+import { isStillMember, type PeopleContext } from './people-context.ts';
+import type { NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
 import { LIFETIME_MS } from './sent-invitations.ts';
 import { followSuccessor } from './succeeded-groups.ts';
@@ -189,12 +184,14 @@ function sessionOf(
   return manager.findByGroupId(group) ?? linked ?? manager.get(join?.ref ?? '');
 }
 
-/** Drops the invitations that have expired, and closes those that offer nothing any more. */
+/** Drops the invitations that have expired, and closes those that are answered or offer nothing any more. */
 export function closeSettled(context: PeopleContext): void {
-  for (const inbox of Object.values(context.store.data.inboxes)) {
+  for (const [origin, inbox] of Object.entries(context.store.data.inboxes)) {
     inbox.invitations = inbox.invitations.filter(({ until }) => until >= wallNow());
-    for (const invitation of inbox.invitations)
-      if (invitation.isOpen && isSettled(context, invitation)) invitation.isOpen = false;
+    for (const invitation of inbox.invitations.filter(({ isOpen }) => isOpen)) {
+      const isAnswered = context.synced.get(origin, 'isAnswered', invitation.id) !== undefined;
+      if (isAnswered || isSettled(context, invitation)) invitation.isOpen = false;
+    }
   }
 }
 
@@ -214,9 +211,11 @@ function isSettled(context: PeopleContext, invitation: StoredInvitation): boolea
   );
 }
 
-export function markAnswered({ store }: PeopleContext, { invitations, sender }: Offer): void {
-  for (const invitation of invitations) invitation.isOpen = false;
-  store.inboxOf(sender.carrier.origin).told = [];
+export function markAnswered({ synced }: PeopleContext, { invitations, sender }: Offer): void {
+  for (const invitation of invitations) {
+    invitation.isOpen = false;
+    synced.set(sender.carrier.origin, 'isAnswered', invitation.id, true);
+  }
 }
 
 /** Begins the joins, under the name that the sender has ticked, and resolves with the first group. An invitation whose join fails stays open. */
@@ -280,18 +279,4 @@ export async function writeClaims({ book, manager, store }: PeopleContext): Prom
       continue;
     store.data.claims = store.data.claims.filter((other) => other !== claim);
   }
-}
-
-/** Tells the user's other devices which invitations are answered. */
-export async function tellAnswers(
-  { store }: PeopleContext,
-  carrier: ActiveMembership,
-): Promise<void> {
-  const { invitations, told } = store.inboxOf(carrier.origin);
-  const ids = invitations.flatMap(({ id, isOpen }) => (isOpen ? [] : [id])).slice(-LISTED_MAX);
-  const to = deviceKeysOf({ carrier, person: personKeyOf(carrier.status) }).filter(
-    (key) => key !== carrier.status.key && !told.includes(key),
-  );
-  if (ids.length === 0 || to.length === 0) return;
-  if ((await sendNote(carrier, { kind: 'answers', ids }, to)) !== null) told.push(...to);
 }

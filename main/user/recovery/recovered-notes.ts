@@ -1,11 +1,20 @@
-/** Has each service read the notes that the user's earlier devices have sealed for the recovery file. */
+/** Merges the synced values in the notes that the user's earlier devices have sealed for the recovery file. */
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
+import type { NoteChannel } from '../../peer/note.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import type { ReadRecovered } from '../common/note-bus.ts';
 import { decodeNote } from '../common/note-format.ts';
+import { deviceNote } from '../devices/device-note.ts';
+import {
+  oldDirectNote,
+  oldPeopleNotes,
+  rowsOfChoices,
+  rowsOfDirectNote,
+  rowsOfPeopleNote,
+} from '../synced/old-formats.ts';
+import * as v from 'valibot';
 import type { RecoveryContext, RestoreInProgress } from './recovery-file-store.ts';
 
 interface Cursor {
@@ -19,27 +28,39 @@ interface Cursor {
 /** Not stored: a note bears being applied again after a restart. */
 const cursors = new WeakMap<Peer, Cursor>();
 
-/** The authors are lost, or about to be retired, so the services' own note buses would ignore them. */
+/** The authors are lost, or about to be retired, so the devices' note bus would ignore them. */
 export async function applyRecoveredNotes(
-  { devices, noteServices }: RecoveryContext,
+  { devices }: RecoveryContext,
   group: ActiveMembership,
   restoring: RestoreInProgress,
 ): Promise<void> {
-  const { peer, status } = group;
+  const { origin, peer, status } = group;
   const known = cursors.get(peer);
   const cursor = known?.restoring === restoring ? known : undefined;
   const applied = new Set(cursor?.applied);
   const query = { secret: bytesOfHex(restoring.secret), from: cursor?.from ?? 1 };
   const own = devicesOf(personKeyOf(status), status.members);
-  const read: ReadRecovered = async (channel, schema) =>
+  const read = async <Content>(
+    channel: NoteChannel,
+    schema: v.GenericSchema<unknown, Content>,
+  ): Promise<Content[]> =>
     (await peer.notes.read(channel, query)).flatMap((note) => {
       const author = own.find(({ key }) => key === note.author && key !== status.key);
       const content = decodeNote(schema, note.content);
       if (author === undefined || content === null || applied.has(note.id)) return [];
       applied.add(note.id);
-      return { author, content };
+      return [content];
     });
-  for (const service of [await devices.load(), ...noteServices])
-    await service.applyRecovered(group, read);
+  const rows = [
+    ...(await read('devices', deviceNote)).flatMap((note) => {
+      if (note.kind === 'values') return note.values;
+      return note.kind === 'state' ? rowsOfChoices(origin, note.choices) : [];
+    }),
+    ...(await read('direct', oldDirectNote)).flatMap((note) => rowsOfDirectNote(origin, note)),
+    ...(await read('people', v.variant('kind', oldPeopleNotes))).flatMap((note) =>
+      rowsOfPeopleNote(origin, note),
+    ),
+  ];
+  (await devices.load()).applyRecovered(group, rows);
   cursors.set(peer, { restoring, from: status.commit + 1, applied });
 }

@@ -4,9 +4,6 @@ import type { Result } from '../../../shared/util/result.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import type { ActiveMembership } from '../common/active-membership.ts';
-import type { ReadRecovered } from '../common/note-bus.ts';
-import type { Reconciler } from '../common/reconciler.ts';
 import * as v from 'valibot';
 
 const covered = v.object({
@@ -111,12 +108,6 @@ export type GroupProgress = v.InferOutput<typeof progress>;
 export type RestoreInProgress = v.InferOutput<typeof restoring>;
 type RecoveryState = v.InferOutput<typeof schema>;
 
-/** A service besides that of the devices which seals its notes for the recovery files too. */
-interface NoteService {
-  readonly reconciler: Reconciler;
-  readonly applyRecovered: (group: ActiveMembership, read: ReadRecovered) => Promise<void>;
-}
-
 /** The club server that a page came from. */
 export interface HomeServer {
   readonly origin: string;
@@ -127,7 +118,8 @@ export interface HomeServer {
 /** What the parts of the recovery service share. */
 export interface RecoveryContext extends ServiceDeps {
   readonly devices: Pick<LazyDeviceService, 'load' | 'loaded' | 'tryLoad'>;
-  readonly noteServices: readonly NoteService[];
+  /** Called when `recoveryBoxesOf` has other answers. */
+  readonly onBoxesChanged: () => void;
   /** Without one, there are no passkeys. */
   readonly homeServer?: HomeServer | undefined;
   readonly recoveryStore: RecoveryFileStore;

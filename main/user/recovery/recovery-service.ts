@@ -250,9 +250,9 @@ export class RecoveryService {
     await this.#updateBoxes();
   }
 
-  /** Has the other services write their notes for a file that is new to a group. A restored device first reads those that are there. */
+  /** Has the synced values sent to a file that is new to a group. A restored device first reads those that are there. */
   async #updateBoxes(): Promise<void> {
-    const { devices, noteServices, recoveryStore } = this.#deps;
+    const { devices, onBoxesChanged, recoveryStore } = this.#deps;
     const { files, data } = recoveryStore;
     const entries = (files.length === 0 ? [] : this.#joinedGroups()).flatMap((group) => {
       const progress = data.restoring?.groups[group.origin];
@@ -266,7 +266,7 @@ export class RecoveryService {
     const boxes = Object.fromEntries(entries);
     if (isDeepEqual(boxes, this.#boxes)) return;
     this.#boxes = boxes;
-    for (const { reconciler } of noteServices) reconciler.reconcile();
+    onBoxesChanged();
     (await devices.tryLoad())?.sync.scheduleReconcile(0);
   }
 

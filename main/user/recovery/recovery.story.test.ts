@@ -1,5 +1,6 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
@@ -294,6 +295,26 @@ test('a chat that was blocked after the file was made does not come back open', 
   });
 });
 
+test('namesakes keep their labels, whichever group comes back first', async () => {
+  const [ada, one, two] = await openApps('Ada', 'Tom', 'Tom');
+  await meet('Choir', one, ada);
+  await meet('Chess', two, ada);
+  const saved = await makeFile(ada);
+  const [first, second] = [keyIn(one, 'Choir'), keyIn(two, 'Chess')];
+  const labelAt = (app: TestApp, group: string, who: string) =>
+    windowNamesOf(app.group(group).lastStatus.members).get(who);
+  expect([labelAt(ada, 'Choir', first), labelAt(ada, 'Chess', second)]).toEqual(['Tom', 'Tom (2)']);
+  await sleep(60_000);
+  await Promise.all([ada.kill(), one.quit()]);
+
+  const fresh = await restored('second', saved);
+  await untilOnlyDevice(two, fresh, 'Chess');
+  await one.start();
+  await untilOnlyDevice(one, fresh, 'Choir');
+  const labels = () => [labelAt(fresh, 'Choir', first), labelAt(fresh, 'Chess', second)];
+  await until(() => expect(labels()).toEqual(['Tom', 'Tom (2)']));
+});
+
 test('a device that was kept at a restore is listed once, and retired in all groups', async () => {
   const [ada, ben, fresh] = await openApps('Ada', 'Ben', 'second');
   await meet('Choir', ben, ada);
@@ -310,7 +331,7 @@ test('a device that was kept at a restore is listed once, and retired in all gro
 });
 
 test('a mute comes back from a note that has no number yet', async () => {
-  const [ada, ben, ...away] = await openApps('Ada', 'Ben', 'Cleo', 'Dan');
+  const [ada, ben, ...away] = await openApps('Ada', 'Ben', 'Cleo', 'Dan', 'Eva');
   await meet('Choir', ben, ada, ...away);
   const saved = await makeFile(ada);
   await Promise.all(away.map((app) => app.kill()));

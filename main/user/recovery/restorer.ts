@@ -17,7 +17,7 @@ import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { inviteKeyOf, onlyTheNo, withProvenance } from '../devices/device-note.ts';
+import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { UNKNOWN_CHOICE_AT } from '../common/staying-out.ts';
 import { holdsInvite, recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
@@ -150,7 +150,7 @@ async function joinGroups(
     // A group that worked in one network may work from anywhere by now, and the user may have said no to that.
     const mayGoOut = leadsToInternet(entry) && (carriers.length > 0 || !restoring.beginsLocally);
     const stayedOutAt = entry.stayedOutAt ?? (mayGoOut ? undefined : UNKNOWN_CHOICE_AT);
-    offers.push({ group, invite: titledLinkOf(entry), name, offeredBy, ...onlyTheNo(stayedOutAt) });
+    offers.push({ group, invite: titledLinkOf(entry), name, offeredBy, stayedOutAt });
   }
   // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
   if (carriers.length === 0 && !recoveryStore.save()) return false;

@@ -15,7 +15,7 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   devices:
     'Deine Gruppen werden nicht mehr mit deinen anderen Geräten geteilt. Unter „Meine Geräte“ kannst du sie wieder teilen.',
   direct:
-    'Wen du blockiert hattest, kann dich wieder einladen. Frühere Einladungen sind ausgeblendet.',
+    'Wen du blockiert hattest, kann dich vielleicht wieder einladen. Frühere Einladungen sind ausgeblendet.',
   labels: 'Personen mit demselben Namen haben jetzt vielleicht andere Nummern.',
   settings:
     'Prüfe deine Einstellungen: Zum Schutz deiner Privatsphäre sind manche jetzt vielleicht ausgeschaltet.',
@@ -25,9 +25,8 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
     'Handys, die die Seite dieses Computers nutzen, brauchen seinen QR-Code noch einmal.',
   people:
     'Ignorierte Einladungen können wieder erscheinen, und deine eigenen werden nicht mehr aufgeführt.',
-  profile:
-    'Deine Gruppen behalten deinen Namen und dein Bild. Für neue Gruppen lege beides in den Einstellungen wieder fest.',
   recovery: 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
+  synced: 'Prüfe deinen Namen, dein Bild und wen du blockiert hast.',
 };
 
 export const onboarding = {

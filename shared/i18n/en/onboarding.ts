@@ -13,15 +13,16 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'backup.json': 'Weekly backups are off now.',
   devices:
     'Your groups are no longer shared with your other devices. You can share them again under “My devices”.',
-  direct: 'People you had blocked can invite you again, and earlier invitations are hidden.',
+  direct:
+    'People you had blocked may be able to invite you again, and earlier invitations are hidden.',
   labels: 'People with the same name may have other numbers now.',
   settings: 'Check your settings: some may be switched off now, to protect your privacy.',
   'mailbox.json': 'Check the group’s settings: this device may stay out of its mailbox now.',
   'pages.json': 'Phones that use this computer’s page need its QR code again.',
   people:
     'Invitations that you had ignored may show again, and those that you sent are no longer listed.',
-  profile: 'Your groups keep your name and picture. Set them again in the settings for new groups.',
   recovery: 'Your recovery file won’t learn of new groups. Make a new one.',
+  synced: 'Check your name, your picture and whom you have blocked.',
 };
 
 export const onboarding = {

@@ -25,8 +25,10 @@ import * as v from 'valibot';
 export const SETTINGS_FILE = 'lockstep.json';
 
 const JOBS = 'jobs';
-/** The tables of the user's services. Each was the file `groups/NAME.json`. */
-const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'recovery'];
+/** Its file is an object of its rows. */
+const SYNCED = 'synced';
+/** The tables of the user's services. Each is the file `groups/NAME.json`. */
+const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'recovery', SYNCED];
 
 /** By file: the checksum of one that has entered the store and is not removed yet. It must not enter again, over later changes. */
 const ENTERED = 'entered';
@@ -136,7 +138,8 @@ function enterService(store: UserStore, table: string, json: unknown): void {
   for (const key of store.cells(table).keys()) store.put(table, key, undefined);
   if (!isValid(fileOf(table), json)) return markLost(store, table);
   clearLoss(store, table);
-  const values = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : [[HEAD, json]];
+  const rows = table === SYNCED ? Object.entries(json as object) : [[HEAD, json]];
+  const values = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : rows;
   for (const [key, value] of values) store.put(table, String(key), { text: JSON.stringify(value) });
 }
 
@@ -148,8 +151,15 @@ export function settingsTextOf(content: SettingsContent): string {
 export function serviceFilesOf(store: UserStore): [name: string, text: string][] {
   const inOrder = [...store.cells(JOBS)].sort(([a], [b]) => Number(a) - Number(b));
   const jobs = inOrder.map(([, cell]) => parseJson(textOf(cell)));
+  const synced = [...store.cells(SYNCED)].map(
+    ([key, cell]) => [key, parseJson(textOf(cell))] as const,
+  );
+  const ofRows: Record<string, unknown> = {
+    [JOBS]: { jobs },
+    [SYNCED]: Object.fromEntries(synced),
+  };
   return SERVICES.filter((table) => isInUse(store, table)).map((table) => {
-    const json = table === JOBS ? { jobs } : peekDocument(store, table);
+    const json = ofRows[table] ?? peekDocument(store, table);
     return [fileOf(table), JSON.stringify(hasLostRows(store, table) ? null : json)];
   });
 }
