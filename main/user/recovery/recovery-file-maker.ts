@@ -19,14 +19,13 @@ import {
   revokeRecoveryInvites,
   revokeUnknownInvites,
 } from './coverage.ts';
+import { writeFileNote } from './forgotten-files.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryContext } from './recovery-file-store.ts';
 
 /** The recovery note for a group that is newer than the file is written to at most this many other groups. */
 const CARRIERS_MAX = 3;
-/** Older unconfirmed files stay valid, but are no longer kept up to date. */
-const UNCONFIRMED_MAX = 4;
 
 export class RecoveryFileMaker {
   readonly #deps: RecoveryContext;
@@ -50,13 +49,13 @@ export class RecoveryFileMaker {
       if (made === null) continue;
       draft.groups[group.origin] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
+      await writeFileNote(group, draft, made.invite);
     }
     if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
     const words = createRecoveryWords();
     const content = { madeAt, secret: hexOf(secret), groups };
     const text = await sealRecoveryFile(content, words, t.recovery.heading);
-    const { data } = recoveryStore;
-    data.unconfirmed = [...(data.unconfirmed ?? []), draft].slice(-UNCONFIRMED_MAX);
+    recoveryStore.addUnconfirmed(draft);
     this.#draft = draft;
     await recoveryStore.whenDurable();
     return ok({ text, words, opens: groups.map(({ title }) => title) });

@@ -6,6 +6,9 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import * as v from 'valibot';
 
+/** Older unconfirmed files stay valid, but are no longer kept up to date. */
+const UNCONFIRMED_MAX = 4;
+
 const covered = v.object({
   /** The keys of this group's recovery invites that the file contains, or that its key can decrypt from notes. */
   invites: v.array(v.string()),
@@ -84,6 +87,8 @@ const schema = v.object({
   file: v.nullable(file),
   /** Newer files, oldest first, that the user may have saved but has not confirmed. They work like `file`. */
   unconfirmed: v.optional(v.array(file)),
+  /** The keys of all files that have been in `unconfirmed`. One that was dropped is never taken up again. */
+  seenBoxes: v.optional(v.array(v.string())),
   passkeyFile: v.optional(passkeyFile),
   /** The files of ended passkeys, until their invites are revoked. */
   endedFiles: v.optional(v.array(file)),
@@ -137,6 +142,12 @@ export class RecoveryFileStore extends StoredDocument<RecoveryState> {
   get files(): readonly KnownRecoveryFile[] {
     const { file, passkeyFile, unconfirmed = [] } = this.data;
     return [file ?? [], passkeyFile ?? [], unconfirmed].flat();
+  }
+
+  addUnconfirmed(made: KnownRecoveryFile): void {
+    const { seenBoxes = [], unconfirmed = [] } = this.data;
+    this.data.unconfirmed = [...unconfirmed, made].slice(-UNCONFIRMED_MAX);
+    this.data.seenBoxes = [...seenBoxes, made.box];
   }
 
   /** The refs of the groups that a restored file must not get. */

@@ -29,6 +29,7 @@ import {
   revokeUnknownInvites,
 } from './coverage.ts';
 import type { RecoverySource } from './file-preview.ts';
+import { relearnFiles } from './forgotten-files.ts';
 import type { PasskeyKeeper } from './passkey-keeper.ts';
 import type { RecoveryFileMaker } from './recovery-file-maker.ts';
 import {
@@ -239,6 +240,7 @@ export class RecoveryService {
       const all = this.#deps.manager.list().flatMap((one) => activeMembershipOf(one) ?? []);
       await advanceRestore(this.#deps, all);
     }
+    await relearnFiles(this.#deps.recoveryStore, this.#joinedGroups());
     const { data, files } = this.#deps.recoveryStore;
     const { endedFiles = [], passkeyFile } = data;
     for (const file of files)

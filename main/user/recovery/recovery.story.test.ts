@@ -4,13 +4,13 @@ import { windowNamesOf } from '../../../shared/names.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
-import { finalAt, SILENT, until, valueOf } from '../../peer/testing/peers.ts';
+import { finalAt, SILENT, temporaryFolder, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { sleep } from '../../util/clock.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { answer, invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';
 import { keyIn, linkTo } from '../people/testing/people.ts';
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
@@ -313,6 +313,31 @@ test('namesakes keep their labels, whichever group comes back first', async () =
   await untilOnlyDevice(one, fresh, 'Choir');
   const labels = () => [labelAt(fresh, 'Choir', first), labelAt(fresh, 'Chess', second)];
   await until(() => expect(labels()).toEqual(['Tom', 'Tom (2)']));
+});
+
+test('a chat comes back that was accepted after a backup from before the file was restored', async () => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Choir', ben, ada, cleo);
+  const backup = temporaryFolder();
+  await ada.quit();
+  cpSync(ada.root, backup, { recursive: true });
+  await ada.start();
+  await ada.untilSettled('Choir');
+  const saved = await makeFile(ada);
+  await ada.quit();
+  rmSync(ada.root, { recursive: true });
+  cpSync(backup, ada.root, { recursive: true });
+  await ada.start();
+  await ada.untilSettled('Choir');
+  valueOf(await writeTo(ben, 'Choir', 'Ada'));
+  await until(() => expect(invitersAt(ada)).toEqual(['Ben']));
+  valueOf(await answer(ada, 'accept'));
+  await ada.untilSettled('Ben');
+  await sleep(2_000);
+  await ada.kill();
+
+  const fresh = await restored('second', saved);
+  await until(() => expect(fresh.groupNames).toEqual(['Ben', 'Choir']));
 });
 
 test('a device that was kept at a restore is listed once, and retired in all groups', async () => {
