@@ -1,6 +1,7 @@
 /** The user's services, which load together, after the first screen. */
 import { ClubMover, type ClubMoverDeps } from './club-mover.ts';
-import { DirectService, type DirectServiceDeps } from './direct/direct-service.ts';
+import type { DirectServiceDeps } from './direct/direct-context.ts';
+import { DirectService } from './direct/direct-service.ts';
 import type { PeopleServiceDeps } from './people/people-context.ts';
 import { PeopleService } from './people/people-service.ts';
 import type { RecoveryContext } from './recovery/recovery-file-store.ts';

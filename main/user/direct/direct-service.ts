@@ -4,84 +4,62 @@
  * If two people concurrently start a chat with each other, the chat with the lower id wins. The founder of the losing chat joins the
  * winning one without a prompt, resends their messages there, and leaves the losing chat.
  */
-import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct-partner.ts';
+import { directObstacle } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import type { DeviceOrPersonKey, PeerError, PersonKey } from '../../../shared/model.ts';
-import { personKeyOf } from '../../../shared/persons.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { base64UrlOf } from '../../../shared/util/base64.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { inTimeSlices, wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { DeviceServiceDeps } from '../devices/device-service-deps.ts';
-import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../../groups/error-text.ts';
-import { groupTitleOf } from '../../groups/group-title.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
-import type { Notifier } from '../../groups/notifier.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
 import { timestampAfter } from '../common/last-writer-wins.ts';
-import type { ServiceDeps } from '../common/lazy-service.ts';
-import { writeNote } from '../common/note-bus.ts';
 import {
   type ActiveMembership,
   activeMembershipOf,
   afterRestarts,
 } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
-import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
+import type { Contact } from '../common/through-carrier.ts';
 import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
 import type { JobOf } from '../jobs/job.ts';
-import { PERSON, type SyncedValues } from '../synced/synced-values.ts';
+import { PERSON } from '../synced/synced-values.ts';
 import {
-  aliasesIn,
-  ChatFinder,
-  type ChatFinderDeps,
-  isOrphan,
-  type ReceivedInvitation,
-  chatStageOf,
-} from './chat-finder.ts';
+  archiveSuperseded,
+  reconcileClosings,
+  setBlocked,
+  setBlockedAt,
+  tellLeft,
+} from './blocker.ts';
+import { ChatFinder, isOrphan, type ReceivedInvitation, chatStageOf } from './chat-finder.ts';
+import {
+  addAliases,
+  forgetSentInvitation,
+  inviteAddressee,
+  withdrawAbandonedInvitations,
+} from './chat-inviter.ts';
+import { cancelWithdrawnJoins, mergeChats } from './chat-merger.ts';
 import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
 import { followReach, hasReachChoice } from './chat-reach.ts';
+import { close } from './closings.ts';
 import {
-  applyBlocks,
-  blockChat,
-  close,
-  foldBlocked,
-  releaseChats,
-  syncClosings,
-} from './closings.ts';
+  contactAt,
+  type DirectContext,
+  type DirectServiceDeps,
+  type Outcome,
+} from './direct-context.ts';
 import { DirectInbox } from './direct-inbox.ts';
-import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
-import { notifyInvited, notifyInviters } from './direct-pushes.ts';
+import { notifyInviters } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
-import { forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
-import { proveInvitation } from './invitation-proof.ts';
+import { forgetFirstTexts } from './first-texts.ts';
 import { closeLostChats, lockedOutIn, ownLockOutsIn } from './lost-partners.ts';
-import { moveMessages } from './move-messages.ts';
-import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
+import { labelPartners } from './partner-labels.ts';
 
-export interface DirectServiceDeps
-  extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'recoveryBoxesOf' | 'windows'> {
-  readonly devices: ChatFinderDeps['devices'] & Pick<LazyDeviceService, 'sendChangedValues'>;
-  readonly synced: SyncedValues;
-  readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
-  readonly labels: {
-    readonly partnerLabels: (
-      partners: readonly { origin: string; name: string; contacts: readonly Contact[] }[],
-    ) => readonly string[];
-  };
-  readonly notifier: Pick<Notifier, 'knownInvitations' | 'onInvitations'>;
-  readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
-}
-
-type Outcome = Result<null, PeerError>;
 type ChatOutcome = Result<GroupRef, PeerError>;
 type ChatJob = JobOf<'chat-founding' | 'chat-acceptance'>;
 
@@ -91,8 +69,7 @@ export class DirectService {
   readonly #deps: DirectServiceDeps;
   readonly #directStore: DirectStore;
   readonly #inbox: DirectInbox;
-  /** Throttles the push notifications to each device. */
-  readonly #pushes = new InvitationThrottle();
+  readonly #context: DirectContext;
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   #isMerging = false;
   #lastFinder: ChatFinder | null = null;
@@ -106,6 +83,13 @@ export class DirectService {
       () => this.reconciler.reconcile(),
       deps,
     );
+    this.#context = {
+      ...deps,
+      directStore: this.#directStore,
+      inbox: this.#inbox,
+      pushes: new InvitationThrottle(),
+      finder: () => this.#finder(),
+    };
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
@@ -165,49 +149,16 @@ export class DirectService {
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
       this.#inbox.answer(received.carrier, received.invitation, 'ignored');
-      return answer === 'block' ? this.#setBlocked(received, true) : ok(null);
+      return answer === 'block' ? setBlocked(this.#context, received, true) : ok(null);
     });
   }
 
   block(place: Args<'block'>): Promise<Outcome> {
-    return this.#command((finder) => this.#setBlockedAt(finder, place, true));
+    return this.#command((finder) => setBlockedAt(this.#context, finder, place, true));
   }
 
   unblock(place: Args<'unblock'>): Promise<Outcome> {
-    return this.#command((finder) => this.#setBlockedAt(finder, place, false));
-  }
-
-  #setBlockedAt(finder: ChatFinder, { group, who }: Args<'block'>, isOn: boolean): Outcome {
-    const chat = finder.allChats.find(({ session }) => session.ref === group);
-    if (chat === undefined) {
-      const contact = contactAt(finder, group, who);
-      return contact === undefined ? notReady(t.errors.notOpen) : this.#setBlocked(contact, isOn);
-    }
-    const earlier = finder.everPartnersIn(chat).map((contact) => finder.book.blockOf(contact));
-    const times = [chat.session.closing.choice, ...earlier].map((one) =>
-      timestampAfter(one, wallNow()),
-    );
-    blockChat(chat.session, { isOn, at: Math.max(...times) });
-    this.#applyBlocks();
-    return ok(null);
-  }
-
-  #setBlocked(contact: Contact, isOn: boolean): Outcome {
-    if (this.#finder().book.isBlocked(contact) !== isOn) this.#inbox.setBlocked(contact, isOn);
-    this.#applyBlocks();
-    return ok(null);
-  }
-
-  /** The chats' settings are written before the list of blocks, so no start finds a block without its closing. */
-  #applyBlocks(): void {
-    const isUnused = ({ settings }: GroupSession): boolean =>
-      !settings?.closing && !settings?.blocked?.length;
-    if (this.#directStore.blocks.size === 0 && this.#deps.manager.list().every(isUnused)) return;
-    this.#deps.settingsStore.inOneWrite(() => {
-      applyBlocks(this.#finder(), this.#inbox);
-      this.#inbox.spreadBlocks();
-      foldBlocked(this.#finder());
-    });
+    return this.#command((finder) => setBlockedAt(this.#context, finder, place, false));
   }
 
   /** See `OwnKnowledge.blocks`. */
@@ -256,17 +207,7 @@ export class DirectService {
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = activeMembershipOf(session);
-    if (chat !== null && chatStageOf(chat) === 'joined') await this.#tellLeft(chat, this.#finder());
-  }
-
-  /** Resolves with whether any note was written. */
-  async #tellLeft(chat: ActiveMembership, finder: ChatFinder): Promise<boolean> {
-    let isTold = false;
-    for (const partner of finder.partnersIn(chat)) {
-      const note = { kind: 'withdrawal', chat: chat.origin } as const;
-      if ((await sendNote(partner.carrier, note, deviceKeysOf(partner))) !== null) isTold = true;
-    }
-    return isTold;
+    if (chat !== null && chatStageOf(chat) === 'joined') await tellLeft(chat, this.#finder());
   }
 
   #finder(): ChatFinder {
@@ -342,7 +283,7 @@ export class DirectService {
     closeLostChats(this.#finder(), this.#deps.manager.list());
     await this.#inbox.notes.listen(this.#finder().groups);
     this.#inbox.followAnswers();
-    await this.#reconcileClosings();
+    await reconcileClosings(this.#context);
     await this.#deps.jobs.resume(['chat-founding', 'chat-acceptance'], this.#work);
     // These may have added a chat.
     closeLostChats(this.#finder(), this.#deps.manager.list());
@@ -351,69 +292,20 @@ export class DirectService {
     for await (const chat of inTimeSlices(finder.chats)) {
       const stage = chatStageOf(chat);
       if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
-      else await this.#forgetSentInvitation(chat.origin, finder);
-      if (stage === 'joined') await this.#addAliases(chat, finder);
+      else await forgetSentInvitation(this.#context, chat.origin, finder);
+      if (stage === 'joined') await addAliases(chat, finder);
       if (chat.session.settings?.clubRelays !== undefined)
         await followClub(chat, finder.partnersIn(chat));
     }
     await this.#followReach(finder);
-    await this.#withdrawAbandonedInvitations(finder);
-    await this.#cancelWithdrawnJoins(finder);
-    this.#archiveSuperseded(finder);
+    await withdrawAbandonedInvitations(this.#context, finder);
+    await cancelWithdrawnJoins(this.#context, finder);
+    archiveSuperseded(finder);
     notifyInviters(finder, this.#deps.settingsStore);
     await this.#deps.devices.sendChangedValues();
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
-  }
-
-  async #reconcileClosings(): Promise<void> {
-    const { manager, settingsStore } = this.#deps;
-    this.#inbox.spreadBlocks();
-    await syncClosings(this.#deps, this.#deps.synced, this.#finder());
-    this.#applyBlocks();
-    await syncClosings(this.#deps, this.#deps.synced, this.#finder());
-    const finder = this.#finder();
-    // A group that is still opening may be the one with the block.
-    if (
-      this.#directStore.blocks.size > 0 &&
-      manager.list().every(({ phase }) => phase.kind !== 'opening')
-    )
-      await releaseChats(this.#deps, finder);
-    // The note is that of a deleted chat. It stops the partner's app, also towards a device of the user that has yet to hear of the block.
-    for (const chat of finder.allChats) {
-      const { closing, hasToldPartner = false, ref } = chat.session.settings ?? {};
-      if (ref && closing !== undefined && !hasToldPartner && (await this.#tellLeft(chat, finder)))
-        settingsStore.updateGroupNow(ref, { hasToldPartner: true });
-    }
-    for (const received of finder.received.filter((one) => finder.isBlocked(one)))
-      await this.#turnDown(received, finder);
-  }
-
-  /** Cancels the join to a blocked sender's chat. After the block it ends that chat, which the sender's app would merge into the next one. */
-  async #turnDown(received: ReceivedInvitation, finder: ChatFinder): Promise<void> {
-    const { carrier, invitation } = received;
-    const session = finder.sessionWithOrigin(invitation.chat);
-    const isBlocked = finder.book.isBlocked(received);
-    if (isBlocked && session?.phase.kind === 'joining') {
-      invitation.state = 'ignored';
-      await this.#deps.manager.removeAndStop(session);
-    }
-    if (isBlocked || session !== null || invitation.state === 'closed') return;
-    const note = { kind: 'withdrawal', chat: invitation.chat } as const;
-    if ((await sendNote(carrier, note, deviceKeysOf(received))) === null) return;
-    invitation.isWithdrawn = true;
-    this.#inbox.answer(carrier, invitation, 'closed');
-  }
-
-  /** A person has one row in the list: a chat that has ended goes into the archive once there is a new one. */
-  #archiveSuperseded(finder: ChatFinder): void {
-    for (const chat of finder.allChats) {
-      const { closing, directChat, settings } = chat.session;
-      if (settings?.isSuperseded === true || !closing.isClosed) continue;
-      if (finder.allPartnersIn(chat).some((contact) => finder.chatsWith(contact).length > 0))
-        directChat.onSuperseded();
-    }
   }
 
   async #followReach(finder: ChatFinder): Promise<void> {
@@ -440,144 +332,23 @@ export class DirectService {
       ({ origin, stage }) =>
         stage === 'joined' || (stage === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (preferred !== undefined) return this.#merge(chat, activeMembershipOf(preferred.session));
+    if (preferred !== undefined) {
+      const winning = activeMembershipOf(preferred.session);
+      if (winning === null) return;
+      this.#isMerging = true;
+      return mergeChats(this.#context, chat, winning);
+    }
     if (isOrphan(chat) || others.some(({ stage }) => stage === 'joining')) return;
     const rivals = finder.usableInvitationsOf(contact);
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
-    if (winner === undefined) await this.#invite(chat, contact, finder);
+    if (winner === undefined) await inviteAddressee(this.#context, chat, contact, finder);
     else await this.#accept(winner);
-  }
-
-  /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
-  async #invite(chat: ActiveMembership, contact: Contact, finder: ChatFinder): Promise<void> {
-    const { person, carrier } = contact;
-    const rivals = finder.usableInvitationsOf(contact);
-    const link = chat.peer.direct.link();
-    if (link === null) return;
-    const sent = (this.#directStore.sentInvitations[chat.origin] ??= {
-      group: carrier.origin,
-      person,
-      told: [],
-      rivals: [],
-    });
-    const devices = currentDevicesOf(person, carrier.status);
-    const { pages } = this.#deps;
-    if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner)) {
-      await pages.serve(chat.session.ref);
-    }
-    // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
-    for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
-      this.#inbox.answer(rival.carrier, rival.invitation, 'ignored');
-    }
-    const rivalIds = rivals.map(({ invitation }) => invitation.chat);
-    if (rivalIds.some((id) => !sent.rivals.includes(id))) sent.told = [];
-    sent.rivals = rivalIds;
-    const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
-    if (to.length > 0) {
-      const elsewhere = finder.groups.filter(({ origin }) => origin !== carrier.origin);
-      const aliases = aliasesFor(chat.origin, carrier.status.key, elsewhere)
-        .slice(0, INVITATION_ALIASES_MAX)
-        .map(base64UrlOf);
-      const proof = proveInvitation(chat, carrier);
-      const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
-      if (note !== null) {
-        sent.told.push(...to);
-        const rings = to.filter((device) => this.#pushes.tryTake(device));
-        sent.rings = [...(sent.rings ?? []), ...rings.map((device) => ({ device, note }))];
-      }
-    }
-    notifyInvited(chat, carrier, sent);
-    await sendFirstTexts(chat, carrier, sent);
-    const aheadIds = sent.unsent;
-    if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;
-    chat.session.directChat.trackSentAhead(aheadIds);
-    delete sent.unsent;
-  }
-
-  /** Forgets a sent invitation and deletes its first-texts note. An invitation with such a note is kept until its carrier is open. */
-  async #forgetSentInvitation(chat: string, finder: ChatFinder): Promise<void> {
-    const { sentInvitations } = this.#directStore;
-    const sent = sentInvitations[chat];
-    if (sent?.firstTexts !== undefined) {
-      const carrier = finder.groups.find(({ origin }) => origin === sent.group);
-      if (carrier === undefined) return;
-      await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
-    }
-    delete sentInvitations[chat];
-  }
-
-  /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
-  async #addAliases(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
-    // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
-    if (chat.status.progress !== null) return;
-    const stored = aliasesIn(chat.peer);
-    const subject = { chat: chat.origin, person: personKeyOf(chat.status) };
-    const lacking = finder.groups.filter(
-      ({ origin, status }) => !stored.hasTagOf({ ...subject, origin, device: status.key }),
-    );
-    for (const alias of aliasesFor(chat.origin, subject.person, lacking))
-      await chat.peer.direct.addAlias(alias);
-  }
-
-  /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
-  async #merge(from: ActiveMembership, to: ActiveMembership | null): Promise<void> {
-    if (to === null) return;
-    const { drafts, windows } = this.#deps;
-    const { ref } = from.session;
-    const draft = (): string => drafts.textOf(ref);
-    this.#isMerging = true;
-    if (draft() === '') windows.replace(ref, to.session.ref);
-    const isMoved = await moveMessages(from, to, this.#directStore);
-    const currentFrom = activeMembershipOf(from.session);
-    if (
-      !isMoved ||
-      windows.isShown(ref) ||
-      currentFrom === null ||
-      chatStageOf(currentFrom) !== 'inviting'
-    )
-      return;
-    if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
-    await this.#deps.leaving.leave(from.session);
-  }
-
-  /** Withdraws the invitations to chats that the user has left, and forgets those to closed chats. */
-  async #withdrawAbandonedInvitations(finder: ChatFinder): Promise<void> {
-    const { sentInvitations } = this.#directStore;
-    for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
-      const carrier = finder.groups.find(({ origin }) => origin === group);
-      const session = finder.sessionWithOrigin(chat);
-      if (session?.directChat.replacement !== undefined || session?.closing.isReadOnly === true)
-        await this.#forgetSentInvitation(chat, finder);
-      if (session !== null || carrier === undefined) continue;
-      if (
-        told.length === 0 ||
-        (await sendNote(carrier, { kind: 'withdrawal', chat }, told)) !== null
-      ) {
-        await this.#forgetSentInvitation(chat, finder);
-      }
-    }
   }
 
   /**
    * Cancels the joins whose invitation was withdrawn, and moves their early messages to another chat with the same person. If there is no
    * such chat, a join that has early messages is kept.
    */
-  async #cancelWithdrawnJoins(finder: ChatFinder): Promise<void> {
-    const { drafts, manager } = this.#deps;
-    for (const received of finder.received) {
-      const { chat, isWithdrawn } = received.invitation;
-      const joining = isWithdrawn === true ? finder.sessionWithOrigin(chat) : null;
-      if (joining?.phase.kind !== 'joining') continue;
-      const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
-      const early = joining.earlyMessages.read();
-      if (other === undefined && early.length > 0) continue;
-      for (const { text } of early)
-        drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
-      joining.earlyMessages.write([]);
-      await manager.removeAndStop(joining);
-    }
-  }
-
   #forgetLeftGroups(): void {
     const origins = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
     const { inboxes, moved } = this.#directStore.data;
@@ -605,51 +376,7 @@ export class DirectService {
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
-    this.#deps.settingsStore.inOneWrite(() => this.#labelPartners(finder));
+    this.#deps.settingsStore.inOneWrite(() => labelPartners(this.#context, finder));
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
-
-  /** A chat's title is its partner's label. */
-  #labelPartners(finder: ChatFinder): void {
-    const { labels, manager } = this.#deps;
-    const isOpening = manager.list().some(({ phase }) => phase.kind === 'opening');
-    const partners = finder.chats.flatMap((chat) => {
-      const initial = finder.initialContactOf(chat);
-      const contacts = initial === null ? finder.allPartnersIn(chat) : [initial];
-      // The group that tells who the partner is may open yet.
-      if (contacts.length === 0 && isOpening) return [];
-      return { ...chat, contacts, name: sanitizeLine(groupTitleOf(chat.status) ?? '') };
-    });
-    const given = labels.partnerLabels(partners);
-    for (const [at, { name, session }] of partners.entries())
-      session.directChat.setTitleSuffix(must(given[at], 'each has a label').slice(name.length));
-  }
-}
-
-function contactAt(
-  finder: ChatFinder,
-  group: GroupRef,
-  person: PersonKey | null,
-): Contact | undefined {
-  const carrier = finder.groups.find(({ session }) => session.ref === group);
-  return carrier === undefined || person === null ? undefined : { carrier, person };
-}
-
-/** Signs one alias per group with other people, which links the user's key there to the key `subject`. See keys/alias.ts. */
-function aliasesFor(
-  chat: string,
-  subject: DeviceOrPersonKey,
-  groups: readonly ActiveMembership[],
-): readonly Uint8Array[] {
-  return groups
-    .filter(({ status }) => partnerOf(status) !== null)
-    .map(({ peer }) => peer.direct.signAlias(chat, subject));
-}
-
-function sendNote(
-  { peer }: ActiveMembership,
-  note: DirectNote,
-  devices: readonly string[],
-): Promise<string | null> {
-  return writeNote(peer, 'direct', note, devices);
 }

@@ -1,7 +1,8 @@
 /** What the parts of the service for people share. */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import type { DirectService, DirectServiceDeps } from '../direct/direct-service.ts';
+import type { DirectServiceDeps } from '../direct/direct-context.ts';
+import type { DirectService } from '../direct/direct-service.ts';
 import type { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
