@@ -102,6 +102,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],
     ['services.ts'],
+    ['job-workers.ts'],
     ['user-services.ts'],
     ['window/', 'assemble.ts'],
   ],

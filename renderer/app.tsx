@@ -37,6 +37,7 @@ import { useActions, useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
+import { FailedJobsNotice } from './features/shell/failed-jobs-notice.tsx';
 import { LeavingNotice } from './features/groups/leaving-notice.tsx';
 
 /** `onReload` replaces the plain reload, so that a browser host can activate an update first. */
@@ -93,6 +94,7 @@ function Layout() {
         <ApplicantNotice />
         <RestoreRefusedNotice />
         <DamageNotice />
+        <FailedJobsNotice />
         <LeavingNotice />
         <UnsavedNotice />
         <DropZone />

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { linkedApp, type TestApp } from '../../main/user/devices/testing/apps.ts';
 import { answer, invitersAt, meet, peerIn, writeTo } from '../../main/user/direct/testing/chats.ts';
-import { JobList, LATER } from '../../main/user/jobs/job-list.ts';
+import { DirectService } from '../../main/user/direct/direct-service.ts';
+import { LATER } from '../../main/user/jobs/attempt.ts';
+import { Leaving } from '../../main/user/leaving.ts';
+import { PeopleService } from '../../main/user/people/people-service.ts';
 import {
   addable,
   answerInvitation,
@@ -142,13 +145,10 @@ test('jobs of every kind, stored and not yet tried', async () => {
   for (const app of [ada, ben, cleo]) await app.untilSettled('Club', 'Band');
 
   // Each tap is left as by a kill just after its first write.
-  const begin = Reflect.get(JobList.prototype, 'begin');
   const kinds = new Set<string>();
   onTestFinished(() => void vi.restoreAllMocks());
-  vi.spyOn(JobList.prototype, 'resume').mockResolvedValue();
-  vi.spyOn(JobList.prototype, 'begin').mockImplementation(function (jobs) {
-    return begin.call(this, jobs, async ({ kind }) => kinds.add(kind) && LATER);
-  });
+  for (const { prototype } of [DirectService, Leaving, PeopleService])
+    vi.spyOn(prototype, 'work').mockImplementation(async ({ kind }) => kinds.add(kind) && LATER);
   await answerInvitation(ada, ['Board']);
   await answer(ada, 'accept');
   await writeTo(ada, 'Club', 'Ben');

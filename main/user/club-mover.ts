@@ -1,9 +1,8 @@
 /**
- * Moves a club whose server is lost to a new one, for an admin. Each step follows from the log and `GroupSettings.clubMove`, so an
- * interrupted move goes on at the next start. It ends early if an admin chooses other relays, or after a week.
+ * Moves a club whose server is lost to a new one, for an admin. A job takes the steps, each of which follows from the log and
+ * `GroupSettings.clubMove`. It ends early if an admin chooses other relays, or after a week.
  */
 import { httpRequest } from '#platform/http';
-import { runtime, type Timer } from '#platform/runtime';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Args, ResponseTo } from '../../shared/ipc/requests.ts';
 import {
@@ -21,15 +20,16 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 import { ok } from '../../shared/util/result.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { monotonicNow, wallNow } from '../util/clock.ts';
+import { isDeepEqual } from '../util/deep-equal.ts';
 import { notReady } from '../groups/error-text.ts';
 import type { GroupManagerDeps } from '../groups/group-manager.ts';
 import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { type ActiveMembership, activeMembershipOf } from './common/active-membership.ts';
 import type { ServiceDeps } from './common/lazy-service.ts';
 import { Reconciler } from './common/reconciler.ts';
+import { type Attempt, DONE, WAITING } from './jobs/attempt.ts';
+import type { JobOf } from './jobs/job.ts';
 
-/** The pause between two steps is a tenth of the time without progress, within these bounds. */
-const STEP_INTERVAL_MS = { min: 1_000, max: 60_000 };
 const MOVE_TIMEOUT_MS = 7 * DAY_MS;
 /** An overdue move gets this long after each start and each step, since the app may have been closed meanwhile. */
 const LAST_CHANCE_MS = 120_000;
@@ -42,20 +42,19 @@ type ClubMove = NonNullable<GroupSettings['clubMove']>;
 export type ClubMoverDeps = ServiceDeps & Pick<GroupManagerDeps, 'mailServerProvider'>;
 
 export class ClubMover {
+  /** Only its queue is used. */
+  readonly reconciler: Reconciler;
   readonly #deps: ClubMoverDeps;
-  readonly #reconciler: Reconciler;
-  #timer: Timer | null = null;
   #progressedAt = monotonicNow();
 
   constructor(deps: ClubMoverDeps) {
     this.#deps = deps;
-    this.#reconciler = new Reconciler({ ...deps, reconcile: () => this.#advanceAll() });
-    this.#reconciler.reconcile();
+    this.reconciler = new Reconciler({ ...deps, reconcile: () => Promise.resolve() });
   }
 
   /** Changes nothing unless the server would take the group. */
   moveClub({ club: ref, link: adminLink }: Args<'moveClub'>): Promise<ResponseTo<'moveClub'>> {
-    return this.#reconciler.command(async () => {
+    return this.reconciler.command(async () => {
       const parsed = parseInvite(adminLink);
       const [server] = clubServersIn(parsed.ok ? (parsed.value.relays ?? []) : []);
       const club = activeMembershipOf(this.#deps.manager.get(ref));
@@ -66,28 +65,25 @@ export class ClubMover {
       const answer = await this.#ask(server, { adminLink });
       if (answer !== 'accepted') return notReady(t.club.move[answer]);
       const { groupId } = club.status;
-      this.#store(club, { stage: 'running', adminLink, server, groupId, begunAt: wallNow() });
+      const saved = await this.#deps.settingsStore.store.transactDurably(() => {
+        this.#store(club, { stage: 'running', adminLink, server, groupId, begunAt: wallNow() });
+        this.#deps.jobs.add({ kind: 'club-move', ref });
+      });
+      if (!saved.ok) return saved;
       // A page then dials its server for this group too.
       await club.session.opener.reopenGroup();
       return ok(null);
     });
   }
 
-  async #advanceAll(): Promise<void> {
+  async work({ ref }: JobOf<'club-move'>): Promise<Attempt> {
     const { manager, settingsStore } = this.#deps;
-    for (const { clubMove, ref } of settingsStore.groups()) {
-      if (clubMove?.stage !== 'running' || manager.isShutDown) continue;
-      this.#schedule();
-      const club = activeMembershipOf(manager.get(ref));
-      if (club !== null && club.session.openGroup !== null) await this.#advance(club, clubMove);
-    }
-  }
-
-  #schedule(): void {
-    const { max, min } = STEP_INTERVAL_MS;
-    const pauseMs = Math.min(max, Math.max(min, (monotonicNow() - this.#progressedAt) / 10));
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = runtime.unref(setTimeout(() => this.#reconciler.reconcile(), pauseMs));
+    const move = settingsStore.group(ref)?.clubMove;
+    if (move?.stage !== 'running') return DONE;
+    const club = activeMembershipOf(manager.get(ref));
+    if (club === null) return WAITING;
+    if (club.session.openGroup !== null) await this.#advance(club, move);
+    return { kind: 'later', hasProgressed: !isDeepEqual(move, settingsStore.group(ref)?.clubMove) };
   }
 
   /** Takes one step. One that fails is repeated. */
@@ -197,7 +193,6 @@ export class ClubMover {
   #store({ session }: ActiveMembership, clubMove: ClubMove): void {
     this.#deps.settingsStore.updateGroupNow(session.ref, { clubMove });
     this.#progressedAt = monotonicNow();
-    this.#schedule();
     this.#deps.manager.notifyChanged();
   }
 }

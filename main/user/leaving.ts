@@ -8,7 +8,8 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { LeavingTerms } from './common/lazy-service.ts';
-import { type Attempt, DONE, type JobList, LATER } from './jobs/job-list.ts';
+import { type Attempt, DONE, LATER } from './jobs/attempt.ts';
+import type { JobList } from './jobs/job-list.ts';
 import type { JobOf } from './jobs/job.ts';
 import { hasOpenRequest, unlistJoin, Withdrawals } from './withdrawal.ts';
 
@@ -32,17 +33,9 @@ export class Leaving {
   readonly #onGone = new Map<GroupRef, () => void>();
 
   constructor(deps: LeavingDeps) {
-    const { jobs, manager, settingsStore } = deps;
+    const { jobs, manager } = deps;
     this.#deps = deps;
     this.#withdrawals = new Withdrawals(deps);
-    for (const { leaving: mode, ref } of settingsStore.groups()) {
-      if (mode === undefined) continue;
-      const stage = mode === 'depart' ? 'departing' : 'announcing';
-      settingsStore.inOneWrite(() => {
-        if (this.#jobFor(ref) === undefined) jobs.adopt([{ kind: 'leaving', ref, mode, stage }]);
-        settingsStore.updateGroupNow(ref, { leaving: undefined });
-      });
-    }
     for (const { join, ref, stage } of jobs.of('leaving')) {
       if (stage === 'withdrawing' && join !== undefined) unlistJoin(deps, join);
       const session = manager.get(ref);
@@ -103,10 +96,13 @@ export class Leaving {
       stage: 'departing',
       ...terms,
     };
+    const { jobs } = this.#deps;
+    // An unfinished founding would bring the group back.
+    const alongside = (): void => {
+      for (const other of jobs.all) if ('ref' in other && other.ref === ref) jobs.cancel(other);
+    };
     // Leaving is how a user makes room, so a full disk doesn't refuse it.
-    const begun = this.#deps.jobs.begin([job], (one: LeavingJob) => this.#advance(one), {
-      ifUnsaved: 'go-on',
-    });
+    const begun = jobs.begin([job], { alongside, ifUnsaved: 'go-on' });
     await waitAtMost(begun, 2 * ANSWER_MS);
     if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
     this.#onGone.delete(ref);
@@ -118,11 +114,7 @@ export class Leaving {
     const job = this.#jobFor(ref);
     if (job === undefined) return;
     await this.#deps.jobs.update(job, { stage: 'deleting' });
-    await this.resume();
-  }
-
-  resume(): Promise<void> {
-    return this.#deps.jobs.resume(['leaving'], (job) => this.#advance(job));
+    await this.#deps.jobs.attempt([job]);
   }
 
   /** Answers the taps that still wait. Their jobs go on at the next start. */
@@ -134,7 +126,7 @@ export class Leaving {
     return this.#deps.jobs.of('leaving').find((job) => job.ref === ref);
   }
 
-  async #advance(job: LeavingJob): Promise<Attempt> {
+  async work(job: LeavingJob): Promise<Attempt> {
     const { jobs, manager, settingsStore } = this.#deps;
     if (job.stage === 'withdrawing' && job.join !== undefined) {
       const outcome = await this.#withdrawals.advance(job.join);

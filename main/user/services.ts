@@ -30,7 +30,7 @@ export class Services {
     this.clubMover = new ClubMover(deps);
   }
 
-  /** Call when a group has been opened or removed, its members have changed, or a job is due. */
+  /** Call when a group has been opened or removed, or its members have changed. */
   reconcile(): void {
     for (const { reconciler } of [this.recovery, this.direct, this.people]) reconciler.reconcile();
   }

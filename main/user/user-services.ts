@@ -30,6 +30,7 @@ import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import { holdChats } from './direct/held-chats.ts';
 import { forwardFile } from './forward-file.ts';
+import { mayLackRecordsFor, workerTable } from './job-workers.ts';
 import { JobList } from './jobs/job-list.ts';
 import { Leaving } from './leaving.ts';
 import { PROFILE_TABLE } from './people/profile-table.ts';
@@ -38,11 +39,10 @@ import type { Services, ServicesDeps } from './services.ts';
 /** Delay from the first open group to loading the services, so that the first screen renders first; milliseconds. */
 const LOAD_DELAY_MS = 1_000;
 
-export type UserServicesDeps = CallServiceDeps &
-  Omit<
-    CallServerFinderDeps & DeviceServiceDeps & ServicesDeps,
-    'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
-  >;
+export type UserServicesDeps = Omit<
+  CallServiceDeps & CallServerFinderDeps & DeviceServiceDeps & ServicesDeps,
+  'devices' | 'jobs' | 'leaving' | 'recoveryBoxesOf' | 'startedAt' | 'windows'
+>;
 
 export class UserServices implements GroupListener, DraftListener {
   readonly windows = new OpenWindows();
@@ -64,14 +64,20 @@ export class UserServices implements GroupListener, DraftListener {
   #blockedCount = 0;
 
   constructor(deps: UserServicesDeps) {
-    const { logger, settingsStore } = deps;
+    const { logger, manager, settingsStore } = deps;
     this.#deps = deps;
-    this.calls = new LazyCallService(deps);
     const jobs = (this.#jobs = new JobList({
       ...deps,
-      onChange: () => deps.manager.notifyChanged(),
-      onDue: () => this.#onJobsDue(),
+      workers: workerTable({
+        manager,
+        services: () => this.#services.load(),
+        calls: () => this.calls.load(),
+        leaving: () => Promise.resolve(this.leaving),
+      }),
+      mayLackRecords: (job) => mayLackRecordsFor(manager, job),
+      onChange: () => manager.notifyChanged(),
     }));
+    this.calls = new LazyCallService({ ...deps, jobs });
     const announce = (session: GroupSession): Promise<unknown> => this.#announceLeaving(session);
     this.leaving = new Leaving({ ...deps, announce, jobs });
     const recoveryBoxesOf = (ref: GroupRef): readonly string[] =>
@@ -89,11 +95,7 @@ export class UserServices implements GroupListener, DraftListener {
     this.direct = forward(DIRECT_REQUESTS, async () => (await this.#services.load()).direct);
     this.people = forward(PEOPLE_REQUESTS, async () => (await this.#services.load()).people);
     this.recovery = forward(RECOVERY_REQUESTS, async () => (await this.#services.load()).recovery);
-    if (
-      holdChats(deps) ||
-      settingsStore.groups().some(({ clubMove }) => clubMove?.stage === 'running')
-    )
-      void this.#services.tryLoad();
+    if (holdChats(deps)) void this.#services.tryLoad();
     // A restore may have no open group, whose status would load the services.
     if (settingsStore.joins().some(({ isDevice }) => isDevice)) void this.#reconcile();
   }
@@ -107,7 +109,15 @@ export class UserServices implements GroupListener, DraftListener {
 
   view(): Pick<
     AppView,
-    'calls' | 'devices' | 'direct' | 'leaving' | 'owed' | 'people' | 'recovery' | 'servedGroups'
+    | 'calls'
+    | 'devices'
+    | 'direct'
+    | 'failedJobs'
+    | 'leaving'
+    | 'owed'
+    | 'people'
+    | 'recovery'
+    | 'servedGroups'
   > {
     const { loaded } = this.#services;
     const direct = unlessEmpty(loaded?.direct.view);
@@ -118,11 +128,13 @@ export class UserServices implements GroupListener, DraftListener {
     const { owed } = this;
     const calls = this.calls.view;
     const leaving = this.leaving.waiting;
+    const failedJobs = this.#jobs.failures.texts;
     return {
       devices: this.devices.view(),
       ...(owed && { owed }),
       ...(calls && { calls }),
       ...(leaving.length > 0 && { leaving }),
+      ...(failedJobs.length > 0 && { failedJobs }),
       ...(direct && { direct }),
       ...(people && { people }),
       ...(recovery && { recovery }),
@@ -149,6 +161,12 @@ export class UserServices implements GroupListener, DraftListener {
 
   async giveUpLeftGroup({ ref }: Args<'giveUpLeftGroup'>): Promise<null> {
     await this.leaving.giveUp(ref);
+    return null;
+  }
+
+  dismissFailedJobs(): null {
+    this.#jobs.failures.dismiss();
+    this.#deps.manager.notifyChanged();
     return null;
   }
 
@@ -198,18 +216,15 @@ export class UserServices implements GroupListener, DraftListener {
     if (this.#services.loaded === null && !settingsStore.joins().some(isJoiningChat))
       await this.#afterFirstScreen();
     if (!manager.isShutDown) (await this.#services.tryLoad())?.reconcile();
-  }
-
-  #onJobsDue(): void {
-    void this.leaving.resume();
-    if (this.#jobs.count > this.#jobs.of('leaving').length) void this.#reconcile();
+    // After the reconciliations, which read the notes: one may withdraw an invitation that a job would accept.
+    this.#jobs.wake('all');
   }
 
   /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
   onStateChanged(only?: GroupSession): void {
     this.calls.onStateChanged();
     this.devices.scheduleReconcile(only);
-    void this.leaving.resume();
+    this.#jobs.wake('eager');
     if (this.#services.loaded === null) return;
     const { direct, people, recovery } = this.#services.loaded;
     const blockedCount = direct.view.blocked.length;
@@ -232,13 +247,14 @@ export class UserServices implements GroupListener, DraftListener {
   onRemoved(ref: GroupRef): void {
     this.devices.loaded?.forget(ref);
     this.calls.onStateChanged();
-    this.#services.loaded?.reconcile();
+    if (this.#services.loaded === null) return;
+    this.#services.loaded.reconcile();
+    this.#jobs.wake('all');
   }
 
   beforeShutdown(): Promise<void> | undefined {
     this.#jobs.close();
     this.leaving.close();
-    this.#services.loaded?.recovery.close();
     const closing = [this.calls.close() ?? [], this.devices.loaded?.close() ?? []].flat();
     return closing.length === 0 ? undefined : Promise.all(closing).then(() => undefined);
   }

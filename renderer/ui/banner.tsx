@@ -19,6 +19,7 @@ const PRIORITY = [
   'damage',
   'unsaved',
   'restore-refused',
+  'failed-jobs',
   'stopped',
   'forked',
   'conflict',

@@ -141,6 +141,11 @@ export class CallMachine {
     }));
   }
 
+  /** The call's line, while this device is the only one in it, so that no other would write the line. */
+  summaryIfLast(now: number): CallSummary | null {
+    return this.#stay === null || this.present.length > 0 ? null : this.#summaryOf(this.#stay, now);
+  }
+
   takeEffects(): readonly CallEffect[] {
     return this.#effects.splice(0);
   }
@@ -372,19 +377,20 @@ export class CallMachine {
     const stay = this.#stay;
     if (stay === null) return;
     this.#stay = null;
-    const { call, connectedAt, session, wasAccompanied } = stay;
+    const { call, session } = stay;
     if (ending !== 'not-member') {
       this.#effects.push({ kind: 'announce', note: { kind: 'leave', call, session } });
-      // A member of a group may have joined late.
-      const since = this.isDirect ? (connectedAt ?? now) : Math.min(call, now);
-      const failure = wasAccompanied ? 'failed' : 'missed';
-      const summary: CallSummary =
-        connectedAt === null
-          ? { call, outcome: failure, seconds: 0 }
-          : { call, outcome: 'held', seconds: Math.round((stay.accompaniedAt - since) / 1_000) };
-      this.#unwritten = { summary, until: now + CROSSING_MS };
+      this.#unwritten = { summary: this.#summaryOf(stay, now), until: now + CROSSING_MS };
     }
     this.#effects.push({ kind: 'ended', ending });
+  }
+
+  #summaryOf({ accompaniedAt, call, connectedAt, wasAccompanied }: Stay, now: number): CallSummary {
+    if (connectedAt === null)
+      return { call, outcome: wasAccompanied ? 'failed' : 'missed', seconds: 0 };
+    // A member of a group may have joined late.
+    const since = this.isDirect ? connectedAt : Math.min(call, now);
+    return { call, outcome: 'held', seconds: Math.round((accompaniedAt - since) / 1_000) };
   }
 
   /** A call in a chat of two needs both persons. */

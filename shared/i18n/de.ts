@@ -27,6 +27,7 @@ import { groupInfo } from './de/group-info.ts';
 import { group } from './de/group.ts';
 import { inspector } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
+import { jobs } from './de/jobs.ts';
 import { listsAndTopics } from './de/lists-and-topics.ts';
 import { mailbox } from './de/mailbox.ts';
 import { onboarding } from './de/onboarding.ts';
@@ -60,6 +61,7 @@ export const german = {
   ...direct,
   ...events,
   ...people,
+  ...jobs,
   ...reach,
   ...recovery,
   ...formatting,

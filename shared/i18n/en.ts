@@ -17,6 +17,7 @@ import { groupInfo } from './en/group-info.ts';
 import { group } from './en/group.ts';
 import { inspector } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
+import { jobs } from './en/jobs.ts';
 import { listsAndTopics } from './en/lists-and-topics.ts';
 import { mailbox } from './en/mailbox.ts';
 import { onboarding } from './en/onboarding.ts';
@@ -49,6 +50,7 @@ export const english = {
   ...direct,
   ...events,
   ...people,
+  ...jobs,
   ...reach,
   ...recovery,
   ...formatting,

@@ -282,6 +282,8 @@ export interface AppView {
     /** The user has cancelled joining, and the withdrawal has yet to leave. */
     readonly isJoin?: true;
   }[];
+  /** A text for each thing that the user has asked for, and that has failed for good later; absent if there is none, or they are dismissed. */
+  readonly failedJobs?: readonly string[];
   /** The groups whose page this computer serves to phones. Absent if there is none. */
   readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */

@@ -773,6 +773,8 @@ export const USER_REQUESTS = {
   leaveGroup: groupRequest('awaited', {}, noResult),
   /** Deletes the data of a group in `AppView.leaving` without waiting any longer. */
   giveUpLeftGroup: appRequest('journalled', { ref: group }, noResult),
+  /** Forgets `AppView.failedJobs`. */
+  dismissFailedJobs: appRequest('journalled', {}, noResult),
 };
 
 /** Starting and joining; handled by main/user/window/start-screen.ts. */

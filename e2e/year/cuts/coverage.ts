@@ -100,6 +100,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   selectGroup: LOCAL,
   selectTopic: LOCAL,
   reopenChat: LOCAL,
+  dismissFailedJobs: LOCAL,
   dismissReachQuestion: LOCAL,
   dismissUninformed: LOCAL,
   dismissTurnedAway: LOCAL,

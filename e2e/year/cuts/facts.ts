@@ -31,8 +31,9 @@ export async function factsAt(app: App): Promise<readonly string[]> {
   return facts.filter((fact) => typeof fact === 'string');
 }
 
-function factsOfUser({ devices, direct, people, recovery }: AppView): Facts {
+function factsOfUser({ devices, direct, failedJobs, people, recovery }: AppView): Facts {
   return [
+    ...(failedJobs ?? []).map((text) => `is told: ${text}`),
     ...(devices?.list ?? []).map(({ isSelf }) => !isSelf && 'has another device'),
     ...(direct?.invitations ?? []).map(({ name }) => `is invited by ${name}`),
     ...(people?.invitations ?? []).map(({ groupNames }) => `is invited to ${groupNames.join()}`),

@@ -17,6 +17,7 @@ import {
   settingsIn,
   settingsTextOf,
 } from './migrations/old-files.ts';
+import { turnOldWorkIntoJobs } from './migrations/old-work.ts';
 import {
   emptySettingsJson,
   salvage,
@@ -79,6 +80,8 @@ function load(root: string, logger: Logger, writer: StateWriter | null): Loaded 
     if (isFirstMigration && copy !== null && !oldFiles.hasSettings)
       declared.replaceContent(settingsIn(null, copy));
     oldFiles.enter(store, declared, copy);
+    // A backup is read in parts, and must keep its work where it has it.
+    if (writer !== null) turnOldWorkIntoJobs(store, declared);
     if (damage) store.flush();
     return declared;
   });

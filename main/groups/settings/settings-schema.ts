@@ -80,14 +80,14 @@ export const membershipSchema = v.object({
       isOwn: v.optional(v.literal(true)),
     }),
   ),
-  /** This device's notes of calls from this time on may still hold addresses. */
+  /** Only in old data, like `leaving`. */
   inCallSince: v.optional(number),
   closing: v.optional(closingSchema),
   /** The partner in a blocked chat has been told that the user has left it. */
   hasToldPartner: v.optional(v.boolean()),
   /** Nothing has to travel through this succeeded group any more. */
   isDrained: v.optional(v.boolean()),
-  /** Only in an old file, in place of a job: the user is leaving. */
+  /** Only in old data: see migrations/old-work.ts. */
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** Missing until a group of an old file has opened: public servers that it uses by then count as the user's yes. */
   asksForServers: v.optional(v.literal(true)),

@@ -12,6 +12,8 @@ import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { Note } from '../../peer/note.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
+import { type Attempt, DONE, WAITING } from '../jobs/attempt.ts';
+import type { JobOf } from '../jobs/job.ts';
 import { GroupCall } from './group-call.ts';
 
 /** The interval of the machines' ticks. Notifications wait for one, so a call whose end arrives right behind its start causes none. */
@@ -25,7 +27,10 @@ export interface CallWindow {
   readonly close: () => void;
 }
 
-export interface CallServiceDeps extends Pick<ServiceDeps, 'logger' | 'manager' | 'settingsStore'> {
+export interface CallServiceDeps extends Pick<
+  ServiceDeps,
+  'jobs' | 'logger' | 'manager' | 'settingsStore'
+> {
   readonly notifier: Pick<Notifier, 'hideNotice' | 'showNotice'>;
   readonly callWindow?: CallWindow;
 }
@@ -61,10 +66,10 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
       .filter(({ machine, session }) => isDirect(session) && machine.callerAt(now) !== null)
       .map(({ session }) => ({ group: session.ref, isSilent: this.#isMuted(session) }));
     const ongoing = others
-      .filter(({ machine, session }) => !isDirect(session) && machine.present.length > 0)
-      .map(({ machine, session }) => ({
+      .filter(({ listed, session }) => !isDirect(session) && listed.length > 0)
+      .map(({ listed, session }) => ({
         group: session.ref,
-        names: [...new Set(machine.present.map((device) => nameOf(session, device)))],
+        names: [...new Set(listed.map((device) => nameOf(session, device)))],
       }));
     const [own, problem] = [this.#own?.call.session.ref ?? null, this.#problem];
     const isEmpty = own === null && problem === null && rings.length + ongoing.length === 0;
@@ -135,10 +140,9 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     this.#settle();
   }
 
-  cleanUp({ ref }: GroupSession): void {
-    const failed = (error: unknown): void =>
-      this.#deps.logger.warn('call-not-cleaned-up', { why: String(error) });
-    this.#callIn(ref)?.cleanUp().catch(failed);
+  async work(job: JobOf<'call'>): Promise<Attempt> {
+    if (this.#deps.manager.get(job.ref)?.hasMembershipEnded !== false) return DONE;
+    return (await this.#callIn(job.ref)?.cleanUp(job)) ?? WAITING;
   }
 
   /** A member may have been removed or blocked, or the user may have chosen to stay out. */
@@ -165,7 +169,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     const known = this.#calls.get(ref);
     const call = known?.belongsTo(session, status)
       ? known
-      : new GroupCall(session, status, this.#deps.settingsStore);
+      : new GroupCall(session, status, this.#deps.jobs);
     if (call !== known && known === this.#own?.call) this.#leave('not-member');
     this.#calls.set(ref, call);
     call.updatePermitted(true);
@@ -202,10 +206,8 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
       const effects = call.machine.takeEffects();
       for (const effect of effects) call.execute(effect);
       const ended = effects.find((effect) => effect.kind === 'ended');
-      if (ended !== undefined) {
-        this.#onEnded(call, ended.ending);
-        this.cleanUp(call.session);
-      }
+      if (ended !== undefined) this.#onEnded(call, ended.ending);
+      call.updateJob(ended !== undefined);
       if (!call.machine.isIdle || this.#notified.get(call.session.ref)?.isShown === true)
         this.#ticker.within(TICK_MS);
     }

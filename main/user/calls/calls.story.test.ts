@@ -2,7 +2,9 @@
 import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { storedText } from '../../groups/settings/testing/stored.ts';
 import { until } from '../../peer/testing/peers.ts';
+import { sleep } from '../../util/clock.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import {
   answer,
@@ -85,7 +87,7 @@ test('a group’s call notifies unless it is muted, and leaves one line and no a
   for (const app of [ada, ben]) await expect.poll(() => addressesAt(app, 'Choir')).toBe(0);
   await Promise.all([ada, ben].map((app) => app.user.calls.requests.leaveCall({})));
   await until(() => expect([callsOf(cleo), linesOf(cleo, 'Choir')]).toEqual([undefined, ['held']]));
-  await until(() => expect(ada.group('Choir').settings.inCallSince).toBeUndefined());
+  await until(() => expect(storedText(ada.root, 'jobs')).toBe(''));
   await ada.untilSettled('Choir');
   expect(linesOf(ada, 'Choir')).toEqual(['held']);
 });
@@ -110,6 +112,21 @@ test('the start after a crash deletes the addresses, and ends the stay', async (
   await ada.user.calls.requests.leaveCall({});
   await expect.poll(() => addressesAt(ada, 'Choir')).toBe(0);
   expect(callsOf(ben)?.own ?? null).toBeNull();
+});
+
+test('the last member’s app is closed in a call: it is not listed, and its next start writes the line', async () => {
+  const [ada, ben] = await openChoir('Ada', 'Ben', 'Cleo');
+  for (const app of [ada, ben]) await call(app, 'Choir');
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  await ben.user.calls.requests.leaveCall({});
+  await expect.poll(() => partnersOf(ada)).toEqual([]);
+  await sleep(20_000);
+  expect(callsOf(ben).ongoing[0].names).toEqual(['Ada']);
+  await ada.kill();
+  await sleep(10_000);
+  expect(callsOf(ben)).toBeUndefined();
+  await ada.start();
+  await until(() => expect(linesOf(ben, 'Choir')).toEqual(['held']));
 });
 
 test('an app that starts during a call can join it, and quitting leaves it', async () => {

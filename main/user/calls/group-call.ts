@@ -1,40 +1,65 @@
 /** Connects one group's `CallMachine` to its peer: notes in, and notes, deletions, pushes and the summary out. */
 import { type CallEffect, CallMachine } from '../../../shared/calls/call-machine.ts';
 import { type CallNote, callNoteSchema } from '../../../shared/calls/call-note.ts';
+import type { CallSummary } from '../../../shared/calls/call-summary.ts';
 import { PRESENCE_MS, RING_MS } from '../../../shared/calls/limits.ts';
-import { isCurrentMember, type MessageId, type PeerKey } from '../../../shared/model.ts';
+import { isCurrentMember, isLive, type MessageId, type PeerKey } from '../../../shared/model.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { correctedTimeOf } from '../../../shared/view/written-at.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
-import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Note, NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import { writeNote } from '../common/note-bus.ts';
 import { decodeNote } from '../common/note-format.ts';
+import { type Attempt, DONE, isForGood, LATER, WAITING } from '../jobs/attempt.ts';
+import type { JobList } from '../jobs/job-list.ts';
+import type { JobOf } from '../jobs/job.ts';
 
 export class GroupCall {
   readonly machine: CallMachine;
   readonly session: GroupSession;
   readonly #self: PeerKey;
-  readonly #settingsStore: SettingsStore;
+  readonly #jobs: JobList;
   #permitted: ReadonlyMap<PeerKey, PersonKey> = new Map();
   /** The notes with this device's addresses, by link. */
   readonly #descriptions = new Map<string, Promise<MessageId | null>>();
   readonly #writes = new Set<Promise<unknown>>();
+  /** The devices in the call that this one has been connected to meanwhile. */
+  #reached: ReadonlySet<PeerKey> = new Set();
+  /** The last call whose line this device has stored. */
+  #summarised: number | null = null;
 
-  constructor(session: GroupSession, status: PeerStatus, settingsStore: SettingsStore) {
+  constructor(session: GroupSession, status: PeerStatus, jobs: JobList) {
     this.session = session;
     this.#self = status.key;
-    this.#settingsStore = settingsStore;
+    this.#jobs = jobs;
     this.machine = new CallMachine(status.key, status.direct !== undefined);
     this.updatePermitted(true);
   }
 
   get #peer(): Peer | undefined {
     return this.session.peerHandle?.newestInstance;
+  }
+
+  /** The other devices in the call, without those that have lost their connection to this one: a page that is closed can't say that it leaves. */
+  get listed(): readonly PeerKey[] {
+    return this.machine.present.filter(
+      (device) => !this.#reached.has(device) || this.#isLive(device),
+    );
+  }
+
+  get #job(): JobOf<'call'> | undefined {
+    return this.#jobs.of('call').find(({ ref }) => ref === this.session.ref);
+  }
+
+  #isLive(device: PeerKey): boolean {
+    return (
+      this.session.lastStatus?.peers.some((peer) => peer.key === device && isLive(peer)) === true
+    );
   }
 
   /** False once the user has joined the group anew, or has learnt that it is a chat of two. */
@@ -57,6 +82,7 @@ export class GroupCall {
     const blocked = settings?.blocked ?? [];
     this.#permitted = new Map(devices.filter(([, person]) => !blocked.includes(person)));
     this.machine.setPermitted(this.#permitted, wallNow());
+    this.#trackReached();
   }
 
   handleNote(stored: Note): void {
@@ -64,21 +90,36 @@ export class GroupCall {
     if (note === null || clocks === undefined) return;
     const age = clocks.now - correctedTimeOf(stored, clocks);
     this.machine.handleNote(stored.author, note, wallNow() - age, wallNow());
+    this.#trackReached();
   }
 
-  /** Marks the group before the first note, so that the next start cleans up after a crash. */
+  #trackReached(): void {
+    const isReached = (device: PeerKey): boolean =>
+      this.#reached.has(device) || this.#isLive(device);
+    this.#reached = new Set(this.machine.present.filter(isReached));
+  }
+
+  /** Stores the job before the first note, so that the next start cleans up after a crash. */
   join(mustExist: boolean): void {
-    const { ref, settings } = this.session;
-    if (settings?.inCallSince === undefined)
-      this.#settingsStore.updateGroupNow(ref, { inCallSince: wallNow() });
+    if (this.#job === undefined)
+      this.#jobs.add({ kind: 'call', ref: this.session.ref, since: wallNow() });
     this.machine.join(wallNow(), mustExist);
+  }
+
+  /** Call after the machine's effects. The job has the line that a crash would lose, and is due once the stay `hasEnded`. */
+  updateJob(hasEnded: boolean): void {
+    const job = hasEnded || this.machine.isJoined ? this.#job : undefined;
+    if (job === undefined) return;
+    if (hasEnded) return this.#jobs.add(job);
+    const summary = this.machine.summaryIfLast(wallNow()) ?? undefined;
+    if (!isDeepEqual(summary, job.summary)) void this.#jobs.update(job, { summary });
   }
 
   execute(effect: CallEffect): void {
     const peer = this.#peer;
     if (peer === undefined) return;
     if (effect.kind === 'announce') this.#track(this.#announce(peer, effect.note));
-    else if (effect.kind === 'summarise') this.#track(peer.messages.summariseCall(effect.summary));
+    else if (effect.kind === 'summarise') this.#track(this.#summarise(peer, effect.summary));
     else if (effect.kind === 'send') {
       const written = writeNote(peer, 'calls', effect.note, [effect.to, this.#self]);
       this.#descriptions.set(effect.link, written);
@@ -91,28 +132,41 @@ export class GroupCall {
     await Promise.allSettled(this.#writes);
   }
 
-  /** Deletes the descriptions that a crash or a sleep has left in the log, ends a stay that has no `leave`, and removes the mark. */
-  async cleanUp(): Promise<void> {
+  /** Deletes the descriptions that a crash or a sleep has left in the log, and ends a stay that has no `leave` or no line. */
+  async cleanUp({ since, summary }: JobOf<'call'>): Promise<Attempt> {
     await this.whenWritten();
-    const [peer, since] = [this.#peer, this.session.settings?.inCallSince];
-    if (peer === undefined || since === undefined) return;
+    const peer = this.#peer;
+    if (peer === undefined || this.machine.isJoined) return WAITING;
     const stored = await peer.notes.read('calls', { since: since - PRESENCE_MS });
     // The end of the new stay cleans up again.
-    if (this.machine.isJoined || peer.notes.isClosed) return;
+    if (this.machine.isJoined || peer.notes.isClosed) return WAITING;
     const own = stored.filter(({ author }) => author === this.#self);
     const notes = own.map(({ content, id }) => ({ id, note: decodeNote(callNoteSchema, content) }));
     const last = notes.findLast(
       ({ note }) => note?.kind === 'here' || note?.kind === 'leave',
     )?.note;
     if (last?.kind === 'here')
-      this.#track(this.#announce(peer, { kind: 'leave', call: last.call, session: last.session }));
-    const outcomes = await Promise.all(
-      notes
+      await this.#announce(peer, { kind: 'leave', call: last.call, session: last.session });
+    // A device that has joined the call since then writes the line.
+    const owesLine =
+      summary && summary.call !== this.#summarised && summary.call !== this.machine.call;
+    const outcomes = await Promise.all([
+      ...(owesLine === true ? [this.#summarise(peer, summary)] : []),
+      ...notes
         .filter(({ note }) => note !== null && 'sdp' in note)
         .map(({ id }) => peer.messages.deleteMessage({ message: id })),
-    );
-    if (outcomes.every(({ ok }) => ok) && !this.machine.isJoined)
-      this.#settingsStore.updateGroupNow(this.session.ref, { inCallSince: undefined });
+    ]);
+    if (this.machine.isJoined) return WAITING;
+    return outcomes.some((outcome) => !outcome.ok && !isForGood(outcome.error)) ? LATER : DONE;
+  }
+
+  async #summarise(
+    peer: Peer,
+    summary: CallSummary,
+  ): ReturnType<Peer['messages']['summariseCall']> {
+    const written = await peer.messages.summariseCall(summary);
+    if (written.ok) this.#summarised = summary.call;
+    return written;
   }
 
   async #announce(peer: Peer, note: CallNote): Promise<void> {

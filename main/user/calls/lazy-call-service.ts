@@ -41,8 +41,10 @@ export class LazyCallService {
     const from = Math.max(1, peer.status().commit - RECENT_ENTRIES);
     const query = { from, since: wallNow() - PRESENCE_MS };
     peer.notes.subscribe('calls', (note) => void this.#deliver(session.ref, note), query);
-    if (session.settings?.inCallSince !== undefined)
-      void this.#service.tryLoad().then((service) => service?.cleanUp(session));
+  }
+
+  load(): Promise<CallService> {
+    return this.#service.load();
   }
 
   onStateChanged(): void {

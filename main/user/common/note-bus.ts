@@ -1,6 +1,7 @@
 /** Delivers one channel's notes from all of the user's groups to a handler: each at least once, also across restarts and forks. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import { personKeyOf, personOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
@@ -138,4 +139,17 @@ export async function writeNoteFor(
   const to = devices.slice(0, NOTE_RECIPIENTS_MAX - boxes.length);
   const written = await notes.write(channel, encodeNote(content), { to, boxes });
   return written.ok ? written.value : null;
+}
+
+/** Whether a note of this device is in the mailbox, or with another member of the group. */
+export function isNoteHandedOff({ peer }: ActiveMembership, note: MessageId | undefined): boolean {
+  const mail = peer.mailbox.deliveries().find(({ message }) => message === note);
+  if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
+  const status = peer.status();
+  return (
+    status.pendingCount === 0 &&
+    status.peers.some(
+      ({ connected, key }) => connected && personOf(key, status.members) !== personKeyOf(status),
+    )
+  );
 }

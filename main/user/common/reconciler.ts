@@ -58,6 +58,11 @@ export class Reconciler {
     });
   }
 
+  /** Queues an attempt at a job, and a reconciliation after it if `turn` resolves with true. */
+  async takeTurn(turn: () => Promise<boolean>): Promise<void> {
+    if (await this.#enqueue(turn)) this.reconcile();
+  }
+
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
     const { save, hasTaskTimeout } = this.#deps;
     const done = this.#queue.then(work).finally(save);

@@ -1,20 +1,21 @@
 /** Founds or joins a group for people who share another one, the *carrier*. The new group inherits its connection settings. */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
+import type { FormError, GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, selfMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
-import { notReady } from '../../groups/error-text.ts';
+import { notReady, rejectionText } from '../../groups/error-text.ts';
 import { beginJoin } from '../../groups/joins.ts';
 import { joinTargetOf } from '../../groups/opener/join-target.ts';
 import { foundParams } from '../../groups/opener/open-params.ts';
+import { impossible, isForGood } from '../jobs/attempt.ts';
 import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
 import type { ServiceDeps } from './lazy-service.ts';
 
@@ -47,11 +48,11 @@ interface Founding {
   readonly groupName: string | null;
   /** The user's name; by default the one in the carrier. */
   readonly name?: string | undefined;
-  /** Writes the group's further first records. If it resolves with false, the group is deleted. */
-  readonly begin?: (founded: ActiveMembership) => Promise<boolean>;
+  /** Writes the group's further first records. */
+  readonly begin?: (founded: ActiveMembership) => Promise<Result<unknown, PeerError>>;
 }
 
-/** Takes the steps that an earlier call with this `ref` has left, if the app was closed in between. */
+/** Takes the steps that an earlier call with this `ref` has left. The group is deleted if one of its first records is refused for good. */
 export async function foundThrough(
   { leaving, manager }: ServiceDeps,
   carrier: ActiveMembership,
@@ -71,7 +72,7 @@ export async function foundThrough(
     begun === null
       ? await manager.addAndOpen(ref, { ...opening, options, stayedOutAt }, true)
       : ok(null);
-  if (!opened.ok) return notReady(opened.error.message);
+  if (!opened.ok) return notOpened(opened.error);
   const founded = activeMembershipOf(manager.get(ref));
   if (founded === null) return notReady(t.errors.notOpen);
   const { peer, status } = founded;
@@ -80,28 +81,33 @@ export async function foundThrough(
   if (groupName && status.groupName === '' && status.pendingCount === 0)
     await peer.info.renameGroup({ name: groupName });
   if (inheritsYes && status.reach === undefined) await peer.reach.choose({ isAnywhere: true });
-  const hasServers =
-    peer.mailbox.servers.relays.length > 0 || (await copyServers(peer, carrier.status));
-  if (!hasServers || (await begin?.(founded)) === false) {
-    if (!manager.isShutDown) await leaving.leave(founded.session);
-    return notReady(t.errors.notOpen);
-  }
-  return ok(founded);
+  const copied =
+    peer.mailbox.servers.relays.length > 0 ? ok(null) : await copyServers(peer, carrier.status);
+  const written = copied.ok && begin !== undefined ? await begin(founded) : copied;
+  if (written.ok) return ok(founded);
+  if (!isForGood(written.error)) return notReady(t.errors.notOpen);
+  if (!manager.isShutDown) await leaving.leave(founded.session);
+  return impossible(rejectionText(written.error));
 }
 
-/** Copies a group's mailbox servers to another group. False if a record was refused. */
+/** Keeps the code, by which the job list tells whether the failure may pass. */
+function notOpened({ code, message }: FormError): Result<never, PeerError> {
+  return err({ code: code as PeerError['code'], message, fatal: false });
+}
+
+/** Copies a group's mailbox servers to another group. */
 export async function copyServers(
   { mailbox }: ActiveMembership['peer'],
   from: PeerStatus,
-): Promise<boolean> {
-  if (from.mailbox?.state !== 'on') return true;
+): Promise<Result<unknown, PeerError>> {
+  if (from.mailbox?.state !== 'on') return ok(null);
   const servers = from.mailbox.fileServers;
   // Sent together, so that they share one write.
   const sent = await Promise.all([
     mailbox.servers.chooseRelays({ relays: relayUrlsOf(from).slice(0, RELAYS_MAX) }),
     servers && mailbox.servers.chooseFileServers({ servers }),
   ]);
-  return sent.every((outcome) => outcome?.ok !== false);
+  return sent.find((outcome) => outcome?.ok === false) ?? ok(null);
 }
 
 /**
@@ -132,7 +138,7 @@ export async function joinThrough(
   const stayedOutAt = stayedOutAtIn(carrier);
   const join = { ref, requested, stayedOutAt, target: joinTargetOf({ inviteLink }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
-  if (!opened.ok) return notReady(opened.error.message);
+  if (!opened.ok) return notOpened(opened.error);
   if (hasOptedOut) await manager.get(ref)?.reach.setMailboxOptOut({ isOptedOut: true });
   return ok(ref);
 }

@@ -8,7 +8,6 @@ import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { notReady } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import {
@@ -18,6 +17,7 @@ import {
   joinThrough,
   recordedNameOf,
 } from '../common/through-carrier.ts';
+import { impossible } from '../jobs/attempt.ts';
 import type { ReceivedInvitation } from './chat-finder.ts';
 
 /** Idempotent: see {@link foundThrough}. */
@@ -31,8 +31,8 @@ export async function createDirectChat(
     person,
     name: recordedNameOf({ carrier, person }) ?? t.common.somebody,
   };
-  const begin = async ({ peer }: ActiveMembership): Promise<boolean> =>
-    peer.direct.terms !== null || (await peer.direct.begin(terms)).ok;
+  const begin = async ({ peer }: ActiveMembership): Promise<Result<null, PeerError>> =>
+    peer.direct.terms === null ? peer.direct.begin(terms) : ok(null);
   const chat = await foundThrough(deps, carrier, { ref, groupName: null, begin });
   return chat.ok ? ok(chat.value.session.ref) : chat;
 }
@@ -42,7 +42,7 @@ export async function joinChat(
   received: ReceivedInvitation,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(received.invitation.link);
-  if (!parsed.ok) return notReady(t.invitation.damaged);
+  if (!parsed.ok) return impossible(t.invitation.damaged);
   const groupName = recordedNameOf(received) ?? t.common.somebody;
   return joinThrough(deps, received, { ...parsed.value, groupName });
 }

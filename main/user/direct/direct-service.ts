@@ -25,7 +25,7 @@ import {
 } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
-import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
+import { type Attempt, attemptAtGroup, impossible, LATER, resultOf } from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { PERSON } from '../synced/synced-values.ts';
 import {
@@ -247,26 +247,27 @@ export class DirectService {
   }
 
   async #beginJob(job: ChatJob): Promise<ChatOutcome> {
-    const begun = await this.#deps.jobs.begin([job], this.#work);
-    return begun.ok ? resultOf(must(begun.value[0], 'each job has an attempt')) : begun;
+    const begun = await this.#deps.jobs.begin([job]);
+    const outcome = begun.ok ? resultOf(must(begun.value[0], 'each job has an attempt')) : begun;
+    return outcome.ok ? ok(must(outcome.value, 'the job names its chat')) : outcome;
   }
 
-  readonly #work = async (job: ChatJob): Promise<Attempt<GroupRef>> => {
+  async work(job: ChatJob): Promise<Attempt> {
     const finder = this.#finder();
     const carrier = finder.groups.find(({ origin }) => origin === job.group);
     if (carrier === undefined && this.#deps.manager.membershipsIn(job.group).length > 0)
       return LATER;
     if (carrier !== undefined && job.kind === 'chat-founding')
-      return attemptOf(
+      return attemptAtGroup(
         await createDirectChat(this.#deps, { carrier, person: job.person }, job.ref),
       );
     const received = finder.received.find(
       (one) => one.carrier === carrier && 'chat' in job && one.invitation.chat === job.chat,
     );
-    return attemptOf(
-      received === undefined ? notReady(t.direct.isGone) : await this.#join(received),
+    return attemptAtGroup(
+      received === undefined ? impossible(t.direct.isGone) : await this.#join(received),
     );
-  };
+  }
 
   async #join(received: ReceivedInvitation): Promise<ChatOutcome> {
     const { carrier, invitation } = received;
@@ -284,9 +285,6 @@ export class DirectService {
     await this.#inbox.notes.listen(this.#finder().groups);
     this.#inbox.followAnswers();
     await reconcileClosings(this.#context);
-    await this.#deps.jobs.resume(['chat-founding', 'chat-acceptance'], this.#work);
-    // These may have added a chat.
-    closeLostChats(this.#finder(), this.#deps.manager.list());
     const finder = this.#finder();
     this.#isMerging = false;
     for await (const chat of inTimeSlices(finder.chats)) {

@@ -1,5 +1,5 @@
 /** What this device remembers about direct chats outside their logs. */
-import { group, key } from '../../../shared/ipc/schemas.ts';
+import { key } from '../../../shared/ipc/schemas.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { BlockChoice } from '../common/address-book.ts';
@@ -58,8 +58,6 @@ const schema = v.object({
   /** By the id of the group that has carried the notes. */
   inboxes: v.record(chatId, inbox),
   offers: v.record(chatId, sentInvitation),
-  /** Only in an old file, in place of jobs. */
-  foundings: v.optional(v.array(v.object({ ref: group, group: chatId, person: key }))),
   /** By device id. They outlast the groups in which the user has met that person. */
   blocks: v.optional(
     v.record(key, v.object({ isOn: v.boolean(), at: v.pipe(v.number(), v.finite()) })),
@@ -78,7 +76,7 @@ type DirectState = v.InferOutput<typeof schema>;
 export class DirectStore extends StoredDocument<DirectState> {
   readonly #synced: SyncedValues;
 
-  constructor({ jobs, settingsStore }: ServiceDeps, synced: SyncedValues) {
+  constructor({ settingsStore }: ServiceDeps, synced: SyncedValues) {
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (left: DirectState): DirectState => {
       const lost = settingsStore
@@ -89,18 +87,6 @@ export class DirectStore extends StoredDocument<DirectState> {
     const split = { inboxes: 'entries', offers: 'entries', moved: 'entries' } as const;
     super(settingsStore.store, { name: DIRECT_TABLE, schema, split, empty, failSafe });
     this.#synced = synced;
-    settingsStore.inOneWrite(() => this.#handOverTo(jobs));
-  }
-
-  /** Old data remembers unfinished work here. */
-  #handOverTo(jobs: ServiceDeps['jobs']): void {
-    jobs.adopt((this.data.foundings ?? []).map((one) => ({ kind: 'chat-founding', ...one })));
-    delete this.data.foundings;
-    for (const [origin, { invitations }] of Object.entries(this.data.inboxes))
-      for (const { chat, isAccepted, state } of invitations)
-        if (isAccepted === true && state === 'open')
-          jobs.adopt([{ kind: 'chat-acceptance', group: origin, chat }]);
-    this.save();
   }
 
   /** By the chat's origin. The released file format names them `offers`. */

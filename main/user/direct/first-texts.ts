@@ -3,11 +3,10 @@
  * copy is sent as an encrypted note in the group that both are in, and can be read while the founder is offline. The note is deleted
  * once it is outdated.
  */
-import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
-import { writeNote } from '../common/note-bus.ts';
+import { isNoteHandedOff, writeNote } from '../common/note-bus.ts';
 import { encodeNote } from '../common/note-format.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { deviceKeysOf } from '../common/through-carrier.ts';
@@ -47,18 +46,10 @@ export async function sendFirstTexts(
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
 export function isHandedOff(
-  { peer }: ActiveMembership,
+  carrier: ActiveMembership,
   { firstTexts }: SentChatInvitation,
 ): boolean {
-  const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
-  if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
-  const status = peer.status();
-  return (
-    status.pendingCount === 0 &&
-    status.peers.some(
-      ({ connected, key }) => connected && personOf(key, status.members) !== personKeyOf(status),
-    )
-  );
+  return isNoteHandedOff(carrier, firstTexts?.note);
 }
 
 /** Deletes received first texts that will no longer be shown, because the sender's deletions can't reach these stored copies. */

@@ -55,6 +55,43 @@ export const jobSchema = v.variant('kind', [
     /** The user has chosen to go without the proof that another device or a relay has everything. */
     isProofWaived: v.optional(v.boolean()),
   }),
+  /** The user has agreed to be `person` again, and has yet to say so in that group. `until` is the invitation's. */
+  v.object({
+    kind: v.literal('claim'),
+    ref: group,
+    person: key,
+    name: v.string(),
+    until: v.number(),
+  }),
+  /** Sends an invitation of the people's `sent`, and withdraws it in the end. It leads to `target`, and `group` carries it. */
+  v.object({
+    kind: v.literal('invitation'),
+    invitation: v.string(),
+    ...place.entries,
+    target: origin,
+  }),
+  /** Sets the user's name in one group; with null, to that of the profile. */
+  v.object({ kind: v.literal('renaming'), ref: group, name: v.nullable(v.string()) }),
+  /** Cleans up after this device's stay in a call. Its notes from `since` on may hold addresses. */
+  v.object({
+    kind: v.literal('call'),
+    ref: group,
+    since: v.number(),
+    /** The conversation's line, while no other device in the call would write it. */
+    summary: v.optional(
+      v.object({
+        call: v.number(),
+        outcome: v.picklist(['held', 'missed', 'failed']),
+        seconds: v.number(),
+      }),
+    ),
+  }),
+  /** Revokes the invites of an ended passkey's file. */
+  v.object({ kind: v.literal('revocation'), group: origin, invites: v.array(v.string()) }),
+  /** Stores the passkey's file on the club server, and reads it back. */
+  v.object({ kind: v.literal('passkey-upload') }),
+  /** Takes the steps of the group's `clubMove`. */
+  v.object({ kind: v.literal('club-move'), ref: group }),
 ]);
 
 export type Job = v.InferOutput<typeof jobSchema>;

@@ -1,6 +1,11 @@
 /** The jobs that concern people in a group: lock-outs, removals, reports, and founding a group with them. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { isCurrentMember, type PeerError, type PersonKey } from '../../../shared/model.ts';
+import {
+  isCurrentMember,
+  isFormerMember,
+  type PeerError,
+  type PersonKey,
+} from '../../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { notReady } from '../../groups/error-text.ts';
@@ -8,15 +13,13 @@ import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf, foundThrough } from '../common/through-carrier.ts';
-import { type Attempt, attemptOf, DONE, LATER, resultOf } from '../jobs/job-list.ts';
+import { type Attempt, attemptOf, DONE, impossible, isForGood, LATER } from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
-import { inviteOnce, LIFETIME_MS } from './sent-invitations.ts';
+import { attemptInvitations, inviteOnce, LIFETIME_MS, takeBack } from './sent-invitations.ts';
 import { followSuccessor } from './succeeded-groups.ts';
 
-const KINDS = ['distrust', 'lock-out', 'removal', 'report', 'founding'] as const;
-
-export type PeopleJob = JobOf<(typeof KINDS)[number]>;
+export type PeopleJob = JobOf<'distrust' | 'founding' | 'lock-out' | 'removal' | 'report'>;
 
 /** The error names the groups that have refused, beginning with `closed`, which got no job. */
 export async function beginJobs(
@@ -24,8 +27,9 @@ export async function beginJobs(
   jobs: readonly PeopleJob[],
   closed: readonly string[] = [],
 ): Promise<Result<null, PeerError>> {
-  const begun = await context.jobs.begin(jobs, (job: PeopleJob) => work(context, job));
+  const begun = await context.jobs.begin(jobs);
   if (!begun.ok) return begun;
+  await attemptInvitations(context);
   const groupsWhere = (outcome: Attempt['kind']): string[] =>
     jobs.flatMap((job, at) =>
       job.kind === 'distrust' || job.kind === 'report' || begun.value[at]?.kind !== outcome
@@ -34,34 +38,33 @@ export async function beginJobs(
     );
   const refused = [...closed, ...groupsWhere('failed')];
   if (refused.length > 0) return notReady(t.contacts.refusedIn(refused));
-  return groupsWhere('later').length > 0 ? resultOf(LATER) : ok(null);
+  return groupsWhere('later').length > 0 ? notReady(t.errors.doneLater) : ok(null);
 }
 
-export function resumeJobs(context: PeopleContext): Promise<void> {
-  return context.jobs.resume(KINDS, (job) => work(context, job));
-}
-
-async function work(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
-  const attempt = await take(context, job);
-  context.store.save();
-  return attempt;
-}
-
-async function take(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
+export async function workOn(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
   if (job.kind === 'distrust') {
     const { data } = context.store;
-    for (const sent of data.sent) if (job.invitations.includes(sent.id)) sent.isWithdrawn = true;
+    for (const sent of data.sent) if (job.invitations.includes(sent.id)) takeBack(context, sent);
     data.dismissed = [...new Set([...data.dismissed, ...job.warnings])];
     return DONE;
   }
   const carrier = context.book.groupWith(job.group);
-  if (carrier === undefined) return isStillMember(context, job.group) ? LATER : DONE;
+  if (carrier === undefined) {
+    if (isStillMember(context, job.group)) return LATER;
+    const isLost = job.kind === 'founding' && context.manager.get(job.ref) === null;
+    return isLost ? attemptOf(impossible(t.errors.notPossible)) : DONE;
+  }
   switch (job.kind) {
     case 'lock-out':
       return retireDevices(context, carrier, job);
     case 'removal': {
       const { person: who, revokesInvites } = job;
-      return attemptAt(await carrier.peer.membership.removeMember({ who, revokesInvites }));
+      const removed = await carrier.peer.membership.removeMember({ who, revokesInvites });
+      // An earlier attempt, or another admin, may have removed the person.
+      const isOut = personsOf(carrier.peer.status().members).some(
+        (member) => member.key === who && isFormerMember(member),
+      );
+      return isOut && !removed.ok && isForGood(removed.error) ? DONE : attemptOf(removed);
     }
     case 'report':
       return (await tellAdmins({ carrier, person: job.person })) ? DONE : LATER;
@@ -78,12 +81,6 @@ async function take(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
       return DONE;
     }
   }
-}
-
-/** A peer that has closed, as for a sleep or a full disk, has not refused the command. */
-function attemptAt(outcome: Result<unknown, PeerError>): Attempt {
-  const hasClosed = !outcome.ok && ['NOT_READY', 'DISK'].includes(outcome.error.code);
-  return hasClosed ? LATER : attemptOf(outcome);
 }
 
 /** Marks a group that a new one has replaced. */
@@ -110,10 +107,10 @@ async function retireDevices(
       { carrier: { origin: heir.group }, person: heir.person },
       { person, name: heir.name, passesRights: heir.passesRights },
     );
-  const attempt = attemptAt(await carrier.peer.persons.lockOut(person));
-  if (attempt.kind !== 'failed') return attempt;
+  const attempt = attemptOf(await carrier.peer.persons.lockOut(person));
+  if (attempt.kind !== 'failed' || !isForGood(attempt.error)) return attempt;
   data.lockOuts = data.lockOuts.filter((one) => one.group !== group || one.person !== person);
-  if (invitation !== undefined) invitation.isWithdrawn = true;
+  if (invitation !== undefined) takeBack(context, invitation);
   return attempt;
 }
 

@@ -5,6 +5,7 @@ import type { Args, Handlers, PEOPLE_REQUESTS, ResponseTo } from '../../../share
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
@@ -19,6 +20,8 @@ import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { AddressBook, type LinkedContacts, personViewOf, placeOf } from '../common/address-book.ts';
 import { rowsOfPeopleNote } from '../synced/old-formats.ts';
+import { type Attempt, attemptOf, DONE, resultOf, WAITING } from '../jobs/attempt.ts';
+import type { JobOf } from '../jobs/job.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
@@ -43,18 +46,25 @@ import {
   accept,
   applyInvitation,
   closeSettled,
-  resumeAcceptances,
+  joinInvited,
   markAnswered,
   offersOf,
   offerViewOf,
   shownOffer,
   subjectOf,
-  writeClaims,
+  writeClaim,
 } from './received-invitations.ts';
-import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
+import {
+  addInvitation,
+  advanceInvitation,
+  attemptInvitations,
+  sentViewsOf,
+  takeBack,
+} from './sent-invitations.ts';
 import { drainSucceeded } from './succeeded-groups.ts';
-import { beginJobs, resumeJobs } from './people-jobs.ts';
+import { beginJobs, type PeopleJob, workOn } from './people-jobs.ts';
 
+type ServiceJob = JobOf<'acceptance' | 'claim' | 'invitation' | 'renaming'> | PeopleJob;
 type Outcome = Result<null, PeerError>;
 
 export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
@@ -114,11 +124,15 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   setNameInGroup({ group, name }: Args<'setNameInGroup'>): Promise<Outcome> {
-    return this.#command((context) => {
-      const membership = context.memberships.find(({ session }) => session.ref === group);
-      return membership === undefined
-        ? notReady(t.errors.notOpen)
-        : this.profile.setNameIn(context, membership, name);
+    return this.#command(async ({ jobs, memberships }) => {
+      if (!memberships.some(({ session }) => session.ref === group))
+        return notReady(t.errors.notOpen);
+      const alongside = (): void => {
+        for (const earlier of jobs.of('renaming')) if (earlier.ref === group) jobs.cancel(earlier);
+      };
+      const begun = await jobs.begin([{ kind: 'renaming', ref: group, name }], { alongside });
+      const outcome = begun.ok ? resultOf(must(begun.value[0], 'each job has an attempt')) : begun;
+      return outcome.ok ? ok(null) : outcome;
     });
   }
 
@@ -138,7 +152,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
         for (const contact of contacts.value) addInvitation(context, target, contact);
       });
       if (!saved.ok) return saved;
-      await advanceInvitations(context);
+      await attemptInvitations(context);
       return ok(null);
     });
   }
@@ -164,7 +178,6 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       const begun = await beginJobs(context, [{ kind: 'founding', ...founding }]);
       if (!begun.ok) return begun;
       context.windows.show(ref);
-      await advanceInvitations(this.#context());
       return ok(null);
     });
   }
@@ -173,9 +186,9 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#command(async (context) => {
       const sent = this.#store.data.sent.find((one) => one.id === id);
       if (sent === undefined) return notReady(t.direct.isGone);
-      const saved = await this.#store.transactDurably(() => (sent.isWithdrawn = true));
+      const saved = await this.#store.transactDurably(() => takeBack(context, sent));
       if (!saved.ok) return saved;
-      await advanceInvitations(context);
+      await attemptInvitations(context);
       return ok(null);
     });
   }
@@ -193,7 +206,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       }
       const joined = await accept(context, offer);
       if (!joined.ok) return joined;
-      if (offer.invitations[0].earlier === undefined) context.windows.show(joined.value);
+      if (joined.value !== null && offer.invitations[0].earlier === undefined)
+        context.windows.show(joined.value);
       return ok(null);
     });
   }
@@ -215,6 +229,29 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   async dismissLostWarning({ id }: Args<'dismissLostWarning'>): Promise<null> {
     await this.#command((context) => dismissWarning(context, id));
     return null;
+  }
+
+  async work(job: ServiceJob): Promise<Attempt> {
+    const attempt = await this.#takeSteps(this.#context(), job);
+    this.#store.save();
+    // The window shows an invitation's invite once it is made.
+    if (!isDeepEqual(sentViewsOf(this.#context()), this.#view.sent)) this.#updateView();
+    return attempt;
+  }
+
+  #takeSteps(context: PeopleContext, job: ServiceJob): Promise<Attempt> {
+    if (job.kind === 'acceptance') return joinInvited(context, job);
+    if (job.kind === 'claim') return writeClaim(context, job);
+    if (job.kind === 'invitation') return advanceInvitation(context, job);
+    if (job.kind === 'renaming') return this.#rename(context, job);
+    return workOn(context, job);
+  }
+
+  async #rename(context: PeopleContext, { name, ref }: JobOf<'renaming'>): Promise<Attempt> {
+    const membership = context.memberships.find(({ session }) => session.ref === ref);
+    if (membership !== undefined)
+      return attemptOf(await this.profile.setNameIn(context, membership, name));
+    return context.manager.get(ref)?.hasMembershipEnded === false ? WAITING : DONE;
   }
 
   #context(): PeopleContext {
@@ -264,14 +301,12 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   async #reconcileNow(): Promise<void> {
     await this.#notes.listen(this.#context().book.groups);
-    await resumeJobs(this.#context());
-    await resumeAcceptances(this.#context());
     const context = this.#context();
     closeSettled(context);
     await Promise.all([
-      publishDeviceProofs(context).then(() => writeClaims(context)),
+      publishDeviceProofs(context),
       this.profile.reconcile(context),
-      enforceLockOuts(context).then(() => advanceInvitations(context)),
+      enforceLockOuts(context),
     ]);
     await context.devices.sendChangedValues();
     drainSucceeded(context);

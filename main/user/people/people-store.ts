@@ -1,8 +1,7 @@
 /** This device's key across groups, and the invitations to groups that it has sent and received. */
-import { group, key } from '../../../shared/ipc/schemas.ts';
+import { key } from '../../../shared/ipc/schemas.ts';
 import { StoredDocument } from '../../groups/store/stored-document.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { jobSchema } from '../jobs/job.ts';
 import { hexId, invitationSchema } from './people-note.ts';
 import * as v from 'valibot';
 
@@ -11,8 +10,6 @@ const received = v.object({
   author: key,
   /** Neither answered nor withdrawn. */
   isOpen: v.boolean(),
-  /** Only in an old file, in place of a job. */
-  isAccepted: v.optional(v.boolean()),
 });
 
 const inbox = v.object({
@@ -38,6 +35,8 @@ const sent = v.object({
   rings: v.optional(v.array(v.object({ device: key, note: v.string() }))),
   /** The addressee's devices that have been sent the note. */
   told: v.array(key),
+  /** The note, until a relay or another member is known to have it. */
+  unsentNote: v.optional(v.string()),
   earlier: v.optional(
     v.object({
       person: key,
@@ -48,18 +47,16 @@ const sent = v.object({
     }),
   ),
   isWithdrawn: v.optional(v.boolean()),
+  /** It has expired before its note left this device. */
+  hasLapsed: v.optional(v.boolean()),
 });
 
 const schema = v.object({
-  /** Only in an old file. */
-  tasks: v.optional(v.array(jobSchema)),
   /** The private half of the device id. */
   secret: v.optional(key),
   /** By the origin of the group that has carried the notes. */
   inboxes: v.record(hexId, inbox),
   sent: v.array(sent),
-  /** The user has agreed to be `person` again in these groups, and has yet to say so there. */
-  claims: v.array(v.object({ group, person: key, name: v.string(), until: v.number() })),
   /** The people whom the user has locked out of the group with this origin. */
   lockOuts: v.array(v.object({ group: hexId, person: key, until: v.number() })),
   /** See `OwnKnowledge.joined`. */
@@ -74,23 +71,10 @@ export type StoredInvitation = v.InferOutput<typeof received>;
 export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends StoredDocument<PeopleState> {
-  constructor({ jobs, settingsStore }: ServiceDeps) {
-    const empty = { inboxes: {}, sent: [], claims: [], lockOuts: [], joined: [], dismissed: [] };
+  constructor({ settingsStore }: ServiceDeps) {
+    const empty = { inboxes: {}, sent: [], lockOuts: [], joined: [], dismissed: [] };
     const split = { inboxes: 'entries' } as const;
     super(settingsStore.store, { name: 'people', schema, split, empty, failSafe: (left) => left });
-    settingsStore.inOneWrite(() => this.#handOverTo(jobs));
-  }
-
-  /** Old data remembers unfinished work here. */
-  #handOverTo(jobs: ServiceDeps['jobs']): void {
-    jobs.adopt(this.data.tasks ?? []);
-    delete this.data.tasks;
-    for (const [origin, { invitations }] of Object.entries(this.data.inboxes))
-      for (const one of invitations.filter(({ isAccepted }) => isAccepted === true)) {
-        jobs.adopt([{ kind: 'acceptance', group: origin, invitation: one.id }]);
-        delete one.isAccepted;
-      }
-    this.save();
   }
 
   inboxOf(origin: string): PeopleInbox {

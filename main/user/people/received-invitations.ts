@@ -16,7 +16,16 @@ import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, joinThrough, recordedNameOf } from '../common/through-carrier.ts';
 import { personViewOf } from '../common/address-book.ts';
-import { type Attempt, attemptOf, LATER, resultOf } from '../jobs/job-list.ts';
+import {
+  type Attempt,
+  attemptAtGroup,
+  attemptOf,
+  DONE,
+  impossible,
+  LATER,
+  resultOf,
+  WAITING,
+} from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext } from './people-context.ts';
 import type { NoteOfKind } from './people-note.ts';
@@ -200,10 +209,12 @@ function isSettled(context: PeopleContext, invitation: StoredInvitation): boolea
   const { earlier, link } = invitation;
   const session = sessionOf(context, invitation);
   if (session === null) return link === undefined;
-  const isClaimDue = context.store.data.claims.some(
-    ({ group, name, person }) =>
-      group === session.ref && person === earlier?.person && name === earlier.name,
-  );
+  const isClaimDue = context.jobs
+    .of('claim')
+    .some(
+      ({ name, person, ref }) =>
+        ref === session.ref && person === earlier?.person && name === earlier.name,
+    );
   return (
     earlier === undefined ||
     isClaimDue ||
@@ -222,27 +233,23 @@ export function markAnswered({ synced }: PeopleContext, { invitations, sender }:
 export async function accept(
   context: PeopleContext,
   { invitations, sender }: Offer,
-): Promise<Result<GroupRef, PeerError>> {
+): Promise<Result<GroupRef | null, PeerError>> {
   const jobs = invitations.map(
     ({ id }) => ({ kind: 'acceptance', group: sender.carrier.origin, invitation: id }) as const,
   );
-  const begun = await context.jobs.begin(jobs, (job: Acceptance) => join(context, job));
+  const begun = await context.jobs.begin(jobs);
   if (!begun.ok) return begun;
   const outcomes = begun.value.map(resultOf);
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 
-export function resumeAcceptances(context: PeopleContext): Promise<void> {
-  return context.jobs.resume(['acceptance'], (job) => join(context, job));
-}
-
-async function join(context: PeopleContext, job: Acceptance): Promise<Attempt<GroupRef>> {
+export async function joinInvited(context: PeopleContext, job: Acceptance): Promise<Attempt> {
   const carrier = context.book.groupWith(job.group);
   if (carrier === undefined && isStillMember(context, job.group)) return LATER;
   const inbox = context.store.data.inboxes[job.group];
   const invitation = inbox?.invitations.find(({ id }) => id === job.invitation);
   if (carrier === undefined || invitation === undefined)
-    return attemptOf(notReady(t.direct.isGone));
+    return attemptAtGroup(impossible(t.direct.isGone));
   const { author, earlier, isOpen, link = '', until } = invitation;
   const sender = { carrier, person: personOf(author, carrier.status.members) };
   const session = sessionOf(context, invitation);
@@ -252,31 +259,30 @@ async function join(context: PeopleContext, job: Acceptance): Promise<Attempt<Gr
       ? ok(session.ref)
       : parsed.ok && isOpen
         ? await joinThrough(context, sender, parsed.value, earlier?.name)
-        : notReady(t.direct.isGone);
+        : impossible(t.direct.isGone);
   if (joined.ok && isSuccessor(invitation)) followSuccessor(carrier, invitation.group);
-  if (joined.ok && isOpen) {
-    if (earlier !== undefined)
-      context.store.data.claims.push({ ...earlier, group: joined.value, until });
-    markAnswered(context, { sender, invitations: [invitation] });
-    context.store.save();
-  }
-  return attemptOf(joined);
+  if (joined.ok && isOpen)
+    context.settingsStore.store.batch(() => {
+      if (earlier !== undefined)
+        context.jobs.add({ kind: 'claim', ref: joined.value, ...earlier, until });
+      markAnswered(context, { sender, invitations: [invitation] });
+      context.store.save();
+    });
+  return attemptAtGroup(joined);
 }
 
-/** Takes the earlier name, and claims the earlier seats, in each group as soon as its log shows that the earlier person has that name. */
-export async function writeClaims({ book, manager, store }: PeopleContext): Promise<void> {
-  for (const claim of store.data.claims) {
-    const { name, person } = claim;
-    const group = book.groups.find(({ session }) => session.ref === claim.group);
-    const self = selfMemberOf(group?.status ?? null);
-    if (group !== undefined && self !== null && hasName(group, claim)) {
-      if (self.name !== name && !(await group.peer.info.renameSelf({ name })).ok) continue;
-      if (!(await group.peer.persons.claimToBe(person))) continue;
-    } else if (
-      manager.get(claim.group)?.hasMembershipEnded === false &&
-      wallNow() < claim.until + LIFETIME_MS
-    )
-      continue;
-    store.data.claims = store.data.claims.filter((other) => other !== claim);
-  }
+/** Takes the earlier name, and claims the earlier seats, as soon as the group's log shows that the earlier person has that name. */
+export async function writeClaim(
+  { book, manager }: PeopleContext,
+  claim: JobOf<'claim'>,
+): Promise<Attempt> {
+  const { name, person, ref, until } = claim;
+  if (manager.get(ref)?.hasMembershipEnded !== false) return DONE;
+  const group = book.groups.find(({ session }) => session.ref === ref);
+  const self = selfMemberOf(group?.status ?? null);
+  if (group === undefined || self === null || !hasName(group, claim))
+    return wallNow() < until + LIFETIME_MS ? WAITING : attemptOf(impossible(t.direct.isGone));
+  const renamed = self.name === name ? ok(null) : await group.peer.info.renameSelf({ name });
+  if (!renamed.ok) return attemptOf(renamed);
+  return (await group.peer.persons.claimToBe(person)) ? DONE : LATER;
 }

@@ -1,8 +1,9 @@
 /**
- * Invites contacts to a group, each with a single-use invite in a sealed note. Every step follows from the logs and the `PeopleStore`, so an
- * interrupted invitation goes on at the next start. One to come back ends with the removal of the earlier person.
+ * Invites contacts to a group, each with a single-use invite in a sealed note. Each invitation has a job, whose every step follows from
+ * the logs and the `PeopleStore`. One to come back ends with the removal of the earlier person.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
 import {
@@ -26,6 +27,9 @@ import {
 } from '../common/through-carrier.ts';
 import { isSameContact, personViewOf } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
+import { isNoteHandedOff } from '../common/note-bus.ts';
+import { type Attempt, attemptOf, DONE, impossible, LATER, WAITING } from '../jobs/attempt.ts';
+import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
@@ -34,16 +38,17 @@ export const LIFETIME_MS = 30 * DAY_MS;
 
 type Earlier = NonNullable<SentInvitation['earlier']>;
 
-/** Stores an invitation, which the next reconciliation sends. It replaces one for the same earlier person. */
+/** Stores an invitation, with the job that sends it. It replaces one for the same earlier person. */
 export function addInvitation(
-  { store }: PeopleContext,
+  context: PeopleContext,
   { origin: group }: Pick<ActiveMembership, 'origin'>,
   { carrier, person }: StoredContact,
   earlier?: Earlier,
 ): SentInvitation {
+  const { jobs, settingsStore, store } = context;
   for (const older of store.data.sent)
     if (earlier && older.group === group && older.earlier?.person === earlier.person)
-      older.isWithdrawn = true;
+      takeBack(context, older);
   const sent = {
     id: hexOf(secureRandomBytes(16)),
     group,
@@ -55,7 +60,21 @@ export function addInvitation(
     ...(earlier && { earlier }),
   };
   store.data.sent.push(sent);
+  settingsStore.store.batch(() => {
+    store.save();
+    jobs.add(jobFor(sent));
+  });
   return sent;
+}
+
+/** The invitation's job revokes the invite, and tells the addressee. */
+export function takeBack({ jobs }: PeopleContext, sent: SentInvitation): void {
+  sent.isWithdrawn = true;
+  jobs.add(jobFor(sent));
+}
+
+function jobFor({ carrier, group, id, person }: SentInvitation): JobOf<'invitation'> {
+  return { kind: 'invitation', invitation: id, group: carrier, person, target: group };
 }
 
 /** Like {@link addInvitation}, for a job, which may be repeated. */
@@ -103,13 +122,23 @@ export function sentViewsOf(context: PeopleContext): readonly SentInvitationView
   });
 }
 
-export async function advanceInvitations(context: PeopleContext): Promise<void> {
+/** For a tap that has changed invitations, and answers once the notes are written. */
+export function attemptInvitations({ jobs }: PeopleContext): Promise<void> {
+  return jobs.attempt(jobs.of('invitation'));
+}
+
+export async function advanceInvitation(
+  context: PeopleContext,
+  job: JobOf<'invitation'>,
+): Promise<Attempt> {
   const { data } = context.store;
-  for (const sent of data.sent.filter(({ isWithdrawn }) => isWithdrawn !== true))
-    renewIfRenamed(context, sent);
-  const advanced = [...data.sent];
-  const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent)));
-  data.sent = data.sent.filter((sent) => haveEnded[advanced.indexOf(sent)] !== true);
+  const sent = data.sent.find(({ id }) => id === job.invitation);
+  if (sent === undefined) return DONE;
+  if (sent.isWithdrawn !== true) renewIfRenamed(context, sent);
+  const attempt = await advance(context, sent);
+  if (attempt.kind !== 'done') return attempt;
+  data.sent = data.sent.filter((other) => other !== sent);
+  return sent.hasLapsed === true ? attemptOf(impossible(t.direct.isGone)) : DONE;
 }
 
 /** An heir accepts only the name that the log has, and the lost device may have changed it before this one heard of that. */
@@ -122,14 +151,14 @@ function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
     addInvitation(context, target, { carrier, person }, { ...earlier, name });
 }
 
-/** Takes the steps that are possible now. Resolves with whether the invitation has ended. */
-async function advance(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+/** Takes the steps that are possible now. */
+async function advance(context: PeopleContext, sent: SentInvitation): Promise<Attempt> {
   const { carrier, target } = groupsOf(context, sent);
   if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
     sent.isWithdrawn = true;
   sent.inviteKey ??= target && unrecordedInviteOf(context, sent, target);
   if (sent.isWithdrawn === true) return withdraw(context, sent);
-  if (target === undefined || carrier === undefined) return false;
+  if (target === undefined || carrier === undefined) return WAITING;
   const addressee = { carrier, person: sent.person };
   const member = addresseeIn(context, target, addressee, sent);
   if (member !== undefined)
@@ -152,11 +181,17 @@ async function advance(context: PeopleContext, sent: SentInvitation): Promise<bo
     (sent.earlier === undefined ||
       (target.status.established && target.peer.status().pendingCount === 0));
   const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
+  if (sent.unsentNote !== undefined && isNoteHandedOff(carrier, sent.unsentNote))
+    delete sent.unsentNote;
   if (!isVoid && !isDone && !isOverdue) {
-    await tell(context, sent, { target, addressee, member });
+    const isTold = await tell(context, sent, { target, addressee, member });
     ring(context, sent, carrier);
-    return false;
+    // No change of the members shows that a note has left, or that an heir's rights can be passed on now.
+    const isClaimed = member && sent.earlier && hasClaimed(target, member, sent.earlier);
+    return isTold && sent.unsentNote === undefined && isClaimed !== true ? WAITING : LATER;
   }
+  const isUnsent = sent.told.length === 0 || sent.unsentNote !== undefined;
+  if (!isVoid && member === undefined && isUnsent) sent.hasLapsed = true;
   // An addressee who has answered needs no word.
   if (
     member !== undefined &&
@@ -236,25 +271,25 @@ interface Parties {
   readonly member: MemberPerson | undefined;
 }
 
-/** Sends the note to each of the addressee's devices once. */
+/** Sends the note to each of the addressee's devices once. Resolves with false if a write has failed. */
 async function tell(
   { labels, pages, pushes, store }: PeopleContext,
   sent: SentInvitation,
   { addressee, member, target }: Parties,
-): Promise<void> {
+): Promise<boolean> {
   const { carrier, person } = addressee;
   const { earlier, group, id, until } = sent;
   const devices = currentDevicesOf(person, carrier.status);
   const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
     await pages.serve(target.session.ref);
-  if (to.length === 0) return;
-  if (!(await store.whenDurable())) return;
+  if (to.length === 0) return true;
+  if (!(await store.whenDurable())) return false;
   const link = member === undefined ? await linkFor(sent, target) : undefined;
-  if (link === null) return;
+  if (link === null) return false;
   if (sent.inviteKey !== undefined) labels.trackInvite(addressee, sent.inviteKey);
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
-  if (!(await store.whenDurable())) return;
+  if (!(await store.whenDurable())) return false;
   const { choice } = carrier.session.closing;
   const isSuccessor = choice?.kind === 'succession' && choice.isOn && choice.successor === group;
   const note = await sendNote(
@@ -270,10 +305,12 @@ async function tell(
     },
     to,
   );
-  if (note === null) return;
+  if (note === null) return false;
+  if (sent.told.length === 0) sent.unsentNote = note;
   sent.told.push(...to);
   const rings = to.filter((key) => pushes.tryTake(key)).map((device) => ({ device, note }));
   sent.rings = [...(sent.rings ?? []), ...rings];
+  return true;
 }
 
 /** The peer rings each device once. */
@@ -297,8 +334,8 @@ async function linkFor(sent: SentInvitation, { peer }: ActiveMembership): Promis
   return made.value.link;
 }
 
-/** Revokes the invite, and tells the addressee. Resolves with false if a group that is needed for that is not open. */
-async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+/** Revokes the invite, and tells the addressee. */
+async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<Attempt> {
   const { carrier, target } = groupsOf(context, sent);
   const invite = target?.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
   const isRevoked =
@@ -312,5 +349,6 @@ async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<b
     const note = await sendNote(carrier, { kind: 'withdrawal', id: sent.id }, sent.told);
     if (note !== null) sent.told = [];
   }
-  return isRevoked && (sent.told.length === 0 || !isStillMember(context, sent.carrier));
+  if (isRevoked && (sent.told.length === 0 || !isStillMember(context, sent.carrier))) return DONE;
+  return target === undefined || carrier === undefined ? WAITING : LATER;
 }

@@ -6,7 +6,6 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { backoffMs } from '../../../shared/util/backoff.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { notReady } from '../../groups/error-text.ts';
 import { groupTitleOf } from '../../groups/group-title.ts';
@@ -17,32 +16,19 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { stayedOutAtOf } from '../common/staying-out.ts';
 import { inviteKeyOf } from '../devices/device-note.ts';
-import {
-  admitsTo,
-  holdsInvite,
-  homeGroupIn,
-  isCoverable,
-  isRevokedIn,
-  recoveryInvitesIn,
-  revokeRecoveryInvites,
-} from './coverage.ts';
+import { admitsTo, homeGroupIn, isCoverable, isRevokedIn } from './coverage.ts';
+import { type Attempt, DONE, LATER } from '../jobs/attempt.ts';
 import { download, newPasskey, putEntry, upload } from './passkey-file.ts';
 import { makeRecoveryEntry } from './recovery-file-maker.ts';
 import type { PasskeyFile, RecoveryContext } from './recovery-file-store.ts';
 
-/** The first attempt may reach the server before the invite's record does. */
-const RETRY_MS = { first: 500, max: 5 * 60_000 };
-
 export class PasskeyKeeper {
   readonly #deps: RecoveryContext;
-  readonly #retryIn: (ms: number) => void;
   /** What the last download since the start has confirmed. A restored or replaced server may have lost what an earlier run saw. */
   #confirmed: unknown = null;
-  #failures = 0;
 
-  constructor(deps: RecoveryContext, retryIn: (ms: number) => void) {
+  constructor(deps: RecoveryContext) {
     this.#deps = deps;
-    this.#retryIn = retryIn;
   }
 
   /** Stores the intent, and ends this device's earlier passkey, which the new one replaces in the keychain. */
@@ -71,10 +57,9 @@ export class PasskeyKeeper {
       if (hasMoved || isRevokedIn(file, home)) await recoveryStore.replacePasskey(undefined);
       else if (file.passkey.isTakenOver !== true) {
         await this.#follow(file, all);
-        await this.#store(file, home);
+        if (this.#dueUpload(all) !== null) this.#deps.jobs.add({ kind: 'passkey-upload' });
       }
     }
-    await this.#revokeEnded(all);
   }
 
   async #follow(file: PasskeyFile, all: readonly ActiveMembership[]): Promise<void> {
@@ -131,15 +116,27 @@ export class PasskeyKeeper {
     );
   }
 
-  async #store(file: PasskeyFile, home: ActiveMembership): Promise<void> {
+  /** Null if the server is known to have the present version, or this device can't give it one. */
+  #dueUpload(all: readonly ActiveMembership[]) {
+    const { homeServer, recoveryStore } = this.#deps;
+    const [file, home] = [recoveryStore.data.passkeyFile, homeGroupIn(all, homeServer)];
+    if (file === undefined || home === undefined || file.passkey.isTakenOver === true) return null;
     const { passkey } = file;
     const vouching = passkey.entries[home.origin];
     const server = clubServersIn(relayUrlsOf(home.status)).find(
       ({ origin }) => origin === passkey.origin,
     );
-    if (vouching === undefined || server === undefined) return;
+    if (vouching === undefined || server === undefined) return null;
     const wanted = [passkey.id, passkey.version, server.pass];
-    if (isDeepEqual(wanted, this.#confirmed)) return;
+    return isDeepEqual(wanted, this.#confirmed) ? null : { file, home, server, vouching, wanted };
+  }
+
+  /** The first attempt may reach the server before the invite's record does. */
+  async upload(all: readonly ActiveMembership[]): Promise<Attempt> {
+    const due = this.#dueUpload(all);
+    if (due === null) return DONE;
+    const { file, home, server, vouching, wanted } = due;
+    const { passkey } = file;
     // A version that has left the device must never get other content.
     const isSaved = await this.#deps.recoveryStore.whenDurable();
     if (isSaved && passkey.readBack !== passkey.version)
@@ -149,11 +146,10 @@ export class PasskeyKeeper {
       if (stored.value.version > passkey.version) this.#yieldToSuccessor(file, home);
       else passkey.readBack = passkey.version;
       this.#confirmed = wanted;
-      this.#failures = 0;
-      return;
+      return DONE;
     }
     if (stored.ok || stored.error === 'missing') passkey.readBack = undefined;
-    this.#retryIn(backoffMs(this.#failures++, RETRY_MS.first, RETRY_MS.max));
+    return LATER;
   }
 
   #yieldToSuccessor({ groups, passkey }: PasskeyFile, home: ActiveMembership): void {
@@ -163,25 +159,5 @@ export class PasskeyKeeper {
         groups[origin].carriers = [origin];
     }
     Object.assign(passkey, { entries: {}, isTakenOver: true });
-    this.#retryIn(0);
-  }
-
-  /** Forgets an ended file once each of its groups has been open, and has revoked it. */
-  async #revokeEnded(all: readonly ActiveMembership[]): Promise<void> {
-    const { manager, recoveryStore } = this.#deps;
-    const { data } = recoveryStore;
-    for (const file of data.endedFiles ?? []) {
-      const isDoneIn = (origin: string): boolean => {
-        const open = all.filter((group) => group.origin === origin);
-        return (
-          open.length === manager.membershipsIn(origin).length &&
-          !open.flatMap(recoveryInvitesIn).some(({ key }) => holdsInvite(file, origin, key))
-        );
-      };
-      for (const group of all)
-        await revokeRecoveryInvites(group, (key) => holdsInvite(file, group.origin, key));
-      if (Object.keys(file.groups).every(isDoneIn))
-        data.endedFiles = data.endedFiles?.filter((other) => other !== file);
-    }
   }
 }

@@ -90,8 +90,6 @@ const schema = v.object({
   /** The keys of all files that have been in `unconfirmed`. One that was dropped is never taken up again. */
   seenBoxes: v.optional(v.array(v.string())),
   passkeyFile: v.optional(passkeyFile),
-  /** The files of ended passkeys, until their invites are revoked. */
-  endedFiles: v.optional(v.array(file)),
   restoring: v.nullable(restoring),
   /** The titles of the groups that have refused the file, until the user dismisses the notice. */
   refused: v.array(v.string()),
@@ -132,10 +130,13 @@ export interface RecoveryContext extends ServiceDeps {
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export class RecoveryFileStore extends StoredDocument<RecoveryState> {
-  constructor({ settingsStore }: ServiceDeps) {
+  readonly #jobs: ServiceDeps['jobs'];
+
+  constructor({ jobs, settingsStore }: ServiceDeps) {
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
     const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
     super(settingsStore.store, { name: 'recovery', schema, empty, failSafe });
+    this.#jobs = jobs;
   }
 
   /** All files that this device keeps up to date. */
@@ -164,11 +165,12 @@ export class RecoveryFileStore extends StoredDocument<RecoveryState> {
     });
   }
 
-  /** Like {@link replacePasskey}, without saving. */
+  /** Like {@link replacePasskey}, but it stores only the jobs that revoke the present one. */
   setPasskey(next: PasskeyFile | undefined): void {
-    const { endedFiles = [], passkeyFile: last } = this.data;
+    const { passkeyFile: last } = this.data;
     if (last !== undefined && last.box !== next?.box)
-      this.data.endedFiles = [...endedFiles, v.parse(file, last)];
+      for (const [group, { invites }] of Object.entries(last.groups))
+        this.#jobs.add({ kind: 'revocation', group, invites: [...invites] });
     this.data.passkeyFile = next;
   }
 }

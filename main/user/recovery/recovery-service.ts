@@ -6,9 +6,9 @@ import type { PasskeyView, RecoveryView } from '../../../shared/ipc/recovery.ts'
 import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { mayLackRecords } from '../../../shared/status/peer.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
-import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { notReady } from '../../groups/error-text.ts';
 import {
@@ -17,6 +17,8 @@ import {
   type ActiveMembership,
 } from '../common/active-membership.ts';
 import { Reconciler } from '../common/reconciler.ts';
+import { type Attempt, DONE, LATER, WAITING } from '../jobs/attempt.ts';
+import type { JobOf } from '../jobs/job.ts';
 import {
   admitsTo,
   holdsInvite,
@@ -26,6 +28,7 @@ import {
   lacksTheNo,
   recoveryInvitesIn,
   restorableGroups,
+  revokeRecoveryInvites,
   revokeUnknownInvites,
 } from './coverage.ts';
 import type { RecoverySource } from './file-preview.ts';
@@ -44,7 +47,6 @@ export class RecoveryService {
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<RecoveryFileMaker>;
   readonly #keeper: () => Promise<PasskeyKeeper>;
-  readonly #retry = new Alarm(() => this.reconciler.reconcile());
   #view: RecoveryView | null = null;
   #boxes: Readonly<Record<GroupRef, readonly string[]>> = {};
 
@@ -62,16 +64,9 @@ export class RecoveryService {
     this.#maker = lazy(
       async () => new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(this.#deps),
     );
-    const retryIn = (ms: number): void => {
-      if (!deps.manager.isShutDown) this.#retry.within(ms);
-    };
     this.#keeper = lazy(
-      async () => new (await import('./passkey-keeper.ts')).PasskeyKeeper(this.#deps, retryIn),
+      async () => new (await import('./passkey-keeper.ts')).PasskeyKeeper(this.#deps),
     );
-  }
-
-  close(): void {
-    this.#retry.clear();
   }
 
   get view(): RecoveryView | null {
@@ -133,7 +128,7 @@ export class RecoveryService {
   endPasskey(): Promise<ResponseTo<'endPasskey'>> {
     return this.reconciler.command(async () => {
       const ended = await this.#deps.recoveryStore.replacePasskey(undefined);
-      if (ended.ok) await (await this.#keeper()).reconcile(this.#joinedGroups());
+      if (ended.ok) await this.#deps.jobs.attempt(this.#deps.jobs.of('revocation'));
       return ended;
     });
   }
@@ -217,6 +212,20 @@ export class RecoveryService {
     });
   }
 
+  async work(job: JobOf<'passkey-upload' | 'revocation'>): Promise<Attempt> {
+    if (job.kind === 'revocation') return this.#revoke(job);
+    return (await this.#keeper()).upload(this.#joinedGroups());
+  }
+
+  async #revoke({ group: origin, invites }: JobOf<'revocation'>): Promise<Attempt> {
+    const open = this.#joinedGroups().filter((group) => group.origin === origin);
+    for (const group of open) await revokeRecoveryInvites(group, (key) => invites.includes(key));
+    if (open.flatMap(recoveryInvitesIn).some(({ key }) => invites.includes(key))) return LATER;
+    // A log that lacks records may lack the invite.
+    if (open.some(({ status }) => mayLackRecords(status))) return LATER;
+    return open.length < this.#deps.manager.membershipsIn(origin).length ? WAITING : DONE;
+  }
+
   #joinedGroups(): readonly ActiveMembership[] {
     return allActiveMemberships(this.#deps.manager);
   }
@@ -242,12 +251,12 @@ export class RecoveryService {
     }
     await relearnFiles(this.#deps.recoveryStore, this.#joinedGroups());
     const { data, files } = this.#deps.recoveryStore;
-    const { endedFiles = [], passkeyFile } = data;
+    const { passkeyFile } = data;
     for (const file of files)
       if (file !== passkeyFile || passkeyFile.passkey.isTakenOver === true)
         await this.#addNewerGroups(file);
     await this.#updateBoxes();
-    if (passkeyFile === undefined && endedFiles.length === 0) return;
+    if (passkeyFile === undefined) return;
     await (await this.#keeper()).reconcile(this.#joinedGroups());
     await this.#updateBoxes();
   }

@@ -147,7 +147,7 @@ export const onboarding = {
     closing: 'Lockstep wird gerade beendet.',
     notInGroup: 'Diese App ist nicht mehr in der Gruppe.',
     notOpen: 'Diese Gruppe ist nicht geöffnet.',
-    doneLater: 'Eine Gruppe ist gerade nicht geöffnet. Sobald sie es ist, wird das erledigt.',
+    doneLater: 'Das geht gerade nicht. Sobald es geht, wird es erledigt.',
     stillJoining: 'Der Verlauf ist noch unterwegs. Versuche es noch einmal, sobald er da ist.',
     notListening:
       'Dieser Computer ist gerade nicht erreichbar. Ein Code würde nicht funktionieren.',

@@ -140,7 +140,7 @@ export const onboarding = {
     closing: 'Lockstep is closing.',
     notInGroup: 'This app is no longer in that group.',
     notOpen: 'This group is not open.',
-    doneLater: 'A group is not open at the moment. This will be done as soon as it is.',
+    doneLater: 'This is not possible at the moment. It will be done as soon as it is.',
     stillJoining: 'The conversation is still on its way. Try again once it is here.',
     notListening: 'Nobody can reach this computer right now, so a code would not work.',
     notRead: 'The older messages are still being read. Try again in a minute.',
