@@ -358,9 +358,13 @@ export class PostingNeeds {
     if (!mustBeHeard || group.absent.length < group.devices.length - 1) return [];
     const absent = new PostingNeeds(state, group, wall).#absent;
     if (absent.some(({ knowsSelf }) => knowsSelf)) return [];
-    const active = absent
-      .filter(({ wasActiveLately }) => wasActiveLately)
-      .toSorted((a, b) => b.progress.heardAt - a.progress.heardAt);
+    const heard = absent.filter(({ wasActiveLately }) => wasActiveLately);
+    // A device that had no keys until lately could hear nobody, so the others' silence says nothing.
+    const hadNoKeys =
+      self?.publishedBy === group.self && wall - self.publishedAt < REPOST_WINDOW_MS;
+    const active = (heard.length === 0 && hadNoKeys ? absent : heard).toSorted(
+      (a, b) => b.progress.heardAt - a.progress.heardAt,
+    );
     return [...new Set(active.map(({ device }) => device.member.key))];
   }
 
