@@ -11,7 +11,7 @@ export const jobs = {
     lockOut: (group: string, person: string) =>
       `Die Geräte von ${person} konnten nicht aus ${group} ausgesperrt werden. Frag dort einen Admin.`,
     claim: (group: string, person: string) =>
-      `Du bist in ${group}, hast aber Namen und Plätze von ${person} nicht zurückbekommen. Frag dort einen Admin.`,
+      `Du hast Namen und Plätze von ${person} in ${group} nicht zurückbekommen. Frag dort einen Admin.`,
     invitation: (group: string, person: string) =>
       `Deine Einladung für ${person} zu ${group} ist abgelaufen, bevor sie dieses Gerät verlassen konnte. Schick eine neue.`,
     renaming: (group: string) => `Dein Name in ${group} konnte nicht geändert werden.`,

@@ -11,7 +11,7 @@ export const jobs = {
     lockOut: (group: string, person: string) =>
       `The devices of ${person} could not be locked out of ${group}. Ask an admin there.`,
     claim: (group: string, person: string) =>
-      `You are in ${group}, but did not get back the name and seats of ${person}. Ask an admin there.`,
+      `You did not get back the name and seats of ${person} in ${group}. Ask an admin there.`,
     invitation: (group: string, person: string) =>
       `Your invitation for ${person} to ${group} has expired before it could leave this device. Send a new one.`,
     renaming: (group: string) => `Your name in ${group} could not be changed.`,
