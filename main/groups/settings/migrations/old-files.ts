@@ -34,6 +34,10 @@ const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'rec
 const ENTERED = 'entered';
 
 const oldJobsSchema = v.object({ jobs: v.array(v.unknown()) });
+/** A profile from before the synced values. */
+const oldProfileSchema = v.object({ profile: v.object({ ownNames: v.looseObject({}) }) });
+/** The synced values that such a profile is translated into. Those that are here would win the merge if they are later. */
+const PROFILE_VALUES = ['person/name/', 'person/picture/'];
 
 interface OldFile {
   /** Relative to the data root. */
@@ -138,6 +142,8 @@ function enterService(store: UserStore, table: string, json: unknown): void {
   for (const key of store.cells(table).keys()) store.put(table, key, undefined);
   if (!isValid(fileOf(table), json)) return markLost(store, table);
   clearLoss(store, table);
+  if (table === 'profile' && v.is(oldProfileSchema, json))
+    for (const key of PROFILE_VALUES) store.put(SYNCED, key, undefined);
   const rows = table === SYNCED ? Object.entries(json as object) : [[HEAD, json]];
   const values = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : rows;
   for (const [key, value] of values) store.put(table, String(key), { text: JSON.stringify(value) });
