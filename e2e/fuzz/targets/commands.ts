@@ -114,6 +114,7 @@ function fakePeer(shown: JsonInterface): Peer {
       renameSelf: act,
       renameGroup: act,
     },
+    approvals: { answerApplicants: () => Promise.resolve(ok(null)) },
     rulingsFrom: () => NO_RULINGS,
     history: {
       find: () => Promise.resolve({ author }),

@@ -1,9 +1,13 @@
 /** The address book, with the blocks as the direct chats store them, against a model that knows who everybody really is. */
 import { expect, test } from 'vitest';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { Random } from '../../../shared/util/random.ts';
+import { openSettingsStore } from '../../groups/settings/settings-store.ts';
+import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
 import { ChatFinder } from '../direct/chat-finder.ts';
 import { DirectInbox } from '../direct/direct-inbox.ts';
 import { DirectStore } from '../direct/direct-store.ts';
+import { SyncedValues } from '../synced/synced-values.ts';
 import { nameOf } from './address-book.ts';
 
 const GROUPS = ['club', 'choir', 'chess'];
@@ -13,8 +17,9 @@ function world() {
   const humans = [0, 1, 2, 3].map((id) => ({ device: `phone${id}`, isBlocked: false }));
   const members = new Map(GROUPS.map((group) => [group, []]));
   const joined = new Set(GROUPS);
-  const store = Object.assign(Object.create(DirectStore.prototype), {});
-  Object.defineProperty(store, 'data', { value: { inboxes: {} } });
+  const settingsStore = openSettingsStore(temporaryFolder(), SILENT);
+  const synced = new SyncedValues(settingsStore);
+  const store = new DirectStore({ settingsStore }, synced);
   const sessionOf = (ref) => {
     const others = members.get(ref);
     const all = [{ key: 'self', name: 'Me' }, ...others].map((one, id) => ({ id, ...one }));
@@ -27,19 +32,19 @@ function world() {
   };
   const finder = () =>
     new ChatFinder({ manager: { list: () => [...joined].map(sessionOf) }, directStore: store });
-  const inbox = new DirectInbox(store, finder, () => {}, {});
+  const inbox = new DirectInbox(store, finder, () => {}, { synced });
   const present = () =>
     [...joined].flatMap((group) =>
       members.get(group).flatMap((one) => (one.departed ? [] : { group, member: one })),
     );
-  return { finder, humans, inbox, joined, members, present, store };
+  return { finder, humans, inbox, joined, members, present, synced };
 }
 
 const STEPS = {
   join({ humans, members }, random, step) {
     const [human, list] = [random.pick(humans), members.get(random.pick(GROUPS))];
     if (human.isLost || list.some((one) => one.human === human && !one.departed)) return;
-    list.push({ human, key: `key${step}`, name: random.pick(NAMES), deviceId: human.device });
+    list.push({ human, key: keyOf(step + 1), name: random.pick(NAMES), deviceId: human.device });
   },
   leave(_, __, ___, some) {
     if (some && !some.member.retired) some.member.departed = true;
@@ -58,9 +63,9 @@ const STEPS = {
     Object.assign(some.member, { retired: true, excluded: true, excludedBy: 'self' });
     some.member.human.isLost = true;
   },
-  userLeavesOrReturns({ joined, store }, random) {
+  userLeavesOrReturns({ joined, synced }, random) {
     const group = random.pick(GROUPS);
-    if (joined.delete(group)) delete store.data.inboxes[group];
+    if (joined.delete(group)) synced.forget(({ scope }) => scope === group);
     else joined.add(group);
   },
 };
