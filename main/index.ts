@@ -266,7 +266,7 @@ function boot(
   setMenu(menu);
   const loginArgs = line.data === null ? [] : ['--data', root];
   if (startsAtLogin(settingsStore.settings())) renewStartAtLogin(loginArgs, logger);
-  const applySettings = (now: Settings, before: Settings): void => {
+  settingsStore.onSettingsSaved((now, before) => {
     if (now.language !== before.language) {
       setAppLanguage(now.language, app.getLocale(), systemRegion());
       setMenu(menu);
@@ -275,7 +275,7 @@ function boot(
     for (const part of [manager, discovery, tray, sleepBlocker]) void part.applySettings();
     void quota.evictToLimit();
     applyToSystem(now, before, loginArgs);
-  };
+  });
   const backups = new BackupRunner(manager, settingsStore);
   const notify = (problem: string | null): void =>
     services.notifications.warn(window.isDestroyed() || isFocused() ? null : problem, toFront);
@@ -288,7 +288,6 @@ function boot(
     settingsStore,
     pages,
     quota,
-    applySettings,
     backups: createBackupHandlers(window, root, backups, weekly),
     openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),

@@ -3,7 +3,7 @@
  * to a remote page.
  */
 import { clipboard, shell } from 'electron';
-import type { LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
+import type { LinkPreviewData } from '../../shared/ipc/contract.ts';
 import type { ExportFormat } from '../../shared/ipc/export.ts';
 import { isInviteLink } from '../../shared/invites/join-text.ts';
 import {
@@ -37,8 +37,6 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
   readonly backups: Handlers<typeof BACKUP_REQUESTS>;
-  /** Applies changed settings. */
-  readonly applySettings: (settings: Settings, before: Settings) => void;
   /** Opens a URL outside the app, if the user has clicked. */
   readonly openLink: (url: string) => Promise<void>;
   /** Fetches a link preview, if the user has clicked. */
@@ -55,8 +53,7 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
 export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Handlers<typeof SYSTEM_REQUESTS> {
-  const { applySettings, askExportPath, askSavePath, settingsStore, manager, getLinkPreview } =
-    options;
+  const { askExportPath, askSavePath, settingsStore, manager, getLinkPreview } = options;
   const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let lastSavedPath: string | null = null;
@@ -95,9 +92,7 @@ export function createSystemHandlers(
       return null;
     },
     saveSettings: ({ tap: _tap, ...settings }) => {
-      const before = settingsStore.settings();
       settingsStore.saveSettings(settings);
-      applySettings(settings, before);
       return null;
     },
     installUpdate: () => {

@@ -210,7 +210,6 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   stageSettings(root, remembered);
   const settingsStore = openSettingsStore(root, logger);
   const { manager, user, controller } = createGroupFixture(openPeer, settingsStore, { logger });
-  const applySettings = (): void => undefined;
   const askExportPath = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
   const inspectors = { inspect: () => undefined, openLab: () => undefined };
@@ -218,7 +217,6 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const openLink = (url: string): Promise<void> => openExternalLink(url, page, logger);
   const runner = new BackupRunner(manager, settingsStore);
   const desktop = {
-    applySettings,
     askExportPath,
     askSavePath: askExportPath,
     openLink,

@@ -39,6 +39,8 @@ const WRITE_DELAY_MS = 250;
 /** The write delay for {@link SettingsStore.updateGroupLater}, which may be called with every message. */
 const LAZY_WRITE_DELAY_MS = 10_000;
 
+type SettingsListener = (now: Settings, before: Settings) => void;
+
 /** The settings of one data root. It must be the only writer of their store. */
 export class SettingsStore {
   /** Holds the settings, and the tables of the user's services. */
@@ -54,6 +56,7 @@ export class SettingsStore {
   /** No app has used this data root before. */
   #isNew: boolean;
   #onAllowed = (): void => {};
+  readonly #settingsListeners: SettingsListener[] = [];
 
   constructor({ copy, isNew, root, store, tables }: DataRoot, writer: StateWriter) {
     this.store = store;
@@ -252,8 +255,15 @@ export class SettingsStore {
 
   /** Writes synchronously: a page closes without a last write. */
   saveSettings(settings: Settings): void {
+    const before = this.settings();
     this.#tables.settings.set(ONLY, settings);
     this.#copy.markOutdated();
+    for (const listener of this.#settingsListeners) listener(settings, before);
+  }
+
+  /** Calls `listener` after each {@link saveSettings}: for the user's choice here, and for one on another of their devices. */
+  onSettingsSaved(listener: SettingsListener): void {
+    this.#settingsListeners.push(listener);
   }
 
   saveWindowBounds(windowBounds: WindowBounds): void {

@@ -199,9 +199,12 @@ describe('staying in step', () => {
       store.saveSettings({ ...store.settings(), ...chosen });
       manager.applySettings();
     };
+    let toldToHost = {};
+    desktop.store.onSettingsSaved((now) => (toldToHost = now));
     choose(laptop, { readReceipts: false, linkPreviews: true, nearby: false });
     const first = { readReceipts: false, linkPreviews: true, typingIndicators: true, nearby: true };
     await until(() => expect(desktop.store.settings()).toMatchObject(first));
+    expect(toldToHost).toMatchObject(first);
     const tablet = await linkedApp('Tablet', desktop);
     await laptop.quit();
     expect(tablet.store.settings()).toMatchObject(first);

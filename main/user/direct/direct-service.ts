@@ -343,10 +343,6 @@ export class DirectService {
     else await this.#accept(winner);
   }
 
-  /**
-   * Cancels the joins whose invitation was withdrawn, and moves their early messages to another chat with the same person. If there is no
-   * such chat, a join that has early messages is kept.
-   */
   #forgetLeftGroups(): void {
     const origins = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
     const { inboxes, moved } = this.#directStore.data;

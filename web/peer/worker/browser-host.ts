@@ -176,16 +176,15 @@ export class BrowserHost {
       },
     });
     this.#window = controller;
-    const applySettings = (): void => {
+    settingsStore.onSettingsSaved(() => {
       applyLanguage();
       const { language } = settingsStore.settings();
       if (!hasCatalogue(language, pageInfo.language))
         void loadCatalogue(language, pageInfo.language).then(() => manager.applySettings());
       manager.applySettings();
       void quota.evictToLimit();
-    };
+    });
     const system = createSystemHandlers({
-      applySettings,
       exporter: this.#exporter,
       manager,
       quota,

@@ -23,7 +23,6 @@ export interface SystemHandlerOptions {
   readonly settingsStore: SettingsStore;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly exporter: Pick<ExportRunner, 'choose' | 'progressOf'>;
-  readonly applySettings: () => void;
 }
 
 /** The fallback answer of each request, for those whose capability a browser lacks. */
@@ -39,7 +38,7 @@ export const DATA_ROOT = '/data';
 export const loadBackups = () => import('./backup/page-backups.ts');
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
-  const { applySettings, exporter, manager, quota, settingsStore, controller } = options;
+  const { exporter, manager, quota, settingsStore, controller } = options;
   return {
     ...FALLBACK_HANDLERS,
     ...createDraftFiles(settingsStore),
@@ -49,7 +48,6 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     },
     saveSettings: ({ tap: _tap, ...settings }) => {
       settingsStore.saveSettings(settings);
-      applySettings();
       return null;
     },
     createBackupWords: async () => (await loadBackups()).createRecoveryWords(),
