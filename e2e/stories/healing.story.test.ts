@@ -25,6 +25,7 @@ import {
 import { files } from '../../main/platform/files.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { APP_FOUNDER_ID, type PeerError } from '../../shared/model.ts';
+import { type Payload, payloadOf } from '../../shared/record/payload.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { DAMAGE, damageWal } from '../damaged-log.ts';
 import { replaceFolder } from '../host/folders.ts';
@@ -61,6 +62,17 @@ async function writeUnsent(group: HeadlessGroup, id: number, ...texts: string[])
   const alone = await group.start(id);
   for (const text of texts) await alone.say(text);
   await group.kill();
+}
+
+/** Ends all peers, and damages the last such record on this one's disk. */
+async function damageRecord(group: HeadlessGroup, id: number, is: (payload: Payload) => boolean) {
+  await group.commit(id, 'goes on', 'and on');
+  const entries = await group.peer(id).peer.history.entries(1, Infinity);
+  const { body } = entries.findLast(
+    (entry) => entry.kind === 'message' && is(payloadOf(entry.body)),
+  );
+  await group.kill();
+  DAMAGE.bytes(group.dataOf(id), Buffer.from(body.subarray(4, 68)).toString('latin1'));
 }
 
 async function expectHealed(group: HeadlessGroup, id: number, texts: readonly string[]) {
@@ -217,6 +229,19 @@ describe('over connections', () => {
     expect(await ada.ask({ cmd: 'save', message, to: `${file}.saved` })).toMatchObject({
       event: 'saved',
     });
+  });
+
+  test('a hole that makes the description look void does not erase it', async () => {
+    const group = await HeadlessGroup.of([ADA, BEN]);
+    for (const on of [true, false]) await group.commit(ADA, { cmd: 'restrict-info', on });
+    await group.commit(BEN, { cmd: 'description', text: 'Our rules' });
+    await damageRecord(group, ADA, (payload) => payload.change?.verb === 'restrict');
+    const ada = await group.start(ADA);
+    await sleep(5_000);
+    await group.start(BEN);
+    await ada.reaches({ healing: 'done' });
+    await group.settled();
+    for (const { peer } of group.running) expect(peer.status().description?.text).toBe('Our rules');
   });
 
   test('a damaged pending text that a member holds comes back, and doubles none', async () => {

@@ -79,6 +79,11 @@ export class HoleFiller implements MessageListener, StatusExtension {
     return this.#fillCount > 0;
   }
 
+  /** What this peer has derived from the log, such as the roster, may be wrong for lack of an entry. */
+  get hasSkippedEntries(): boolean {
+    return this.#holes.length > 0 || this.isOutdated;
+  }
+
   extend(status: PeerStatus): PeerStatus {
     return this.#holes.length === 0 ? status : { ...status, holes: this.#holes };
   }
