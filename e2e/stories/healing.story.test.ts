@@ -244,6 +244,27 @@ describe('over connections', () => {
     for (const { peer } of group.running) expect(peer.status().description?.text).toBe('Our rules');
   });
 
+  test('a hole in place of an invite does not erase the requests that came with it', async () => {
+    const group = await HeadlessGroup.of([ADA, BEN]);
+    const waiting = () => group.peer(ADA).peer.status().applicants;
+    // Otherwise Ben would record the requests too.
+    group.cutOff(BEN);
+    for (const [at, id] of [4, 5].entries()) {
+      group.spawn(id, '--invite', await group.peer(ADA).invite({ asks: true }));
+      await until(() => expect(waiting()).toHaveLength(at + 1));
+      await group.kill(id);
+    }
+    group.cutOff();
+    await damageRecord(group, ADA, ({ kind }) => kind === 'invite');
+    const ada = await group.start(ADA);
+    await sleep(5_000);
+    await group.start(BEN);
+    await ada.reaches({ healing: 'done' });
+    await group.settled();
+    await sleep(5_000);
+    expect(waiting()).toHaveLength(2);
+  });
+
   test('a damaged pending text that a member holds comes back, and doubles none', async () => {
     const group = await talkingGroup();
     await group.join(1, ADA);
