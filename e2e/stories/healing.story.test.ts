@@ -86,6 +86,35 @@ async function expectHealed(group: HeadlessGroup, id: number, texts: readonly st
 
 describe('over connections', () => {
   test.each([
+    ['first', 'indexOf'],
+    ['last', 'lastIndexOf'],
+  ])('a removed member stays out if the %s copy of her removal is damaged', async (_, find) => {
+    const group = await HeadlessGroup.of([ADA, BEN, CLEO]);
+    const { key } = group.peer(CLEO).status;
+    await group.kill(CLEO);
+    await group.commit(ADA, { cmd: 'remove', member: key });
+    await group.commit(ADA, 'without Cleo', 'goes on');
+    const entries = await group.peer(BEN).peer.history.entries(1, Infinity);
+    const { body } = entries.findLast(
+      (entry) => entry.kind === 'message' && payloadOf(entry.body).kind === 'removal',
+    );
+    await group.kill();
+    const path = join(group.dataOf(BEN), 'lockstep.db');
+    const bytes = readFileSync(path);
+    bytes[bytes[find](body.subarray(4, 68))] ^= 1;
+    writeFileSync(path, bytes);
+
+    const ben = await group.start(BEN);
+    const cleo = group.spawn(CLEO);
+    await ben.say('a secret');
+    await sleep(60_000);
+    expect(cleo.hasRead('a secret')).toBe(false);
+    expect(ben.status.members.find((member) => member.key === key)).toMatchObject({
+      removed: true,
+    });
+  });
+
+  test.each([
     ['bytes', ADA],
     ['page', CLEO],
     ['header', ADA],

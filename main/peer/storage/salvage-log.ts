@@ -19,6 +19,9 @@ import type { PageReader, RawRow } from './page-reader.ts';
 import type { Salvage } from './salvage.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 
+/** What the next entry of the chain depends on. */
+type Link = Pick<Entry, 'epoch' | 'hash' | 'seq'>;
+
 /** What becomes of a row of the log. */
 type Finding =
   | { readonly kind: 'whole'; readonly entry: Entry }
@@ -90,10 +93,45 @@ export class LogSalvage {
     }
   }
 
-  /** The whole entries among them ascend. */
+  /** The whole entries among them ascend. A spare copy takes the place of a row that is not whole. */
   async *#findings(): AsyncGenerator<Finding> {
-    const start = { seq: 0, epoch: EPOCH_ZERO, hash: groupHash(sha256, this.#origin) };
-    let last: Pick<Entry, 'epoch' | 'hash' | 'seq'> = start;
+    const spares = entriesIn(this.#found.spareEntries).toReversed();
+    let last = this.#start;
+    const fillUpTo = (next: Entry | undefined): Finding[] => {
+      const fillings: Finding[] = [];
+      while (spares.length > 0 && (spares.at(-1)?.seq ?? 0) < (next?.seq ?? Infinity)) {
+        const spare = spares.pop();
+        if (spare === undefined || !this.#fitsBetween(last, spare, next)) continue;
+        fillings.push({ kind: 'whole', entry: spare });
+        last = spare;
+      }
+      return fillings;
+    };
+    for await (const finding of this.#findingsInRows()) {
+      if (finding.kind === 'whole') {
+        yield* fillUpTo(finding.entry);
+        last = finding.entry;
+      }
+      yield finding;
+    }
+    yield* fillUpTo(undefined);
+  }
+
+  /** The chain must hold towards each direct neighbour. Between two holes, the signature is the only proof. */
+  #fitsBetween(last: Link, spare: Entry, next: Entry | undefined): boolean {
+    if (spare.seq <= last.seq || compareEpochs(spare.epoch, last.epoch) < 0) return false;
+    if (next !== undefined && compareEpochs(spare.epoch, next.epoch) > 0) return false;
+    if (spare.seq === last.seq + 1 && !bytesEqual(chainHash(last.hash, spare), spare.hash))
+      return false;
+    return (next?.seq !== spare.seq + 1 || follows(spare, next)) && this.#isSigned(spare);
+  }
+
+  get #start(): Link {
+    return { seq: 0, epoch: EPOCH_ZERO, hash: groupHash(sha256, this.#origin) };
+  }
+
+  async *#findingsInRows(): AsyncGenerator<Finding> {
+    let last = this.#start;
     let before: Entry | undefined;
     for await (const [row, next] of withNext(this.#rows())) {
       const entry: Entry | null = this.#verified(row, { last, before, next });
@@ -106,9 +144,7 @@ export class LogSalvage {
   /** Null unless the row is whole. `last` is the last whole entry; `before` and `next` are the neighbouring rows, which may be damaged. */
   #verified(
     row: Entry,
-    around: Record<'before' | 'next', Entry | undefined> & {
-      readonly last: Pick<Entry, 'epoch' | 'hash' | 'seq'>;
-    },
+    around: Record<'before' | 'next', Entry | undefined> & { readonly last: Link },
   ): Entry | null {
     const { before, last, next } = around;
     if (row.seq <= last.seq || compareEpochs(row.epoch, last.epoch) < 0) return null;

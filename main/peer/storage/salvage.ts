@@ -8,7 +8,7 @@ import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { isValidLogRow, LOG_COLUMN_COUNT, type LogRow } from './log-row.ts';
 import type { TapReceipt } from './log-store.ts';
-import type { PageReader, RawValue } from './page-reader.ts';
+import type { PageReader, RawRow, RawValue } from './page-reader.ts';
 import { SPARE_COUNTS, SPARE_ROWID } from './spare-state.ts';
 import { type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { type MessageColumns, messageOfRow } from './stored-state.ts';
@@ -24,6 +24,8 @@ const KNOWN_COLUMN_COUNT = 9;
 const PENDING_COLUMN_COUNT = 7;
 const TAP_COLUMN_COUNT = 3;
 const ID_INDEX_COLUMN_COUNT = 2;
+/** An index's row ends with the rowid. */
+const SPARE_ENTRY_COLUMN_COUNT = LOG_COLUMN_COUNT + 1;
 
 /** The state's checksum covers two row counts, which are guessed if rows are lost. This bounds the product of the two losses. */
 const GUESSES_MAX = 4_096;
@@ -39,6 +41,8 @@ export interface Salvage {
   readonly logPages: readonly number[];
   /** The pages that may belong to the index of ids. */
   readonly indexPages: readonly number[];
+  /** The second copies of membership records (migrations/0017-spare-entries.ts), as rows of the log. Not verified. */
+  readonly spareEntries: readonly RawRow[];
 }
 
 /** Null if both copies of the state row, which has the keys, are lost. */
@@ -50,6 +54,7 @@ export async function salvage(reader: PageReader): Promise<Salvage | null> {
   const taps = new Map<number, TapReceipt>();
   const logPages = new Map<number, Seq>();
   const indexPages = new Set<number>();
+  const spareEntries: RawRow[] = [];
   let listedPending = 0;
   for (const page of reader.pageNumbers) {
     const seqs: Seq[] = [];
@@ -57,6 +62,8 @@ export async function salvage(reader: PageReader): Promise<Salvage | null> {
       if (rowid === null) {
         if (values.length === KNOWN_COLUMN_COUNT) known.push(...knownPeerIn(values));
         if (values.length === ID_INDEX_COLUMN_COUNT) indexPages.add(page);
+        if (values.length === SPARE_ENTRY_COLUMN_COUNT && typeof values[0] === 'number')
+          spareEntries.push({ rowid: values[0], values: values.slice(0, -1), isCarved });
       } else if (values.length === LOG_COLUMN_COUNT) {
         seqs.push(rowid);
       } else if (values.length === PENDING_COLUMN_COUNT) {
@@ -84,6 +91,7 @@ export async function salvage(reader: PageReader): Promise<Salvage | null> {
     taps: byKey(taps),
     logPages: [...logPages].sort(([, a], [, b]) => a - b).map(([page]) => page),
     indexPages: [...indexPages],
+    spareEntries,
   };
 }
 

@@ -20,6 +20,7 @@ import { tapsMigration } from './0013-taps.ts';
 import { tombstonesMigration } from './0014-tombstones.ts';
 import { spareStateMigration } from './0015-spare-state.ts';
 import { replayedRecordsMigration } from './0016-replayed-records.ts';
+import { spareEntriesMigration } from './0017-spare-entries.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -39,6 +40,7 @@ const migrations: readonly string[] = [
   tombstonesMigration,
   spareStateMigration,
   replayedRecordsMigration,
+  spareEntriesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
