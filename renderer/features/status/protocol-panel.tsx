@@ -143,6 +143,7 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<string | null>(null);
   const text = `${status.hash} at #${status.commit}`;
+  const lastHole = status.holes?.at(-1)?.[1];
   if (status.commit === 0) return null;
   return (
     <Section name={t.protocolPanel.fingerprint}>
@@ -163,7 +164,11 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
           onClick={() => void copyText({ text }).then((isDone) => setCopied(isDone ? text : null))}
         />
       </div>
-      <p className="details-note">{t.protocolPanel.fingerprintHint}</p>
+      <p className="details-note">
+        {lastHole === undefined
+          ? t.protocolPanel.fingerprintHint
+          : t.protocolPanel.fingerprintBehindHole(lastHole)}
+      </p>
     </Section>
   );
 }

@@ -69,6 +69,8 @@ export const inspector = {
     fingerprintAt: (number: number) => `bei #${count(number)}`,
     fingerprintHint:
       'Steht auf zwei Bildschirmen bei derselben Nummer dasselbe, dann ist der Verlauf bis dahin gleich.',
+    fingerprintBehindHole: (seq: number) =>
+      `Nummer ${seq} fehlt hier. Dieser Fingerabdruck beweist deshalb nichts über den Verlauf bis zur Nummer danach.`,
     copyFingerprint: 'Fingerabdruck kopieren',
     fingerprintCopied: 'Fingerabdruck kopiert',
     connections: 'Verbindungen',

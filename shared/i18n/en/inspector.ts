@@ -68,6 +68,8 @@ export const inspector = {
     fingerprintAt: (number: number) => `at #${count(number)}`,
     fingerprintHint:
       'The same on two screens at the same number means the same history up to there.',
+    fingerprintBehindHole: (seq: number) =>
+      `Number ${seq} is missing here, so this fingerprint proves nothing about the history up to the number after it.`,
     copyFingerprint: 'Copy fingerprint',
     fingerprintCopied: 'Fingerprint copied',
     connections: 'Connections',
