@@ -16,6 +16,7 @@ test.each([
   ['con.txt', '_con.txt'],
   ['COM¹ .tar.gz', '_COM¹ .tar.gz'],
   ['end. ', 'end'],
+  [`${'a'.repeat(116)}.exe_harmless_document`, `${'a'.repeat(116)}_exe`],
   [`${'é'.repeat(120)}.jpeg`, `${'é'.repeat(60)}.jpeg`],
 ])('%s is packed as %s', (sent, packed) => {
   expect(namesFor([sent])).toEqual([packed]);

@@ -22,8 +22,10 @@ export class EntryNames {
     const ownExtension = /\.[^.]{1,11}$/u.exec(clean)?.[0] ?? '';
     const fullStem = clean.slice(0, clean.length - ownExtension.length);
     const short = truncateToBytes(fullStem, STEM_BYTES_MAX).replace(/[. ]+$/, '') || '_';
-    const stem = (RARE_DEVICE.test(short) ? `_${short}` : short) + label;
     const extension = newExtension || ownExtension;
+    // Cutting `a.exe_notes` short must not make it a program.
+    const safe = extension === '' && short !== fullStem ? short.replaceAll('.', '_') : short;
+    const stem = (RARE_DEVICE.test(safe) ? `_${safe}` : safe) + label;
     const first = stem + extension;
     let number = this.#lastNumbers.get(folded(first)) ?? 1;
     let name = first;

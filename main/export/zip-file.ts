@@ -23,7 +23,7 @@ const FILES_FOLDER = 'files';
 const ROW_WEIGHT = 10_000;
 
 /** A browser takes a local file's type from its name, so these are never embedded, whatever their content. */
-const MARKUP_NAME = /\.(?:svgz?|[sx]?html?|xht|xml)$/i;
+const MARKUP_NAME = /\.(?:svgz?|[msx]?html?|mht|xht|xml|xslt?)$/i;
 
 interface ZipContents {
   /** The messages whose files are here and verified. The page marks the files of all others as missing. */
