@@ -39,6 +39,7 @@ test.each([
   ['a;b,c\n1,2\n3,4', '3|4'],
   ['"a;b",c\n"d;e",f', 'd;e|f'],
   ['a, b\n1, 2', '1| 2'],
+  ['Price\n1,50\n2,75', '2,75'],
   ['a|b\n1,5|2', '1,5|2'],
   ['a;b\n1;"x\ny"', '1|x\ny'],
   ['Day;Place\nMon;"Hall\nTue;Gym', 'Tue|Gym'],

@@ -55,7 +55,10 @@ function readingOf(
   const { data } = isMalformed ? Papa.parse<string[]>(text, { delimiter, fastMode: true }) : quoted;
   const complete = isWholeFile ? data : data.slice(0, -1);
   const rows = complete.filter((row) => row.some((cell) => cell.trim() !== ''));
-  const split = rows.filter((row) => row.length > 1 && !(delimiter === ',' && isPunctuated(row)));
+  const isDecimal = delimiter === ',' && isColumnOfDecimals(rows);
+  const split = rows.filter(
+    (row) => row.length > 1 && !isDecimal && !(delimiter === ',' && isPunctuated(row)),
+  );
   const counts = new Map<number, number>();
   for (const { length } of split) counts.set(length, (counts.get(length) ?? 0) + 1);
   return { rows, score: Math.max(0, ...counts.values()) - (isMalformed ? 0.5 : 0) };
@@ -65,4 +68,9 @@ function readingOf(
 function isPunctuated(row: readonly string[]): boolean {
   const line = row.join(',');
   return /[\t;|]/.test(line) && !/,(?! )(?!(?<=\d,)\d)/.test(line);
+}
+
+/** Whether a heading of one cell stands above numbers such as `1,50`. */
+function isColumnOfDecimals([heading, ...rows]: Rows): boolean {
+  return heading?.length === 1 && rows.every((row) => /^-?\d+(?:,\d+)?$/.test(row.join(',')));
 }
