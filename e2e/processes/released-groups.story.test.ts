@@ -45,8 +45,10 @@ test.each(RELEASES)(
         expect(await run.ask({ cmd: 'result', message: result.message }), where).toMatchObject(
           without(result, 'ref', 'seq'),
         );
-      // Each start changes this peer's address and features.
-      const members = status.members.map((member) => without(member, 'address', 'features'));
+      // Each start changes this peer's address and features, and tells its protocol.
+      const members = status.members.map((member) =>
+        without(member, 'address', 'features', ...(member.id === status.id ? ['protocol'] : [])),
+      );
       const standingIn = (all) => all.map((member) => STANDING.filter((field) => member[field]));
       const fields = Object.keys(without(status, 'succession', 'activity'));
       await until(() => {

@@ -225,6 +225,7 @@ test('a folder without its journal causes a warning, and its backup is stale too
   expect(contentOf(data).metadata?.stale).toBe('no-journal');
   expect(await exportAs([join(root, 'chat.txt'), '--data', data])).toEqual({
     code: 0,
+    note: null,
     output: warning,
   });
 });

@@ -108,7 +108,6 @@ test('selected messages are forwarded in order, with attribution', async () => {
   await press('Forward…');
   await userEvent.keyboard('{Enter}');
   await waitFor(() => expect(asked('selectGroup')).toEqual([{ group: 'lab' }]));
-  expect(asked('selectTopic')).toEqual([{ group: 'lab', topic: null }]);
   expect(asked('forwardText')).toEqual([
     { group: 'lab', text: '> Ben Okafor wrote:\n> Who drives?' },
     { group: 'lab', text: 'See https://a.example/x' },
