@@ -138,7 +138,7 @@ describe('a data folder', () => {
     expect(entries.flatMap(({ text }) => text ?? [])).toEqual(['one', 'two', 'three']);
   });
 
-  test('whose database is damaged at its header or its end is refused, if no member could heal it', async () => {
+  test('whose database is damaged at its header or its end keeps what is whole, and commits again after go-on', async () => {
     const first = startAlone();
     first.send(...Array.from({ length: 500 }, () => ({ cmd: 'send', text: 'x'.repeat(1_000) })));
     await first.until('all final', () => first.texts().length === 500);
@@ -156,10 +156,18 @@ describe('a data folder', () => {
       );
       closeSync(handle);
       const again = startAlone('--data', folder);
-      const message = await endsWith(again, 'CORRUPT');
-      expect(message).toContain(folder);
-      expect(message).toContain('no other member');
-      expect(again.events.some(({ event }) => event === 'ready')).toBe(false);
+      expect(await again.event('error')).toMatchObject({
+        code: 'HEALING',
+        message: expect.stringContaining(folder),
+      });
+      await again.event('ready');
+      await again.say({ cmd: 'send', text: 'waits' });
+      again.send({ cmd: 'go-on' });
+      await again.until('it is final', () => again.texts().includes('waits'));
+      const { entries } = await again.ask({ cmd: 'history', limit: 1_000 });
+      // The damage touches two pages at most, each with three texts.
+      expect(entries.filter(({ text }) => text?.length === 1_000).length).toBeGreaterThan(493);
+      await again.quit();
     }
   });
 
