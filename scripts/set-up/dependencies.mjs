@@ -55,6 +55,8 @@ export async function installDependencies() {
 /** The devDependencies needed to build the headless peer. All others are for the app, its tests and its installers. */
 export const packagesOfServer = [
   'markdown-it',
+  'temml',
+  '@zip.js/zip.js',
   '@noble/ciphers',
   '@noble/curves',
   '@noble/hashes',
