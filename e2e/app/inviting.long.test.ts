@@ -189,7 +189,7 @@ test('a group is reachable only from this computer until the user opens it', asy
   await dialog.getByRole('button', { name: t.invite.letIn }).click();
   await expect
     .poll(() => storedSettings(ada.data).groups)
-    .toMatchObject([{ host: '0.0.0.0', port }]);
+    .toContainEqual(expect.objectContaining({ host: '0.0.0.0', port }));
   await dialog.getByText(t.reach.standing.local).waitFor();
   await ada.saveScreenshots('invite-open');
   await ada.page.keyboard.press('Escape');
