@@ -5,7 +5,7 @@ import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { type Blocks, isShown } from '../../../shared/view/concealment.ts';
+import { type Blocks, type Concealable, concealmentOf } from '../../../shared/view/concealment.ts';
 import { pendingHidingsOf } from '../../../shared/view/fold-pending.ts';
 import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../peer/files/picture-readers.ts';
@@ -72,13 +72,16 @@ export class ConversationQueries {
   async search(args: GroupArgs<'search'>): Promise<ResponseTo<'search'>> {
     const blocks = this.#deps.blocks();
     const first = await this.#searchPage(args);
-    const hits = first.hits.filter(({ row }) => isShown(row, blocks));
+    // A deleted or hidden message has no content, and is found only by its number or day.
+    const isListed = ({ row }: { row: Concealable }): boolean =>
+      concealmentOf(row, blocks) !== 'blocked';
+    const hits = first.hits.filter(isListed);
     let { hits: page } = first;
     for (let { limit } = args; hits.length < args.limit && page.length === limit;) {
       limit = REFILL_HITS;
       const before = page.at(-1)?.row.rowIndex ?? 0;
       ({ hits: page } = await this.#searchPage({ ...args, before, limit }));
-      hits.push(...page.filter(({ row }) => isShown(row, blocks)));
+      hits.push(...page.filter(isListed));
     }
     return { ...first, hits: hits.slice(0, args.limit) };
   }
