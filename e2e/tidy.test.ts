@@ -34,6 +34,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0014-tombstones.ts': '73c81a9a2da6f90831b821b889821accba95f8001c070b791b18d396d7971cfd',
   '0015-spare-state.ts': 'cb739b4102d3cc215ebfe2504a613f9cfb5479478fd5f6d7944591a103a4a57f',
   '0016-replayed-records.ts': 'cbfcbdb7570961f8a8be651e9380251a17b76418c497b99ffb6b83cfe166a3d9',
+  '0017-spare-entries.ts': '900adb922a848487052511d0307cd69ec0bd611b0f3a37bf71d86a1f980a7e56',
 };
 
 const files = repositoryFiles();
