@@ -20,7 +20,7 @@ test.each([
   ['a welcome presents only voters', 'of sets.flatMap(keysIn))', 'of welcomed)'],
   ['the chain enters the fork', ' || bypassesFork(trust, chain)', ''],
   ['the fork begins with its author', ' || keysIn(first).join() !== fork.by', ''],
-  ['the chain begins at the last final entry', 'bytesEqual(ownHash, chain.start.hash)', 'true'],
+  ['the chain begins at the last final entry', 'hashesDiffer(ownHash, chain.start.hash)', 'false'],
 ])('%s', async (_, find, replace) => {
   const { CASES, finalityIn } = await loadEdited(
     `export * from '../mailbox/testing/finality-cases.ts';`,

@@ -96,8 +96,8 @@ export const mailMutants: readonly Mutant[] = [
     edits: [
       {
         file: '../mailbox/finality.ts',
-        find: 'bytesEqual(ownHash, chain.start.hash)',
-        replace: 'true',
+        find: 'hashesDiffer(ownHash, chain.start.hash)',
+        replace: 'false',
       },
     ],
     scheduleBudget: null,

@@ -34,8 +34,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'kind-is-not-signed': {
     file: '../record/membership.ts',
-    find: 'writeKeyAndTerms(writer, terms);',
-    replace: 'writeKeyAndTerms(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
+    find: 'keyAndTerms.write(writer, terms);',
+    replace: 'keyAndTerms.write(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
   },
   'removal-spares-linked-devices': {
     file: '../record/roster/roster-state.ts',
