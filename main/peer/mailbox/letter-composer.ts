@@ -30,6 +30,9 @@ import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 
+/** Pause before the next plan, after the store has returned no entries. */
+const UNREAD_RETRY_MS = 1_000;
+
 /** See {@link ReplicaSnapshot.trailing}. A sole voter adds one at each start. */
 const TRAILING_ENTRIES_MAX = 32;
 
@@ -174,10 +177,12 @@ export class LetterComposer {
       roomBytes: envelopeCapacity(blank.recipients.length + 1) - overhead,
     });
     let step = planning.next([]);
-    while (step.done !== true)
-      step = planning.next(
-        await store.readEntries({ from: step.value, to: commit, bytesMax: READ_BYTES }),
-      );
+    while (step.done !== true) {
+      const read = await store.readEntries({ from: step.value, to: commit, bytesMax: READ_BYTES });
+      // The store has closed or failed, which ends the peer.
+      if (read.length === 0) return { kind: 'wait', until: now().monotonic + UNREAD_RETRY_MS };
+      step = planning.next(read);
+    }
     return step.value;
   }
 
