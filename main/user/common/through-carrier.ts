@@ -78,8 +78,13 @@ export async function foundThrough(
   const { peer, status } = founded;
   const inheritsYes =
     groupName !== null && carrier.status.reach?.isAnywhere === true && stayedOutAt === undefined;
-  if (groupName && status.groupName === '' && status.pendingCount === 0)
-    await peer.info.renameGroup({ name: groupName });
+  // A new peer names its group itself, but the app may have been closed before that record was stored.
+  if (groupName && status.groupName === '' && begun !== null) {
+    // The name may be among the pending records, which the founder alone makes final.
+    if (status.pendingCount > 0) return notReady(t.errors.notOpen);
+    const named = await peer.info.renameGroup({ name: groupName });
+    if (!named.ok) return notReady(t.errors.notOpen);
+  }
   if (inheritsYes && status.reach === undefined) await peer.reach.choose({ isAnywhere: true });
   const copied =
     peer.mailbox.servers.relays.length > 0 ? ok(null) : await copyServers(peer, carrier.status);
