@@ -2,6 +2,7 @@
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { INITIAL_STATE } from '../../../renderer/store/reducer.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import { advance, drive, elapsedMs } from '../../host/clock.ts';
@@ -59,6 +60,8 @@ export interface Cut {
   looksDone: boolean;
   /** The message with which the window has been refused. */
   refusal: string | null;
+  /** The answer says that the tap is not done yet, but will be. */
+  isPromised: boolean;
   /** A write fails, and the screen says so. Once there is room again, that excuses nothing. */
   isWarned: boolean;
   /** With the fault `failed-write`: the names of the writes so far. */
@@ -147,6 +150,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
   const ended = new Promise((resolve, reject) => void Object.assign(ending, { resolve, reject }));
   let [screen, answer, tappedAt, isOver] = [INITIAL_STATE, undefined as unknown, 0, false];
   let refusal: string | null = null;
+  let isPromised = false;
   let isOnScreen = false;
 
   /** As the composer does it. The first cut after it comes before the delivery. */
@@ -170,6 +174,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     Object.assign(last, {
       answer,
       refusal,
+      isPromised,
       isWarned: last.effect === STILL_FULL && isWarning(screen),
     });
     if (tap.endsMail && faults.includes('offline') && isAlone(screen)) return;
@@ -188,7 +193,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
     const ms = elapsedMs() - tappedAt;
     const folder = writes?.copy() ?? copyFolder(actor.folder);
     const snapshot = takeSnapshot(club, new Map(start.devices).set(actor, folder));
-    const unseen = { answer, looksDone: false, refusal, isWarned: false };
+    const unseen = { answer, looksDone: false, refusal, isPromised, isWarned: false };
     cuts.push({ effect, ms, snapshot, writes: [...(disk?.writes ?? [])], isOnScreen, ...unseen });
     trackScreen();
     if (kill?.cut !== cuts.length - 1) return;
@@ -227,7 +232,9 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
           try {
             answer = isOver ? undefined : valueOf(request, given);
           } catch (error) {
-            refusal = (error as Error).message;
+            const { message } = error as Error;
+            isPromised = message.endsWith(t.errors.doneLater);
+            if (!isPromised) refusal = message;
           }
           trackScreen();
         },

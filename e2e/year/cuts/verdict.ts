@@ -71,6 +71,7 @@ function brokenPromises(expected: End, { facts, rings }: End): string {
 function isAcceptedAt({ isAcceptedWhenDone }: Tap, cut: Cut): boolean {
   if (cut.looksDone) return true;
   if (cut.isWarned || cut.refusal !== null) return false;
+  if (cut.isPromised) return true;
   return (cut.isOnScreen || cut.answer !== undefined) && isAcceptedWhenDone !== true;
 }
 
