@@ -153,6 +153,6 @@ export function backupFilesOf(root: string): ReadonlyMap<string, string> {
   return new Map([
     [SETTINGS_FILE, settingsTextOf(content)],
     [COPY_FILE, copyTextOf(content, 1)],
-    ...serviceFilesOf(store),
+    ...serviceFilesOf(store, tables),
   ]);
 }

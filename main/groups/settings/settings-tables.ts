@@ -48,6 +48,8 @@ const placedBookmarkSchema = v.object({ bookmark: bookmarkSchema, place: v.numbe
 type PlacedBookmark = { readonly bookmark: Bookmark; readonly place: number };
 
 export class SettingsTables {
+  /** Of all these tables. */
+  readonly names: string[] = [];
   /** By `GroupRef`, like the next three. */
   readonly memberships: Table<Membership>;
   readonly #preferences: Table<GroupPreferences>;
@@ -77,8 +79,10 @@ export class SettingsTables {
       schema: TableSpec<Value>['schema'],
       failSafe: TableSpec<Value>['failSafe'] = () => [],
       holdsUnsentText = false,
-    ): Table<Value> =>
-      new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
+    ): Table<Value> => {
+      this.names.push(name);
+      return new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
+    };
     const { bookmarks = [], groups = [], joins = [] } = copy ?? {};
     const ofEachGroup = <Part>(partOf: (copied?: GroupSettings) => Part): [GroupRef, Part][] =>
       this.memberships.keys().map((ref) => [ref, partOf(groups.find((one) => one.ref === ref))]);

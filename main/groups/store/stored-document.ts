@@ -68,6 +68,15 @@ export class StoredDocument<Data extends object> {
     return this.save() ? this.#store.whenDurable() : Promise.resolve(false);
   }
 
+  /** A batch of the store in which `work` may also change {@link data}. */
+  batch<Value>(work: () => Value): Value {
+    return this.#store.batch(() => {
+      const value = work();
+      this.save();
+      return value;
+    });
+  }
+
   /** A transaction of the store in which `work` may also change {@link data}. */
   transact<Value>(work: () => Value): Result<Value, PeerError> {
     return this.#store.transact(() => this.#change(work));
@@ -138,13 +147,13 @@ export class StoredDocument<Data extends object> {
   }
 }
 
-/** A document's JSON, unvalidated and without the code of its service. Null if it has no head, or has lost rows. */
+/** A document's JSON, unvalidated and without the code of its service. After a loss it has the rows that are left. Null if it has no head. */
 export function peekDocument(store: UserStore, name: string): unknown {
   const values = new Map(
     [...store.cells(name)].map(([key, cell]) => [key, parseJson(textOf(cell))]),
   );
   const head = values.get(HEAD);
-  if (!isObject(head) || hasLostRows(store, name)) return null;
+  if (!isObject(head)) return null;
   for (const [key, value] of values)
     if (key !== HEAD) addPart(head, key, partOf(head, key, value)[1]);
   return head;

@@ -32,7 +32,8 @@ export class NewerDataError extends Error {
 
 /** Raise it if this version would misread, or lose, what the next one stores. */
 const VERSION = 1;
-const VERSION_ROW = ['store', 'version'] as const;
+export const VERSION_TABLE = 'store';
+const VERSION_ROW = [VERSION_TABLE, 'version'] as const;
 
 export function textOf(cell: Cell): string {
   return (cell.text ??= JSON.stringify(cell.value));
@@ -73,6 +74,11 @@ export class UserStore {
   /** False until the first commit, and from the finding of damage until the next one. */
   get isStored(): boolean {
     return this.#isStored;
+  }
+
+  /** Also those of tables without rows. */
+  get tableNames(): readonly string[] {
+    return [...this.#tables.keys()];
   }
 
   /** A table's rows without their types. Use a `Table` or a `StoredDocument`. */

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { backupFilesOf } from '../../groups/settings/data-root.ts';
 import { openSettingsStore } from '../../groups/settings/settings-store.ts';
 import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
+import { markLost } from '../../groups/store/losses.ts';
 import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
 import { DirectStore } from '../direct/direct-store.ts';
 import { PeopleStore } from '../people/people-store.ts';
@@ -53,11 +54,20 @@ function startBriefly(root) {
   return root;
 }
 
-function start(root) {
+function start(root, reported = []) {
   const settingsStore = openSettingsStore(root, SILENT);
   new DirectStore({ settingsStore }, syncedValuesOf(settingsStore)).save();
   new PeopleStore({ settingsStore }).save();
-  expect(settingsStore.damage.warnings).toEqual([]);
+  expect(settingsStore.damage.warnings.map(({ about }) => about)).toEqual(reported);
+  return root;
+}
+
+const startAfterLoss = (root) => start(root, ['direct', 'people']);
+
+/** As if a row of each table had been found damaged. */
+function loseRows(root) {
+  const { store } = openSettingsStore(root, SILENT);
+  for (const table of ['direct', 'people']) markLost(store, table);
   return root;
 }
 
@@ -73,6 +83,8 @@ test.each([
   ['two starts', [start, start]],
   ['a start that is cut between the conversions', [startBriefly, start]],
   ['a backup from between the conversions', [startBriefly, restoreElsewhere, start]],
+  ['a loss between the conversions', [loseRows, startAfterLoss]],
+  ['a backup with such a loss', [loseRows, restoreElsewhere, startAfterLoss]],
   ['a backup from after them', [start, restoreElsewhere, start]],
 ])('tables with old work and old choices give the same jobs and values after %s', (_, steps) => {
   const root = steps.reduce((folder, step) => step(folder), oldFolder());

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TIME_MAX } from '../../../shared/model.ts';
-import { serviceFilesOf } from '../../groups/settings/migrations/old-files.ts';
+import { backupFilesOf } from '../../groups/settings/data-root.ts';
 import { openSettingsStore } from '../../groups/settings/settings-store.ts';
 import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
@@ -12,7 +12,7 @@ import { readFromApp } from './mirror.ts';
 import { PERSON, SyncedValues } from './synced-values.ts';
 import { notesWith } from '../devices/value-sync.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 const CLUB = 'c'.repeat(32);
 
@@ -76,7 +76,7 @@ test('values of an unknown kind are kept, also in a backup, and are passed on in
   synced.receive(rows);
   const root = temporaryFolder();
   mkdirSync(join(root, 'groups'));
-  for (const [name, text] of serviceFilesOf(settingsStore.store))
+  for (const [name, text] of backupFilesOf(dirname(settingsStore.folder)))
     writeFileSync(join(root, name), text);
   const notes = notesWith(device(root).synced.rowsIn(CLUB)).map(encodeNote);
   expect(Math.max(...notes.map(({ length }) => length))).toBeLessThanOrEqual(NOTE_BYTES_MAX);

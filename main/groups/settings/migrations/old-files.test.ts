@@ -3,6 +3,7 @@ import { rows } from '#platform/rows';
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -11,14 +12,17 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createLogger } from '../../../platform/logger.ts';
+import { hasLostRows } from '../../store/losses.ts';
+import { Table } from '../../store/table.ts';
 import { NewerDataError } from '../../store/user-store.ts';
 import { backupFilesOf } from '../data-root.ts';
 import { openSettingsStore } from '../settings-store.ts';
 import { refuseCommits } from '../testing/full-disk.ts';
 import { record } from '../testing/groups.ts';
-import { filesWith, stageText, storedText } from '../testing/stored.ts';
+import { damageRow, filesWith, stageText, storedText } from '../testing/stored.ts';
 import { emptySettingsJson } from './settings-json.ts';
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 
@@ -171,6 +175,60 @@ test.each(['devices.json', 'devices.json.damaged'])(
     expect(namesIn(join(root, 'groups'))).toEqual(['devices.json.damaged']);
   },
 );
+
+describe('a table that no backup code names', () => {
+  const failSafe = () => [['safe', 'grey']];
+  const coloursIn = ({ store }) =>
+    new Table(store, { name: 'colours', schema: v.string(), about: 'settings', failSafe });
+
+  function restored(edit = (text: string) => text) {
+    const to = mkdtempSync(join(home, 'restored-'));
+    mkdirSync(join(to, 'groups'));
+    for (const [name, text] of backupFilesOf(root))
+      writeFileSync(join(to, name), name === 'groups/tables.json' ? edit(text) : text);
+    return open(to);
+  }
+
+  beforeEach(() => {
+    const store = open();
+    store.saveGroup(record('a', 1));
+    coloursIn(store).set('Ada', 'red');
+    coloursIn(store).set('Ben', 'blue');
+  });
+
+  test('comes back with a backup', () => {
+    const store = restored();
+    expect(Object.fromEntries(coloursIn(store).entries())).toEqual({ Ada: 'red', Ben: 'blue' });
+    expect(store.damage.warnings).toEqual([]);
+  });
+
+  test('comes back with its intact rows and its fail-safe after a loss', () => {
+    damageRow(root, 'colours', 'Ben');
+    expect(Object.fromEntries(coloursIn(restored()).entries())).toEqual({
+      Ada: 'red',
+      safe: 'grey',
+    });
+  });
+
+  test('gets its fail-safe if its file or the whole store was damaged', () => {
+    const store = restored((text) => text.slice(0, -9));
+    expect([coloursIn(store).keys(), hasLostRows(store.store, 'devices')]).toEqual([
+      ['safe'],
+      false,
+    ]);
+    rmSync(join(root, 'user.db'));
+    expect(coloursIn(restored()).keys()).toEqual(['safe']);
+  });
+
+  test('brings no rows of the settings or of the store itself', () => {
+    const forged = ['memberships', 'store'].map((name) => ({ name, rows: [['version', 9]] }));
+    const store = restored(() => JSON.stringify({ tables: forged }));
+    expect([store.groups(), store.store.cells('store').get('version')]).toEqual([
+      [record('a', 1)],
+      expect.objectContaining({ value: 1 }),
+    ]);
+  });
+});
 
 test.each([
   ['lockstep.json', 2],

@@ -7,11 +7,24 @@ import { runtime } from '#platform/runtime';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { parseJson } from '../../../../shared/util/parse-json.ts';
 import { nextSetAsidePath, setAsidePaths } from '../../../util/state-file.ts';
-import { clearLoss, hasLostRows, isInUse, markLost, warnOfDamage } from '../../store/losses.ts';
+import {
+  hasLostRows,
+  INTERNAL_TABLES,
+  isInUse,
+  markLost,
+  warnOfDamage,
+} from '../../store/losses.ts';
 import { HEAD, peekDocument } from '../../store/stored-document.ts';
 import { NewerDataError, textOf, type UserStore } from '../../store/user-store.ts';
 import type { SettingsContent } from '../settings-schema.ts';
 import { type SettingsTables, STRICTEST_PRIVACY } from '../settings-tables.ts';
+import {
+  enterTablesFile,
+  replaceRows,
+  TABLES_FILE,
+  tablesFileOf,
+  tablesFileSchema,
+} from '../tables-file.ts';
 import {
   emptySettingsJson,
   salvage,
@@ -25,10 +38,9 @@ import * as v from 'valibot';
 export const SETTINGS_FILE = 'lockstep.json';
 
 const JOBS = 'jobs';
-/** Its file is an object of its rows. */
 const SYNCED = 'synced';
-/** The tables of the user's services. Each is the file `groups/NAME.json`. */
-const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'recovery', SYNCED];
+/** The tables that earlier versions kept as `groups/NAME.json`. A new table does not belong here: {@link TABLES_FILE} carries it. */
+const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'recovery'];
 
 /** By file: the checksum of one that has entered the store and is not removed yet. It must not enter again, over later changes. */
 const ENTERED = 'entered';
@@ -72,7 +84,7 @@ export class OldFiles {
    */
   constructor(root: string, isFirstMigration: boolean) {
     this.#root = root;
-    this.#found = [SETTINGS_FILE, ...SERVICES.map(fileOf)].flatMap((name) => {
+    this.#found = [SETTINGS_FILE, ...SERVICES.map(fileOf), TABLES_FILE].flatMap((name) => {
       const path = files.join(root, name);
       try {
         const text = files.documents.read(path);
@@ -98,8 +110,9 @@ export class OldFiles {
       const service = SERVICES.find((one) => fileOf(one) === name);
       const json = parseJson(text ?? '');
       if (service !== undefined) enterService(store, service, json);
-      else tables.replaceContent(settingsIn(json, copy));
-      if (service === undefined && !isValid(name, json)) warnOfDamage(store, 'settings');
+      else if (name === SETTINGS_FILE) tables.replaceContent(settingsIn(json, copy));
+      else enterTablesFile(store, json, { ownFiles: SERVICES, reserved: reservedIn(tables) });
+      if (name === SETTINGS_FILE && !isValid(name, json)) warnOfDamage(store, 'settings');
       if (text !== null) store.put(ENTERED, name, { text: checksumOf(text) });
     }
   }
@@ -126,6 +139,7 @@ export class OldFiles {
 /** The content of a service's file is checked row by row, when the service loads. */
 function isValid(name: string, json: unknown): boolean {
   if (name === SETTINGS_FILE) return v.is(settingsContentSchema, json);
+  if (name === TABLES_FILE) return v.is(tablesFileSchema, json);
   return v.is(name === fileOf(JOBS) ? oldJobsSchema : v.looseObject({}), json);
 }
 
@@ -138,34 +152,41 @@ export function settingsIn(json: unknown, copy: SettingsContent | null): Setting
   return settingsFromJson(salvage(json, settingsToJson({ ...left, settings })));
 }
 
+/** The tables that {@link TABLES_FILE} never has. */
+function reservedIn(tables: SettingsTables): readonly string[] {
+  return [...INTERNAL_TABLES, ENTERED, ...tables.names];
+}
+
 function enterService(store: UserStore, table: string, json: unknown): void {
-  for (const key of store.cells(table).keys()) store.put(table, key, undefined);
-  if (!isValid(fileOf(table), json)) return markLost(store, table);
-  clearLoss(store, table);
+  if (!isValid(fileOf(table), json)) {
+    replaceRows(store, table, []);
+    return markLost(store, table);
+  }
   if (table === 'profile' && v.is(oldProfileSchema, json))
     for (const key of PROFILE_VALUES) store.put(SYNCED, key, undefined);
-  const rows = table === SYNCED ? Object.entries(json as object) : [[HEAD, json]];
-  const values = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : rows;
-  for (const [key, value] of values) store.put(table, String(key), { text: JSON.stringify(value) });
+  const jobs = table === JOBS ? v.parse(oldJobsSchema, json).jobs.entries() : null;
+  replaceRows(store, table, jobs ?? [[HEAD, json]]);
 }
 
 export function settingsTextOf(content: SettingsContent): string {
   return `${JSON.stringify(settingsToJson(content), null, 2)}\n`;
 }
 
-/** The services' files by their names. That of a table with a loss is invalid, so that a restore finds the loss too. */
-export function serviceFilesOf(store: UserStore): [name: string, text: string][] {
+/** The files of all tables but the settings, by their names. A service's own file can't tell of a loss, so {@link TABLES_FILE} then has the table. */
+export function serviceFilesOf(
+  store: UserStore,
+  tables: SettingsTables,
+): [name: string, text: string][] {
   const inOrder = [...store.cells(JOBS)].sort(([a], [b]) => Number(a) - Number(b));
   const jobs = inOrder.map(([, cell]) => parseJson(textOf(cell)));
-  const synced = [...store.cells(SYNCED)].map(
-    ([key, cell]) => [key, parseJson(textOf(cell))] as const,
-  );
-  const ofRows: Record<string, unknown> = {
-    [JOBS]: { jobs },
-    [SYNCED]: Object.fromEntries(synced),
-  };
-  return SERVICES.filter((table) => isInUse(store, table)).map((table) => {
-    const json = ofRows[table] ?? peekDocument(store, table);
-    return [fileOf(table), JSON.stringify(hasLostRows(store, table) ? null : json)];
-  });
+  const intact = SERVICES.filter((table) => !hasLostRows(store, table));
+  const contents = intact
+    .filter((table) => isInUse(store, table))
+    .map((table): [string, unknown] => [
+      fileOf(table),
+      table === JOBS ? { jobs } : peekDocument(store, table),
+    ]);
+  const others = tablesFileOf(store, [...intact, ...reservedIn(tables)]);
+  if (others !== null) contents.push([TABLES_FILE, others]);
+  return contents.map(([name, json]) => [name, JSON.stringify(json)]);
 }

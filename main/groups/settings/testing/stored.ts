@@ -4,14 +4,20 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { backupFilesOf, readSettings } from '../data-root.ts';
 import type { SettingsContent } from '../settings-schema.ts';
+import { TABLES_FILE, tablesFileSchema } from '../tables-file.ts';
+import * as v from 'valibot';
 
 export function storedSettings(root: string): SettingsContent {
   return readSettings(root).content;
 }
 
-/** The JSON of a service's table, such as `direct`; empty if it has no rows. */
+/** The JSON of a table in a backup, such as `direct`; empty if it has no rows, and `null` if it has lost any. */
 export function storedText(root: string, table: string): string {
-  return backupFilesOf(root).get(`groups/${table}.json`) ?? '';
+  const backup = backupFilesOf(root);
+  const others = JSON.parse(backup.get(TABLES_FILE) ?? '{"tables":[]}') as unknown;
+  const other = v.parse(tablesFileSchema, others).tables.find(({ name }) => name === table);
+  if (other === undefined) return backup.get(`groups/${table}.json`) ?? '';
+  return JSON.stringify(other.hasLostRows === true ? null : Object.fromEntries(other.rows));
 }
 
 /** Replaces a service's table at the next start. */
