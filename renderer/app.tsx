@@ -9,8 +9,7 @@ import { StillSending } from './features/mailbox/still-sending.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
-import { ApplicantNotice } from './features/invite/applicants.tsx';
-import { InviteRequestNotice } from './features/invite/invite-requests.tsx';
+import { JoinRequestNotice } from './features/invite/join-requests.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
@@ -90,8 +89,7 @@ function Layout() {
         onFocus={isOpen ? undefined : sides.closeOverlay}
       >
         {!hasHeader && <GroupsButton side={sides.groups} />}
-        <InviteRequestNotice />
-        <ApplicantNotice />
+        <JoinRequestNotice />
         <RestoreRefusedNotice />
         <DamageNotice />
         <FailedJobsNotice />

@@ -126,6 +126,31 @@ test('a request to join is near by keyboard, and a second one moves neither the 
   await page.locator('.composer:focus-within').waitFor();
 });
 
+test('in a narrow window nobody is let in who has not been on screen', async () => {
+  await showAt('applicant', { width: 390, height: 664 });
+  await page.evaluate(() => {
+    const { app } = window.fake.answers;
+    const [group] = app.groups;
+    const [first] = group.applicants;
+    const applicants = 'abcde'.split('').map((name) => ({ ...first, name, key: name.repeat(64) }));
+    window.fake.change({ ...app, groups: [{ ...group, applicants }] });
+  });
+  const card = page.getByRole('region', { name: t.nearby.requests });
+  const forAll = card.locator('> .request-answers').getByRole('button');
+  await forAll.getByText(/^Show \d more$/).waitFor();
+  expect(await forAll.getByText(t.nearby.declineAll).isEnabled()).toBe(false);
+  expect(await faultsNow(page, 'unseen-requests')).toEqual([]);
+  for (let label; (label = await forAll.first().innerText()) !== t.nearby.letAllIn;) {
+    await forAll.first().click();
+    await expect.poll(() => forAll.first().innerText()).not.toBe(label);
+  }
+  await forAll.first().click();
+  expect(await page.evaluate(() => window.fake.requests)).toContainEqual({
+    name: 'answerApplicants',
+    args: expect.objectContaining({ applicants: 'abcde'.split('').map((name) => name.repeat(64)) }),
+  });
+});
+
 test.each([0, 300])('a banner moves no row, %i px above the end', async (distance) => {
   await showAt('calm', WIDE);
   const list = page.locator('.list[data-still=true]');

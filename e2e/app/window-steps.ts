@@ -20,7 +20,13 @@ export async function letIn({ page }: Pick<AppDriver, 'page'>, count = 1): Promi
       .nth(count - 1)
       .waitFor();
   const name = count > 1 ? t.nearby.letAllIn : t.nearby.letIn;
-  await card.getByRole('button', { name, exact: true }).click();
+  const answer = card.getByRole('button', { name, exact: true });
+  // Nobody is let in unseen, and a long list scrolls.
+  for (const row of await card.getByRole('listitem').all()) {
+    await row.scrollIntoViewIfNeeded();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+  await answer.click();
 }
 
 /** Headless peers that end with the test. */

@@ -288,6 +288,24 @@ test('after somebody has joined with the dialog open, “one person” is what i
   expect(termsMade(fake)).toEqual([{ asks: false, uses: 1 }]);
 });
 
+test('requests by address and by link are one list', async () => {
+  const fake = createFakeBridge(sceneOf('applicant'));
+  renderApp(fake);
+  await screen.findByText(/May I come along/);
+  const { app } = fake.answers;
+  const incomingRequests = [{ id: 3, group: 'here', name: 'Edda', number: '4711' }];
+  await act(async () => fake.change({ ...app, nearby: { ...app.nearby, incomingRequests } }));
+  const list = await screen.findByRole('region', { name: t.nearby.requests });
+  expect(list.textContent).toMatch(/4711Edda.*Mia Rossi/);
+  const letIn = screen.getByRole('button', { name: t.nearby.letAllIn });
+  await waitFor(() => expect(letIn.getAttribute('aria-disabled')).toBe('false'));
+  await userEvent.click(letIn);
+  expect([asked(fake, 'answerInviteRequests'), asked(fake, 'answerApplicants')]).toMatchObject([
+    [{ args: { requests: [3], isAccepted: true } }],
+    [{ args: { applicants: { length: 1 }, isAccepted: true } }],
+  ]);
+});
+
 test('those who ask are let in with one tap, and can be put off until another comes', async () => {
   const fake = createFakeBridge(sceneOf('applicant'));
   renderApp(fake);

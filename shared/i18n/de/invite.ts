@@ -181,6 +181,8 @@ export const invite = {
     wantIn: (people: number, group: string) =>
       `${count(people)} Leute möchten${group === '' ? '' : ` ${group}`} beitreten.`,
     compareAll: 'Alle sehen ihre Zahl auf dem eigenen Bildschirm.',
+    compareSome:
+      'Vergleiche jede Zahl mit dem Bildschirm der Person. Die anderen haben den Link deiner Gruppe und können jeden Namen wählen.',
     showMore: (people: number) => `${count(people)} weitere zeigen`,
     letIn: 'Hereinlassen',
     letAllIn: 'Alle hereinlassen',

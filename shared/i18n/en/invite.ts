@@ -188,6 +188,8 @@ export const invite = {
     wantIn: (people: number, group: string) =>
       `${count(people)} people would like to join${group === '' ? '' : ` ${group}`}.`,
     compareAll: 'Each of them sees their number on their screen.',
+    compareSome:
+      'Compare each number with that person’s screen. The others have your group’s link, and can choose any name.',
     showMore: (people: number) => `Show ${count(people)} more`,
     letIn: 'Let in',
     letAllIn: 'Let all in',

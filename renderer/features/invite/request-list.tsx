@@ -1,12 +1,12 @@
-/** The banner for the people who ask to join any of the user's groups. */
+/** The requests to join, with the buttons that answer one or all of them. */
 import { UserPlus } from 'lucide-react';
-import { type FocusEvent, type ReactNode, useEffect, useState } from 'react';
+import { type FocusEvent, type ReactNode, type Ref, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { bidiIsolate } from '../../../shared/util/sanitize-line.ts';
 import { useGrowingCount } from '../../hooks/use-growing-count.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { Banner } from '../../ui/banner.tsx';
+import { useUnseen } from '../../hooks/use-unseen.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useTopDialog } from '../../ui/top-dialog.ts';
@@ -17,60 +17,25 @@ const ARMING_MS = 500;
 
 const CARDS_PER_FRAME = 40;
 
-/** Renders inside the topmost modal dialog, if there is one. */
-export function InviteRequestNotice() {
-  const pending = useChat((state) => state.app.nearby.incomingRequests);
-  const { answerInviteRequests } = useActions();
-  const dialog = useTopDialog();
-  useReportInviting();
-  if (pending.length === 0) return null;
-  const notice = (
-    <Requests
-      pending={pending}
-      hint={(isOne) => (isOne ? t.nearby.compare : t.nearby.compareAll)}
-      onAnswer={(requests, isAccepted) =>
-        void answerInviteRequests({ requests: requests.map(({ id }) => id), isAccepted })
-      }
-    />
-  );
-  return (
-    <Banner kind="invite-request" dialog={dialog}>
-      {notice}
-    </Banner>
-  );
-}
+/** A request by address has a number to compare; one with a link may have a first message. */
+export type JoinRequest = { readonly group: GroupRef; readonly name: string } & (
+  | { readonly by: 'address'; readonly id: number; readonly number: string }
+  | { readonly by: 'link'; readonly id: string; readonly message: string }
+);
 
-/** Tells the main process for which group the invite dialog is open. */
-function useReportInviting(): void {
-  const { setInviting } = useActions();
-  const to = useChat(({ app, dialog }) =>
-    app.capabilities.listens && dialog?.kind === 'invite' ? app.selected : null,
-  );
-  useEffect(() => {
-    if (to === null) return undefined;
-    void setInviting({ to });
-    return () => void setInviting({ to: null });
-  }, [setInviting, to]);
-}
-
-/** A request without a link has a number to compare; one with a link may have a first message. */
-export interface ShownRequest<Id> {
-  readonly id: Id;
-  readonly group: GroupRef;
-  readonly name: string;
-  readonly number?: string;
-  readonly message?: string;
-}
-
-/** Under the pointer or the keyboard's focus the list stands still: an ended request keeps its place, and new ones wait behind a button. */
-export function Requests<Id extends number | string>(props: {
-  readonly pending: readonly ShownRequest<Id>[];
-  readonly hint: (isOne: boolean) => string;
-  readonly onAnswer: (requests: readonly ShownRequest<Id>[], isAccepted: boolean) => void;
+/**
+ * Under the pointer or the keyboard's focus the list stands still: an ended request keeps its place, and new ones wait behind a button. The
+ * answers for all work only once every row has been on screen.
+ */
+export function RequestList(props: {
+  readonly pending: readonly JoinRequest[];
+  /** Shown in place of the hint. */
+  readonly problem: string | null;
+  readonly onAnswer: (requests: readonly JoinRequest[], isAccepted: boolean) => void;
   /** Further buttons. */
   readonly children?: ReactNode;
 }) {
-  const { children, hint, onAnswer, pending } = props;
+  const { children, onAnswer, pending, problem } = props;
   const groups = useChat((state) => state.app.groups);
   const [held, setHeld] = useState(pending);
   const [isHovered, setHovered] = useState(false);
@@ -78,13 +43,11 @@ export function Requests<Id extends number | string>(props: {
   if (!isHovered && !isFocused && held !== pending) setHeld(pending);
   const shown = isHovered || isFocused ? held : pending;
   useReturnFocus();
+  const { isUnseen, refOf } = useUnseen();
+  const unseen = shown.length > 1 ? shown.filter((request) => isUnseen(rowIdOf(request))) : [];
   const shownIds = shown.map(({ id }) => id).join();
-  const [armedIds, setArmedIds] = useState('');
-  const isArmed = armedIds === shownIds;
-  useEffect(() => {
-    const timer = setTimeout(() => setArmedIds(shownIds), ARMING_MS);
-    return () => clearTimeout(timer);
-  }, [shownIds]);
+  const isArmed = useIsSettled(shownIds);
+  const isArmedForAll = useIsSettled(`${shownIds} ${unseen.length}`) && unseen.length === 0;
   const mountedCount = useGrowingCount(shown.length, CARDS_PER_FRAME);
   const [first] = shown;
   if (first === undefined) return null;
@@ -95,7 +58,7 @@ export function Requests<Id extends number | string>(props: {
     const open = isArmed ? pendingAmong(requests) : [];
     return open.length === 0 ? null : (isAccepted) => onAnswer(open, isAccepted);
   };
-  const groupOf = ({ group }: ShownRequest<Id>): string =>
+  const groupOf = ({ group }: JoinRequest): string =>
     groups.find(({ ref }) => ref === group)?.name ?? '';
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
@@ -118,7 +81,7 @@ export function Requests<Id extends number | string>(props: {
             ? t.nearby.wantsIn(bidiIsolate(nameOf(first)), groupOf(first))
             : t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}
         </strong>{' '}
-        <p>{hint(isOne)}</p>
+        <p>{problem ?? hintFor(shown)}</p>
         {hiddenCount > 0 && (
           <Button
             look="link"
@@ -134,36 +97,87 @@ export function Requests<Id extends number | string>(props: {
       </div>
       {isOne ? (
         <>
-          {first.number && <strong className="request-number">{first.number}</strong>}
-          {first.message && <FirstMessage text={first.message} />}
+          {first.by === 'address' && <strong className="request-number">{first.number}</strong>}
+          {first.by === 'link' && <FirstMessage text={first.message} />}
         </>
       ) : (
         <ul className="request-list">
           {shown.slice(0, mountedCount).map((request) => (
-            <li key={request.id}>
-              {request.number && <strong>{request.number}</strong>}
-              <span className="truncate" id={`request-${request.id}`} title={request.name}>
-                <bdi>{nameOf(request)}</bdi>
-                {!isOneGroup && <bdi className="field-hint">{groupOf(request)}</bdi>}
-                {request.message && <FirstMessage text={request.message} />}
-              </span>
+            <li key={rowIdOf(request)}>
+              <RowWords request={request} group={isOneGroup ? null : groupOf(request)} />
               <Answers
                 onAnswer={answerFor([request])}
                 look="plain"
-                describedBy={`request-${request.id}`}
+                describedBy={rowIdOf(request)}
+                ref={refOf(rowIdOf(request))}
               />
             </li>
           ))}
         </ul>
       )}
-      <Answers onAnswer={answerFor(shown)} look="primary" isForAll={!isOne}>
+      <Answers
+        onAnswer={isArmedForAll ? answerFor(shown) : null}
+        look="primary"
+        isForAll={!isOne}
+        unseen={unseen}
+      >
         {children}
       </Answers>
     </section>
   );
 }
 
+/** Whether `value` has been the same for {@link ARMING_MS}. */
+function useIsSettled(value: string): boolean {
+  const [settled, setSettled] = useState<string | null>(null);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), ARMING_MS);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled === value;
+}
+
+function hintFor(requests: readonly JoinRequest[]): string {
+  if (requests.every(({ by }) => by === 'link')) return t.nearby.unproven;
+  if (requests.some(({ by }) => by === 'link')) return t.nearby.compareSome;
+  return requests.length === 1 ? t.nearby.compare : t.nearby.compareAll;
+}
+
+/** The id of the element with the request's name. */
+function rowIdOf({ group, id }: JoinRequest): string {
+  return `request-${group}-${id}`;
+}
+
+/** Moves the request's row to the top of the list. Of a row that is higher than the list, it shows the buttons. */
+function scrollTo(request: JoinRequest): void {
+  const row = document.getElementById(rowIdOf(request))?.parentElement;
+  const list = row?.parentElement;
+  if (!row || !list) return;
+  list.scrollTop += row.getBoundingClientRect().top - list.getBoundingClientRect().top;
+  row.lastElementChild?.scrollIntoView({ block: 'nearest' });
+}
+
+function RowWords({
+  group,
+  request,
+}: {
+  readonly request: JoinRequest;
+  readonly group: string | null;
+}) {
+  return (
+    <>
+      {request.by === 'address' && <strong>{request.number}</strong>}
+      <span className="truncate" id={rowIdOf(request)} title={request.name}>
+        <bdi>{nameOf(request)}</bdi>
+        {group !== null && <bdi className="field-hint">{group}</bdi>}
+        {request.by === 'link' && <FirstMessage text={request.message} />}
+      </span>
+    </>
+  );
+}
+
 function FirstMessage({ text }: { readonly text: string }) {
+  if (text === '') return null;
   return (
     <q className="request-message" dir="auto">
       {text}
@@ -175,7 +189,7 @@ function staysWithin({ currentTarget, relatedTarget }: FocusEvent): boolean {
   return currentTarget.contains(relatedTarget);
 }
 
-function nameOf({ name }: ShownRequest<unknown>): string {
+function nameOf({ name }: JoinRequest): string {
   return name.trim() || t.common.somebody;
 }
 
@@ -185,9 +199,13 @@ function Answers(props: {
   readonly children?: ReactNode;
   readonly look: 'primary' | 'plain';
   readonly isForAll?: boolean;
+  /** While there are any, the first button scrolls to them. */
+  readonly unseen?: readonly JoinRequest[];
   readonly describedBy?: string;
+  readonly ref?: Ref<HTMLDivElement>;
 }) {
-  const { children, describedBy, isForAll = false, look, onAnswer } = props;
+  const { children, describedBy, isForAll = false, look, onAnswer, ref, unseen = [] } = props;
+  const [nextUnseen] = unseen;
   const dialog = useTopDialog();
   const answer = (isAccepted: boolean): void => {
     if (onAnswer === null) return;
@@ -198,10 +216,16 @@ function Answers(props: {
   // A `disabled` button would lose the focus.
   const common = { 'aria-disabled': onAnswer === null, 'aria-describedby': describedBy };
   return (
-    <div className="request-answers">
-      <Button {...common} look={look} onClick={() => answer(true)}>
-        {isForAll ? t.nearby.letAllIn : t.nearby.letIn}
-      </Button>
+    <div ref={ref} className="request-answers">
+      {nextUnseen === undefined ? (
+        <Button {...common} look={look} onClick={() => answer(true)}>
+          {isForAll ? t.nearby.letAllIn : t.nearby.letIn}
+        </Button>
+      ) : (
+        <Button look={look} onClick={() => scrollTo(nextUnseen)}>
+          {t.nearby.showMore(unseen.length)}
+        </Button>
+      )}
       <Button {...common} onClick={() => answer(false)}>
         {isForAll ? t.nearby.declineAll : t.nearby.decline}
       </Button>
