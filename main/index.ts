@@ -272,7 +272,7 @@ function boot(
       setMenu(menu);
     }
     applyTextSize(window, now);
-    for (const part of [manager, discovery, tray, sleepBlocker]) void part.applySettings();
+    for (const part of [discovery, tray, sleepBlocker]) void part.applySettings();
     void quota.evictToLimit();
     applyToSystem(now, before, loginArgs);
   });

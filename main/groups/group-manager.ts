@@ -62,6 +62,7 @@ export class GroupManager {
     for (const { ref } of [...settingsStore.groups(), ...settingsStore.joins()]) {
       this.#listed.set(ref, this.#createSession(ref));
     }
+    settingsStore.onSettingsSaved(() => this.applySettings());
     settingsStore.onPublicServersAllowed(() => {
       for (const { opener, reach } of [...this.#listed.values(), ...this.#unlisted])
         opener.guard(() => reach.followConsent());

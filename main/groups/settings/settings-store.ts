@@ -258,10 +258,12 @@ export class SettingsStore {
     const before = this.settings();
     this.#tables.settings.set(ONLY, settings);
     this.#copy.markOutdated();
-    for (const listener of this.#settingsListeners) listener(settings, before);
+    this.store.afterwards(() => {
+      for (const listener of this.#settingsListeners) listener(this.settings(), before);
+    });
   }
 
-  /** Calls `listener` after each {@link saveSettings}: for the user's choice here, and for one on another of their devices. */
+  /** Calls `listener` after the commit of each {@link saveSettings}: for the user's choice here, and for one on another of their devices. */
   onSettingsSaved(listener: SettingsListener): void {
     this.#settingsListeners.push(listener);
   }

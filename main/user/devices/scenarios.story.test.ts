@@ -195,9 +195,8 @@ describe('staying in step', () => {
 
   test('a choice about privacy holds on all devices, also on one that is linked later or was off', async () => {
     const { desktop, laptop } = await choir();
-    const choose = ({ manager, store }: TestApp, chosen: object): void => {
+    const choose = ({ store }: TestApp, chosen: object): void => {
       store.saveSettings({ ...store.settings(), ...chosen });
-      manager.applySettings();
     };
     let toldToHost = {};
     desktop.store.onSettingsSaved((now) => (toldToHost = now));

@@ -72,10 +72,8 @@ function setting(name: keyof Settings): Kind<unknown, App> {
     schema: settings.entries[name],
     initial: DEFAULT_SETTINGS[name],
     read: ({ settingsStore }) => ({ [ONLY]: settingsStore.settings()[name] }),
-    apply: ({ manager, settingsStore }, { value }) => {
-      settingsStore.saveSettings({ ...settingsStore.settings(), [name]: value });
-      manager.applySettings();
-    },
+    apply: ({ settingsStore }, { value }) =>
+      settingsStore.saveSettings({ ...settingsStore.settings(), [name]: value }),
   });
 }
 

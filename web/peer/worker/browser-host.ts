@@ -181,7 +181,6 @@ export class BrowserHost {
       const { language } = settingsStore.settings();
       if (!hasCatalogue(language, pageInfo.language))
         void loadCatalogue(language, pageInfo.language).then(() => manager.applySettings());
-      manager.applySettings();
       void quota.evictToLimit();
     });
     const system = createSystemHandlers({
