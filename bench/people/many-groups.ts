@@ -1,7 +1,9 @@
 /** Generates an app's data root with many groups and chats of two. The user is each group's only voter; the others have proven their devices, and are offline. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../../e2e/free-port.ts';
+import type { GroupSettings } from '../../main/groups/settings/settings-schema.ts';
+import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
 import { createAlias } from '../../main/peer/keys/alias.ts';
 import { createGroup } from '../../main/peer/keys/group-id.ts';
 import {
@@ -20,6 +22,7 @@ import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import type { LogStore } from '../../main/peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
+import { createLogger } from '../../main/platform/logger.ts';
 import { bytesOfHex, hexOf } from '../../main/util/bytes.ts';
 import {
   APP_FOUNDER_ID,
@@ -87,7 +90,7 @@ export async function makeManyGroups(root: string, population: Population): Prom
     device: createIdentity(),
     keys: new Map(),
   }));
-  const groups: object[] = [];
+  const groups: GroupSettings[] = [];
   /** Open until the end, since a storage worker ends with its last store. */
   const stores: LogStore[] = [];
   const add = async (title: string, isChat: boolean, content: ContentOf): Promise<void> => {
@@ -95,8 +98,14 @@ export async function makeManyGroups(root: string, population: Population): Prom
     const { group, store } = await writeGroup(join(root, 'groups', ref), isChat, content);
     stores.push(store);
     const times = { openedAt: 1, activeAt: 1, joinedAt: 1 };
-    const marks = { readTo: 0, announced: null, people: {}, compared: [], diverged: false };
-    groups.push({ ref, group, title, ...SELF, port: await freePort(), ...times, ...marks });
+    const marks = {
+      readTo: 0,
+      notificationLevel: null,
+      people: {},
+      verifiedKeys: [],
+      diverged: false,
+    };
+    groups.push({ ref, origin: group, title, ...SELF, port: await freePort(), ...times, ...marks });
   };
   const ownKeys = new Map<string, Identity>();
   let dealt = 0;
@@ -112,7 +121,9 @@ export async function makeManyGroups(root: string, population: Population): Prom
       chatContent(hexOf(origin), { self, ownKeys, partner, hasCarrier: index % 4 !== 3 }),
     );
   for (const store of stores) await store.close();
-  writeFileSync(join(root, 'lockstep.json'), JSON.stringify({ version: 1, groups }));
+  const settingsStore = openSettingsStore(root, createLogger({ level: 'silent' }));
+  settingsStore.inOneWrite(() => groups.forEach((group) => settingsStore.saveGroup(group)));
+  await settingsStore.writer.close();
 }
 
 type ContentOf = (origin: Uint8Array, self: Identity) => Content;

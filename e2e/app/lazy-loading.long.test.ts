@@ -30,6 +30,8 @@ const ON_DEMAND = {
 
 /** More files than this would slow the start down: each is resolved, read and linked on its own. */
 const FILES_MAX = 15;
+/** With the user's services, which load while the user may be typing. */
+const FILES_WITH_SERVICES_MAX = 25;
 
 /** The kinds of {@link ON_DEMAND} that these bundled files contain. */
 function onDemandIn(files: readonly string[]): string[] {
@@ -52,17 +54,18 @@ function bundled(urls: readonly string[]): string[] {
   return [...new Set(files)].filter((file) => file.startsWith(dist) && file.endsWith('.js'));
 }
 
+/** In the order of loading. */
 function scriptsOfMain({ electron }: AppDriver): Promise<string[]> {
   return electron.evaluate(() => {
-    const [session, urls] = [
+    const [session, scripts] = [
       new (process.getBuiltinModule('node:inspector').Session)(),
-      [] as string[],
+      [] as { scriptId: string; url: string }[],
     ];
     session.connect();
-    session.on('Debugger.scriptParsed', ({ params }) => urls.push(params.url));
+    session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params));
     session.post('Debugger.enable');
     session.disconnect();
-    return urls;
+    return scripts.sort((a, b) => Number(a.scriptId) - Number(b.scriptId)).map(({ url }) => url);
   });
 }
 
@@ -91,12 +94,13 @@ test('the app writes in a group without loading anything for relays, WebRTC or d
   await app.enterNewGroup('Choir');
   await app.say('hello');
   await expect.poll(() => app.messages('final')).toEqual(['hello']);
-  // The user's services load a second after the first screen, so their files don't slow the start down.
+  // The user's services load a second after the first screen, so they have a bound of their own.
   await expect.poll(async () => (await scriptsOfMain(app)).join()).toContain('chunk-services');
   const [main, window] = [bundled(await scriptsOfMain(app)), bundled(await scriptsOfWindow(app))];
   expect(main).toContain(join(dist, 'main', 'index.js'));
   const filesAtStart = main.findIndex((file) => file.includes('chunk-services'));
   expect(filesAtStart, main.join('\n')).toBeLessThanOrEqual(FILES_MAX);
+  expect(main.length, main.join('\n')).toBeLessThanOrEqual(FILES_WITH_SERVICES_MAX);
   expect(window).not.toEqual([]);
   expect(window.length).toBeLessThanOrEqual(FILES_MAX);
   expect({ main: onDemandIn(main), window: onDemandIn(window) }).toEqual({ main: [], window: [] });
