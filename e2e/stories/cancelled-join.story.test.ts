@@ -5,6 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import type { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
+import { refuseCommits } from '../../main/groups/settings/testing/full-disk.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { relayAt, RELAYS, startServices } from '../year/services.ts';
 import { goHome, openLaptops, pasteLink, sayYes } from './laptops.ts';
@@ -50,6 +51,20 @@ async function openClub(way: string, { asks }: { asks: boolean }) {
     }, LONG_MS);
   return { ada, ben, cancel, gus, untilDone };
 }
+
+test('a cancellation that can’t be stored is refused, and the join stays', async () => {
+  const { ada, gus } = await openClub('in the office', { asks: true });
+  const [{ ref }] = gus.manager.list();
+  const heal = refuseCommits(gus.root, /jobs/);
+  expect(await gus.session.startScreen.cancelJoin({ group: ref })).toMatchObject({ ok: false });
+  heal();
+  await sleep(60_000);
+  expect([gus.session.view().selected, gus.store.joins().length, waitingAt(ada).length]).toEqual([
+    ref,
+    1,
+    1,
+  ]);
+});
 
 async function expectNoTrace(...apps: readonly TestApp[]) {
   await sleep(60_000);

@@ -1,5 +1,6 @@
 /** A write fails: it is shown and retried until it succeeds, and never reaches a folder that is gone. */
 import { files } from '#platform/files';
+import { rows } from '#platform/rows';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -17,7 +18,7 @@ import {
   valueOf,
 } from '../../main/peer/testing/peers.ts';
 import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
-import { TestApp } from '../../main/user/devices/testing/apps.ts';
+import { linkedApp, TestApp } from '../../main/user/devices/testing/apps.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import {
   addable,
@@ -32,6 +33,7 @@ import { HeadlessGroup } from './headless-group.ts';
 import { refuseCommits } from '../../main/groups/settings/testing/full-disk.ts';
 
 const LONGER_THAN_ANY_PAUSE_MS = 60_000;
+const REFUSAL = { error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` } };
 
 /** Makes the writes of these files below `folder` fail. The returned function ends that. */
 function refuse(folder: string, names: RegExp, code = 'ENOSPC'): () => void {
@@ -76,17 +78,23 @@ test('a new group that the settings refuse is shown as unsaved, until a retry ha
 test('such a group comes back after a kill, unless the user has left it', async () => {
   const ada = await TestApp.open('Ada');
   await ada.startGroup('Club');
-  const heal = refuseCommits(ada.root, /./);
-  for (const name of ['Choir', 'Left']) await ada.startGroup(name);
-  await ada.say('Choir', 'Rehearsal on Monday');
+  let heal = refuseCommits(ada.root, /./);
+  await ada.startGroup('Left');
+  heal();
   await ada.user.leaveGroup({ group: ada.group('Left').ref });
+  heal = refuseCommits(ada.root, /./);
+  for (const name of ['Choir', 'Leaving']) await ada.startGroup(name);
+  await ada.say('Choir', 'Rehearsal on Monday');
+  // The kill must bring back exactly the groups that the list still shows.
+  expect(await ada.user.leaveGroup({ group: ada.group('Leaving').ref })).toMatchObject(REFUSAL);
+  expect(ada.groupNames).toEqual(['Choir', 'Club', 'Leaving']);
   // As a restore leaves a folder that it has replaced.
   const choir = ada.store.folderOf(ada.group('Choir').ref);
   cpSync(choir, `${choir}.replaced-1`, { recursive: true });
   const again = await afterKill(ada, heal);
-  await until(() => expect(again.groupNames).toEqual(['Choir', 'Club']));
+  await until(() => expect(again.groupNames).toEqual(['Choir', 'Club', 'Leaving']));
   await until(() => expect(again.texts('Choir')).toEqual(['Rehearsal on Monday']));
-  await until(() => expect(storedSettings(again.root).groups).toHaveLength(2));
+  await until(() => expect(storedSettings(again.root).groups).toHaveLength(3));
 });
 
 test('a tap whose intent can’t be stored is refused, and does not happen later', async () => {
@@ -94,10 +102,9 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
   await meet('Club', ada, ben);
   await ada.startGroup('Choir');
   const adding = { group: ada.group('Choir').ref, people: await addable(ada, ['Ben'], 'Choir') };
-  const refusal = { error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` } };
   let heal = refuseCommits(ada.root, /people|profile/);
-  expect(await requestsOf(ada).addPeople(adding)).toMatchObject(refusal);
-  expect(await requestsOf(ada).setProfileName({ name: 'Adele' })).toMatchObject(refusal);
+  expect(await requestsOf(ada).addPeople(adding)).toMatchObject(REFUSAL);
+  expect(await requestsOf(ada).setProfileName({ name: 'Adele' })).toMatchObject(REFUSAL);
   heal();
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
   expect([shown(ada), peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toEqual([
@@ -111,7 +118,7 @@ test('a tap whose intent can’t be stored is refused, and does not happen later
   await until(() => expect(peopleViewOf(ben).invitations).toHaveLength(1));
   heal = refuseCommits(ada.root, /people/);
   const [{ id }] = peopleViewOf(ada).sent;
-  expect(await requestsOf(ada).withdrawInvitation({ id })).toMatchObject(refusal);
+  expect(await requestsOf(ada).withdrawInvitation({ id })).toMatchObject(REFUSAL);
   heal();
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
   expect([peopleViewOf(ada).sent, peopleViewOf(ben).invitations]).toMatchObject([[{ id }], [{}]]);
@@ -122,9 +129,7 @@ test('a lock-out that can’t be stored is refused, and does not happen later', 
   await meet('Club', ada, ben);
   const heal = refuseCommits(ada.root, /jobs/);
   const lockOut = { people: [placeOf(ben, 'Club', ada)], heir: null, passesRights: false };
-  expect(await requestsOf(ada).lockOut(lockOut)).toMatchObject({
-    error: { message: `${t.unsaved.refused} ${t.unsaved.remedies.full}` },
-  });
+  expect(await requestsOf(ada).lockOut(lockOut)).toMatchObject(REFUSAL);
   heal();
   await sleep(LONGER_THAN_ANY_PAUSE_MS);
   await ada.quit();
@@ -169,13 +174,77 @@ test('a removal that waits for its group says so, and happens', async () => {
   await until(() => expect(ada.people('Club')).toEqual(['Ada']));
 });
 
-test('a group can be left although its job can’t be stored, which makes room', async () => {
-  const ada = await TestApp.open('Ada');
-  await ada.startGroup('Club');
-  const { ref } = ada.group('Club');
-  refuseCommits(ada.root, /jobs/);
-  await ada.user.leaveGroup({ group: ref });
-  expect([ada.groupNames, existsSync(ada.store.folderOf(ref))]).toEqual([[], false]);
+test('a leave that can’t be stored is refused, tells nobody, and works once there is room', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const { ref } = ben.group('Club');
+  const heal = refuseCommits(ben.root, /jobs/);
+  expect(await ben.user.leaveGroup({ group: ref })).toMatchObject(REFUSAL);
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([ben.groupNames, ada.people('Club')]).toEqual([['Club'], ['Ada', 'Ben']]);
+  valueOf(await ben.user.leaveGroup({ group: ref }));
+  await until(() => expect(existsSync(ben.store.folderOf(ref))).toBe(false));
+  expect([ben.groupNames, ada.people('Club')]).toEqual([[], ['Ada']]);
+});
+
+test('an offered group is joined only once the join is stored', async () => {
+  const laptop = await TestApp.open('Ada');
+  await laptop.startGroup('Club');
+  const desktop = await linkedApp('Desktop', laptop);
+  const heal = refuseCommits(desktop.root, /joins/);
+  await laptop.startGroup('Choir');
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([desktop.groupNames, laptop.status('Choir').members.length]).toEqual([['Club'], 1]);
+  heal();
+  await until(() => expect(desktop.groupNames).toEqual(['Choir', 'Club']));
+});
+
+test('a further device’s join that a full disk has ended goes on once there is room', async () => {
+  const laptop = await TestApp.open('Ada');
+  await laptop.startGroup('Club');
+  const desktop = await linkedApp('Desktop', laptop);
+  let failures = 2;
+  const open = (call, path) =>
+    path.startsWith(desktop.root) && failures-- > 0
+      ? err({ code: 'DISK', message: 'full', fatal: true })
+      : call();
+  onTestFinished(wrapMethod(LogDatabase, 'open', open));
+  await laptop.startGroup('Choir');
+  await until(
+    () => expect(desktop.groupNames).toEqual(['Choir', 'Club']),
+    LONGER_THAN_ANY_PAUSE_MS,
+  );
+  await until(() => expect(laptop.status('Choir').members).toHaveLength(2));
+  expect(failures).toBeLessThan(0);
+});
+
+test('taps about devices that can’t be stored are refused, and do not happen later', async () => {
+  const laptop = await TestApp.open('Ada');
+  await laptop.startGroup('Club');
+  const desktop = await linkedApp('Desktop', laptop);
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  const { requests } = laptop.devices;
+  const ids = laptop.devices.view().list.flatMap(({ id, isSelf }) => (isSelf ? [] : id));
+  const heal = refuseCommits(laptop.root, /devices/);
+  expect(await requests.retireDevices({ ids })).toMatchObject(REFUSAL);
+  expect(await requests.retireSelf({ isOn: true })).toMatchObject(REFUSAL);
+  heal();
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  expect([laptop.groupNames, desktop.group('Club').hasMembershipEnded]).toEqual([['Club'], false]);
+});
+
+test('a block is one commit', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  await sleep(LONGER_THAN_ANY_PAUSE_MS);
+  const commit = vi.spyOn(rows, 'commit');
+  onTestFinished(() => commit.mockRestore());
+  valueOf(await ada.user.direct.block(placeOf(ben, 'Club', ada)));
+  const [, changes] = commit.mock.calls.find(([root]) => root === ada.root);
+  expect(changes.map(([table]) => table)).toEqual(
+    expect.arrayContaining(['direct', 'preferences', 'synced']),
+  );
 });
 
 test('a peer’s unsaved file shows only in its own app, and no retry follows the group’s deletion', async () => {

@@ -3,6 +3,7 @@
  * for each group, and a join request that may be in the mailbox keeps its key.
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
+import type { PeerError } from '../../shared/model.ts';
 import { err, type Result } from '../../shared/util/result.ts';
 import { joinLines } from '../../shared/util/join-lines.ts';
 import {
@@ -126,13 +127,20 @@ export async function beginJoin(
 }
 
 /**
- * Stores a background join, and returns the function that starts its peer. The join is stored first, because its invite arrives
- * only once, and a crash must not lose it.
+ * Stores a background join in one transaction with `alongside`, and resolves with the function that starts its peer. The join is stored
+ * first, because its invite arrives only once, and a crash must not lose it.
  */
-export function storeJoin({ manager, settingsStore }: JoinsDeps, join: NewJoin): () => JoinOutcome {
+export function storeJoin(
+  { manager, settingsStore }: JoinsDeps,
+  join: NewJoin,
+  alongside: () => void,
+): Promise<Result<() => JoinOutcome, PeerError>> {
   const opening = { ...joinParams(join.requested, join.target), stayedOutAt: join.stayedOutAt };
-  settingsStore.saveJoin({ ...storedJoinOf(join), pickedId: opening.profile.id });
-  return () => manager.addAndOpen(join.ref, opening, true);
+  return settingsStore.store.transactDurably(() => {
+    settingsStore.saveJoin({ ...storedJoinOf(join), pickedId: opening.profile.id });
+    alongside();
+    return () => manager.addAndOpen(join.ref, opening, true);
+  });
 }
 
 function storedJoinOf({ ref, requested, stayedOutAt, target }: NewJoin): StoredJoin {

@@ -34,6 +34,7 @@ export function workerTable({ calls, leaving, manager, services }: WorkerSources
     });
   return {
     'lock-out': { load: people, failure: about('lockOut') },
+    'keep-out': { load: people, failure: null },
     distrust: { load: people, failure: null },
     removal: { load: people, failure: about('removal') },
     report: { load: people, failure: null },

@@ -1,6 +1,8 @@
 /** Leaves groups for good, and cancels joins. A group vanishes from the list at once. Its data stays until a relay or another member has all that the user has sent. */
 import type { AppView, GroupRef } from '../../shared/ipc/contract.ts';
+import type { PeerError } from '../../shared/model.ts';
 import type { Debt } from '../../shared/status/debt.ts';
+import { ok, type Result } from '../../shared/util/result.ts';
 import { withdrawnKeyOf } from '../groups/group-drafts/early-messages.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
@@ -9,7 +11,7 @@ import type { Peer } from '../peer/assembly/peer.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { LeavingTerms } from './common/lazy-service.ts';
 import { type Attempt, DONE, LATER } from './jobs/attempt.ts';
-import type { JobList } from './jobs/job-list.ts';
+import type { BeginOptions, JobList } from './jobs/job-list.ts';
 import type { JobOf } from './jobs/job.ts';
 import { hasOpenRequest, unlistJoin, Withdrawals } from './withdrawal.ts';
 
@@ -17,6 +19,7 @@ import { hasOpenRequest, unlistJoin, Withdrawals } from './withdrawal.ts';
 const ANSWER_MS = 5_000;
 
 type LeavingJob = JobOf<'leaving'>;
+type Outcome = Result<null, PeerError>;
 
 export interface LeavingDeps {
   readonly manager: GroupManager;
@@ -67,27 +70,44 @@ export class Leaving {
     });
   }
 
-  /** Without `stage`, nobody gets a note. Resolves once the data is deleted, or after a few seconds. */
-  leave(session: GroupSession, terms: LeavingTerms = {}): Promise<void> {
-    return this.#begin(session, terms);
+  /** For the user's tap, which is refused if it can't be stored. Without `stage`, nobody gets a note. Resolves once the data is deleted, or after a few seconds. */
+  leaveByTap(session: GroupSession, terms: LeavingTerms): Promise<Outcome> {
+    return this.#begin(session, terms, {});
   }
 
-  /** Ends a join, and withdraws its request if there is one. Resolves like {@link leave}. A device link's join only ends. */
-  async cancelJoin(session: GroupSession): Promise<void> {
+  /** Like {@link leaveByTap}, for a leave that follows from other state. It goes on if the disk refuses it. */
+  async leave(session: GroupSession, terms: LeavingTerms = {}): Promise<void> {
+    await this.#begin(session, terms, { ifUnsaved: 'go-on' });
+  }
+
+  /**
+   * Ends a join, and withdraws its request if there is one. Resolves like {@link leaveByTap}, and calls `onStored` just before the join
+   * vanishes from the list. A device link's join only ends.
+   */
+  async cancelJoin(session: GroupSession, onStored: () => void): Promise<Outcome> {
     const { manager, settingsStore } = this.#deps;
     const join = settingsStore.join(session.ref);
     if (join !== null && join.isDevice !== true && hasOpenRequest(session.phase))
-      return this.#begin(session, { mode: 'depart', stage: 'withdrawing', join });
-    session.earlyMessages.write([]);
+      return this.#begin(session, { mode: 'depart', stage: 'withdrawing', join }, { onStored });
+    const forget = (): void => {
+      session.earlyMessages.write([]);
+      settingsStore.forgetJoin(session.ref);
+    };
+    // No start resumes a join that was never stored, so the disk can't refuse its end.
+    const saved = join === null ? ok(forget()) : settingsStore.store.transact(forget);
+    if (!saved.ok) return saved;
+    onStored();
     await manager.removeAndStop(session);
+    return ok(null);
   }
 
   async #begin(
     session: GroupSession,
     terms: Partial<Omit<LeavingJob, 'kind' | 'ref'>>,
-  ): Promise<void> {
+    options: BeginOptions,
+  ): Promise<Outcome> {
     const { ref } = session;
-    if (this.#jobFor(ref) !== undefined) return;
+    if (this.#jobFor(ref) !== undefined) return ok(null);
     const gone = new Promise<void>((resolve) => this.#onGone.set(ref, resolve));
     const job: LeavingJob = {
       kind: 'leaving',
@@ -101,12 +121,15 @@ export class Leaving {
     const alongside = (): void => {
       for (const other of jobs.all) if ('ref' in other && other.ref === ref) jobs.cancel(other);
     };
-    // Leaving is how a user makes room, so a full disk doesn't refuse it.
-    const begun = jobs.begin([job], { alongside, ifUnsaved: 'go-on' });
+    let outcome: Outcome = ok(null);
+    const begun = jobs.begin([job], { ...options, alongside }).then((result) => {
+      if (!result.ok) outcome = result;
+    });
     await waitAtMost(begun, 2 * ANSWER_MS);
     if (this.#jobFor(ref) !== undefined && session.debt !== null) await waitAtMost(gone, ANSWER_MS);
     this.#onGone.delete(ref);
     this.#deps.manager.notifyChanged();
+    return outcome;
   }
 
   /** The user gives up what nobody has yet. */

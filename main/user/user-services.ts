@@ -15,6 +15,7 @@ import { isClubServerLost } from '../../shared/mailbox/server-member.ts';
 import { type Debt, weightiestOf } from '../../shared/status/debt.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
+import { ok } from '../../shared/util/result.ts';
 import type { DraftListener } from '../groups/draft-manager/draft-manager.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
@@ -150,13 +151,12 @@ export class UserServices implements GroupListener, DraftListener {
     return (await this.#services.tryLoad())?.people.ownName;
   }
 
-  async leaveGroup({ group }: Args<'leaveGroup'>): Promise<null> {
+  async leaveGroup({ group }: Args<'leaveGroup'>): Promise<ResponseTo<'leaveGroup'>> {
     const session = this.#deps.manager.get(group);
     // The dialog says what a group loses that can't be opened.
     const isOpen = session?.phase.kind === 'open';
     const terms = isOpen ? ({ stage: 'announcing' } as const) : { isProofWaived: true };
-    if (session !== null) await this.leaving.leave(session, terms);
-    return null;
+    return session === null ? ok(null) : this.leaving.leaveByTap(session, terms);
   }
 
   async giveUpLeftGroup({ ref }: Args<'giveUpLeftGroup'>): Promise<null> {

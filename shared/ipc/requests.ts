@@ -406,12 +406,12 @@ export const DEVICE_REQUESTS = {
   /** Cancels the linking in progress, or dismisses its result, on either device. */
   endLinking: appRequest('transient', {}, noResult),
   /** Gives the user's other devices the groups that this one had before it was linked. */
-  shareGroups: appRequest('awaited', {}, noResult),
+  shareGroups: appRequest('awaited', {}, orError<null>),
   renameDevice: appRequest('journalled', { name: shortString }, noResult),
   /** Retires other devices of the user in all groups. */
   retireDevices: appRequest('awaited', { ids: listOf(shortString, 256) }, orError<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
-  retireSelf: appRequest('awaited', { isOn: v.boolean() }, noResult),
+  retireSelf: appRequest('awaited', { isOn: v.boolean() }, orError<null>),
 };
 
 /** The requests of a call's media layer. In the app only the call's window may make them. */
@@ -770,7 +770,7 @@ export const USER_REQUESTS = {
   /** Begins to move a club to the new server whose first admin has this link. */
   moveClub: appRequest('awaited', { club: group, link }, orError<null>),
   /** Leaves permanently. The group's local data and keys are deleted once a relay or a member has all that the user has sent. */
-  leaveGroup: groupRequest('awaited', {}, noResult),
+  leaveGroup: groupRequest('awaited', {}, orError<null>),
   /** Deletes the data of a group in `AppView.leaving` without waiting any longer. */
   giveUpLeftGroup: appRequest('journalled', { ref: group }, noResult),
   /** Forgets `AppView.failedJobs`. */
@@ -782,7 +782,7 @@ export const START_SCREEN_REQUESTS = {
   startGroup: appRequest('awaited', startForm.entries, orFormError<null>),
   joinGroup: appRequest('awaited', joinForm.entries, orFormError<null>),
   /** Cancels an unfinished join and returns to the start screen. */
-  cancelJoin: groupRequest('journalled', {}, noResult),
+  cancelJoin: groupRequest('journalled', {}, orError<null>),
   readInvite: appRequest('transient', { link }, orFormError<InviteLinkInfo>),
 };
 

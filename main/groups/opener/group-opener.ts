@@ -28,7 +28,13 @@ import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
 import { joinTargetOf, leadsToPublicServers, leavesRequest, peerOptionsOf } from './join-target.ts';
 import type { Prefill } from './onboarding-defaults.ts';
-import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './open-params.ts';
+import {
+  type OpenParams,
+  prefillOf,
+  type ReopenOverrides,
+  reopenParams,
+  resumeJoinParams,
+} from './open-params.ts';
 import { type EarlyMessages, withdrawnKeyOf } from '../group-drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
@@ -505,16 +511,21 @@ export class GroupOpener implements OpenerState {
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const isCurrent = this.#isCurrent(attempt);
-    const isStored = this.#context.groupSettings !== null;
+    const { groupSettings, ref, settingsStore } = this.#context;
+    const isStored = groupSettings !== null;
     if (isCurrent) {
       this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     const closed = this.#trackShutdown(this.#discard(attempt));
-    if (isCurrent && isStored && error.code === 'DISK')
-      this.#diskRetry.schedule(closed, () => this.#reopenUnasked());
+    // A further device's join has no form to return to, and its invite may be spent on this folder's key.
+    const isResumed = isStored || settingsStore.join(ref)?.isDevice === true;
+    const awaitsRoom = isCurrent && isResumed && error.code === 'DISK';
+    if (awaitsRoom) this.#diskRetry.schedule(closed, () => this.#reopenUnasked());
+    if (awaitsRoom && !isStored) this.#setPhase(attempt.joinProgress.phase);
     await closed;
+    if (awaitsRoom && !isStored) return ok(null);
     const failure = await openFailureOf(attempt.params, error, isStored);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
@@ -527,8 +538,10 @@ export class GroupOpener implements OpenerState {
 
   /** The window goes on showing why the group has ended, until it is open. */
   #reopenUnasked(): void {
-    const stored = this.#context.groupSettings;
+    const { groupSettings: stored, ref, settingsStore } = this.#context;
+    const join = settingsStore.join(ref);
     if (stored !== null) void this.open(reopenParams(stored), true);
+    else if (join !== null) void this.open(resumeJoinParams(join), true);
   }
 
   /** Takes an attempt from `group-known` to `open`, unless it ends meanwhile. */

@@ -6,9 +6,10 @@ import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { InstallationId } from '../../../shared/ipc/devices.ts';
 import { canPostMail } from '../../../shared/mailbox/availability.ts';
-import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { isInviteUsable, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { statusQuorumOf } from '../../../shared/quorum-view.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { personCountOf, revokeDeviceInvites } from '../common/active-membership.ts';
 import { type DeviceContext, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
@@ -32,20 +33,22 @@ export class DeviceRetirer {
    * Retires devices in all groups, and resolves with the groups that have refused. All open device links are revoked,
    * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
-  async retire(ids: readonly InstallationId[]): Promise<readonly SyncedGroup[]> {
+  async retire(ids: readonly InstallationId[]): Promise<Result<readonly SyncedGroup[], PeerError>> {
     const { deviceStore, syncedGroups } = this.#deps;
     const { retired, self } = deviceStore.data;
-    deviceStore.data.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
     const all = syncedGroups.allIncludingUnshared();
-    // Mark the remaining devices as vouched for: the user was asked about each unvouched device, and chose to keep these.
-    for (const { device } of all.flatMap(({ siblings }) => siblings)) {
-      const known = deviceStore.data.devices[device];
-      if (known !== undefined && !ids.includes(device))
-        deviceStore.putDevice({ ...known, isVouched: true });
-    }
-    deviceStore.save();
+    const saved = await deviceStore.transactDurably(() => {
+      deviceStore.data.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
+      // Mark the remaining devices as vouched for: the user was asked about each unvouched device, and chose to keep these.
+      for (const { device } of all.flatMap(({ siblings }) => siblings)) {
+        const known = deviceStore.data.devices[device];
+        if (known !== undefined && !ids.includes(device))
+          deviceStore.putDevice({ ...known, isVouched: true });
+      }
+    });
+    if (!saved.ok) return saved;
     const [refused] = await Promise.all([this.enforce(all), ...all.map(revokeLinks)]);
-    return refused;
+    return ok(refused);
   }
 
   /**

@@ -161,14 +161,16 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  async shareGroups(): Promise<null> {
-    this.#deviceStore.data.withheld = [];
+  async shareGroups(): Promise<ResponseTo<'shareGroups'>> {
+    const saved = await this.#deviceStore.transactDurably(() => {
+      this.#deviceStore.data.withheld = [];
+    });
+    if (!saved.ok) return saved;
     void this.linking.end();
-    this.#saveAndNotify();
     // The answer waits until a reconciliation has written what is due now.
     this.sync.reconciler.reconcile();
     await this.sync.reconciler.command(() => null);
-    return null;
+    return ok(null);
   }
 
   renameDevice({ name }: Args<'renameDevice'>): null {
@@ -184,15 +186,20 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
       return this.#retirer.retire(ids.flatMap((id) => aliasesOf(id, all)));
     });
     this.#saveAndNotify();
-    if (failed.length === 0) return ok(null);
-    return notReady(t.devices.retire.failed(failed.map(({ session }) => session.card().name)));
+    if (!failed.ok) return failed;
+    if (failed.value.length === 0) return ok(null);
+    return notReady(
+      t.devices.retire.failed(failed.value.map(({ session }) => session.card().name)),
+    );
   }
 
-  retireSelf({ isOn }: Args<'retireSelf'>): null {
-    this.#deviceStore.data.isMoving = isOn;
-    this.#retirer.stopRetiringSelf();
-    this.#saveAndNotify();
-    return null;
+  async retireSelf({ isOn }: Args<'retireSelf'>): Promise<ResponseTo<'retireSelf'>> {
+    const saved = await this.#deviceStore.transactDurably(() => {
+      this.#deviceStore.data.isMoving = isOn;
+      this.#retirer.stopRetiringSelf();
+    });
+    this.#deps.manager.notifyChanged();
+    return saved.ok ? ok(null) : saved;
   }
 
   /** Call before the user leaves a group permanently, so that their other devices leave it too. */

@@ -23,6 +23,8 @@ const RECONCILE_DEBOUNCE_MS = 200;
 const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 /** Interval at which a retiring device polls whether another device has caught up. */
 const HAND_OVER_POLL_MS = 500;
+/** Pause before an offered group's join is stored again, after the disk has refused it. */
+const UNSAVED_RETRY_MS = 5_000;
 
 export class DeviceSync {
   /** Whatever makes invites runs as one of its commands, one at a time, so that no invite is made twice. */
@@ -96,7 +98,7 @@ export class DeviceSync {
     await this.#retireAbandoned(syncedGroups.all());
     await this.#leaveGroupsLeftElsewhere();
     await this.#retirer.enforce(syncedGroups.allIncludingUnshared());
-    await advanceOffers(deps, syncedGroups.all());
+    if (!(await advanceOffers(deps, syncedGroups.all()))) this.scheduleReconcile(UNSAVED_RETRY_MS);
     await this.#servePhones();
     await revokeUnneededInvites(deps, syncedGroups.all());
     await inviteMissingDevices(deps, syncedGroups.all());

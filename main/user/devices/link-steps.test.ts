@@ -39,7 +39,7 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 async function askedOffer() {
-  const grant = vi.fn(async () => ({ offers: [], devices: [] }));
+  const grant = vi.fn(async () => ok({ offers: [], devices: [] }));
   const reach = { usesNatTraversal: false, relays: [] };
   const prefix = async () => ok('');
   const offer = new PairingInitiator({

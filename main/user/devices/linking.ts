@@ -221,12 +221,15 @@ export class Linking {
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = medium === 'wifi';
-      deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage });
+      const saved = await deviceStore.transactDurably(() =>
+        deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage }),
+      );
+      if (!saved.ok) return saved;
       const offers = await makeOffers(this.#deps, device, syncedGroups.all());
       deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];
-      return { offers, devices: known.map((profile) => v.parse(vouchedSchema, profile)) };
+      return ok({ offers, devices: known.map((profile) => v.parse(vouchedSchema, profile)) });
     });
   }
 

@@ -21,29 +21,35 @@ export function addOffers(deps: DeviceContext, offers: readonly GroupOffer[]): v
   }
 }
 
-/** Advances each queued offer by one step, and removes the offers that need no further attempt. */
+/** `done`: the offer needs no further attempt. `unsaved`: the disk has refused its join. */
+type OfferStep = 'done' | 'unsaved' | 'waiting';
+
+/** Advances each queued offer by one step, and removes those that are done. Resolves with false if the disk has refused a join. */
 export async function advanceOffers(
   deps: DeviceContext,
   all: readonly SyncedGroup[],
-): Promise<void> {
+): Promise<boolean> {
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.data.arrivals)) {
     const parsed = parseDeviceLink(offer.invite);
     const memberships = all.filter(({ settings }) => settings.origin === offer.group);
-    if (parsed.ok && !(await advanceOffer(deps, offer, parsed.value, memberships))) continue;
+    const step = parsed.ok ? await advanceOffer(deps, offer, parsed.value, memberships) : 'done';
+    if (step === 'unsaved') return false;
+    if (step === 'waiting') continue;
     if (parsed.ok) deviceStore.spendInvite(parsed.value.bearerInvite.invite.key);
     deviceStore.dropOffer(offer);
     deviceStore.save();
   }
+  return true;
 }
 
-/** `memberships` are this device's active memberships in the offered group. Resolves with true if the offer needs no further attempt. */
+/** `memberships` are this device's active memberships in the offered group. */
 async function advanceOffer(
   deps: DeviceContext,
   offer: GroupOffer,
   link: ParsedInviteLink,
   memberships: readonly SyncedGroup[],
-): Promise<boolean> {
+): Promise<OfferStep> {
   const { deviceStore, manager, syncedGroups, settingsStore } = deps;
   const person = link.person ?? '';
   const membership = memberships.find(({ status }) => personKeyOf(status) === person);
@@ -51,7 +57,7 @@ async function advanceOffer(
   if (membership !== undefined) {
     for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
       trackDeviceProof(membership, key, deviceProof);
-    if (!isTrusted) return true;
+    if (!isTrusted) return 'done';
     const { session } = membership;
     if (offer.marks !== undefined) session.readTracker.sync.adopt(offer.marks);
     if (offer.stayedOutAt !== undefined) void session.reach.adoptStayingOut(offer.stayedOutAt);
@@ -59,41 +65,45 @@ async function advanceOffer(
     void session.recountUnread();
     for (const earlier of memberships)
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
-    return true;
+    return 'done';
   }
   const stored = manager.membershipsIn(offer.group);
   const target = joinTargetOf({ inviteLink: offer.invite });
   const isJoining = joinsTo(settingsStore, target).some((other) => !isRefusedJoin(deps, other));
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
-  if (isJoining || stored.length > memberships.length) return false;
+  if (isJoining || stored.length > memberships.length) return 'waiting';
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
-  if (memberships.length > 0 && !isTrusted) return true;
+  if (memberships.length > 0 && !isTrusted) return 'done';
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: SyncedGroup): boolean =>
     firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
   if (memberships.some(isEarlier) || deviceStore.data.spent.includes(link.bearerInvite.invite.key))
-    return true;
-  await join(deps, offer, link);
-  return false;
+    return 'done';
+  return join(deps, offer, link);
 }
 
 async function join(
   deps: DeviceContext,
   { invite, name, offeredBy = [], stayedOutAt }: GroupOffer,
   link: ParsedInviteLink,
-): Promise<void> {
+): Promise<OfferStep> {
   const { deviceStore, host, settingsStore, windows } = deps;
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
-  // A device whose user has yet to agree makes links without public servers.
-  if (stayedOutAt === undefined && leadsToPublicServers(target)) settingsStore.allowPublicServers();
-  const start = storeJoin(deps, { ref, requested, target, stayedOutAt });
-  deviceStore.group(ref).offeredBy = offeredBy;
-  deviceStore.spendInvite(link.bearerInvite.invite.key);
-  deviceStore.save();
+  const start = await storeJoin(deps, { ref, requested, target, stayedOutAt }, () =>
+    deviceStore.transact(() => {
+      // A device whose user has yet to agree makes links without public servers.
+      if (stayedOutAt === undefined && leadsToPublicServers(target))
+        settingsStore.allowPublicServers();
+      deviceStore.group(ref).offeredBy = offeredBy;
+      deviceStore.spendInvite(link.bearerInvite.invite.key);
+    }),
+  );
+  if (!start.ok) return 'unsaved';
   await cancelRefusedJoins(deps, { ref, target });
-  if ((await start()).ok) windows.reportAutomaticJoin(ref);
+  if ((await start.value()).ok) windows.reportAutomaticJoin(ref);
+  return 'waiting';
 }
 
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */

@@ -40,7 +40,9 @@ export interface PairingInitiatorDeps {
   /** Records the confirmed device, and makes its invites. */
   readonly grant: (
     device: DeviceProfile,
-  ) => Promise<{ readonly offers: readonly GroupOffer[]; readonly devices: DeviceProfile[] }>;
+  ) => Promise<
+    Result<{ readonly offers: readonly GroupOffer[]; readonly devices: DeviceProfile[] }, PeerError>
+  >;
   readonly onChanged: () => void;
 }
 
@@ -88,7 +90,12 @@ export class PairingInitiator {
     this.#show({ kind: 'sending', name: this.#step.name });
     this.#deadline.clear();
     this.#deadline.within(ACKNOWLEDGEMENT_TIMEOUT_MS);
-    const { devices, offers } = await grant(requester.device);
+    const granted = await grant(requester.device);
+    if (!granted.ok) {
+      if (!this.#hasEnded) await pairing.send({ kind: 'refusal' }, requester.key);
+      return this.#fail(granted.error.message);
+    }
+    const { devices, offers } = granted.value;
     const grantNote: DeviceNote = { kind: 'grant', devices, groups: offers.length };
     for (const note of [...notesWithOffers(offers), grantNote])
       if (!this.#hasEnded) await pairing.send(note, requester.key);

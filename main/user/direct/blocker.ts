@@ -38,12 +38,12 @@ export function setBlocked(context: DirectContext, contact: Contact, isOn: boole
   return ok(null);
 }
 
-/** The chats' settings are written before the list of blocks, so no start finds a block without its closing. */
+/** One commit has the blocks and the chats' closings, so no start finds one without the other. */
 function enforceBlocks(context: DirectContext): void {
   const isUnused = ({ settings }: GroupSession): boolean =>
     !settings?.closing && !settings?.blocked?.length;
   if (context.directStore.blocks.size === 0 && context.manager.list().every(isUnused)) return;
-  context.settingsStore.inOneWrite(() => {
+  context.directStore.batch(() => {
     applyBlocks(context.finder(), context.inbox);
     context.inbox.spreadBlocks();
     foldBlocked(context.finder());

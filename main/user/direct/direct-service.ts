@@ -148,17 +148,31 @@ export class DirectService {
       );
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
-      this.#inbox.answer(received.carrier, received.invitation, 'ignored');
-      return answer === 'block' ? setBlocked(this.#context, received, true) : ok(null);
+      const ignore = (): null => {
+        this.#inbox.answer(received.carrier, received.invitation, 'ignored');
+        return null;
+      };
+      if (answer === 'ignore') return this.#directStore.transact(ignore);
+      return this.#directStore.batch(() => {
+        ignore();
+        return setBlocked(this.#context, received, true);
+      });
     });
   }
 
   block(place: Args<'block'>): Promise<Outcome> {
-    return this.#command((finder) => setBlockedAt(this.#context, finder, place, true));
+    return this.#setBlocked(place, true);
   }
 
   unblock(place: Args<'unblock'>): Promise<Outcome> {
-    return this.#command((finder) => setBlockedAt(this.#context, finder, place, false));
+    return this.#setBlocked(place, false);
+  }
+
+  /** It holds at once, also if the disk refuses it for now. */
+  #setBlocked(place: Args<'block'>, isOn: boolean): Promise<Outcome> {
+    return this.#command((finder) =>
+      this.#directStore.batch(() => setBlockedAt(this.#context, finder, place, isOn)),
+    );
   }
 
   /** See `OwnKnowledge.blocks`. */
@@ -271,12 +285,13 @@ export class DirectService {
 
   async #join(received: ReceivedInvitation): Promise<ChatOutcome> {
     const { carrier, invitation } = received;
-    invitation.isAccepted = true;
     const begun = this.#finder().sessionWithOrigin(invitation.chat);
     const joined = begun === null ? await joinChat(this.#deps, received) : ok(begun.ref);
-    if (joined.ok) this.#inbox.answer(carrier, invitation, 'closed');
-    else delete invitation.isAccepted;
-    this.#directStore.save();
+    if (joined.ok)
+      this.#directStore.batch(() => {
+        invitation.isAccepted = true;
+        this.#inbox.answer(carrier, invitation, 'closed');
+      });
     return joined;
   }
 

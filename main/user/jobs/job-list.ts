@@ -33,7 +33,9 @@ export interface JobListDeps {
 export interface BeginOptions {
   /** The tap's other changes to the store. They are committed with its jobs, or not at all. */
   readonly alongside?: () => void;
-  /** With `go-on`, jobs that the disk refuses stay in memory and are tried. */
+  /** Called once the jobs are stored, before their first attempts. */
+  readonly onStored?: (() => void) | undefined;
+  /** With `go-on`, jobs that the disk refuses stay in memory and are tried. Only for work that the next start would derive again. */
   readonly ifUnsaved?: 'refuse' | 'go-on';
 }
 
@@ -100,7 +102,7 @@ export class JobList {
    */
   async begin(
     jobs: readonly Job[],
-    { alongside, ifUnsaved = 'refuse' }: BeginOptions = {},
+    { alongside, ifUnsaved = 'refuse', onStored }: BeginOptions = {},
   ): Promise<Result<readonly Attempt[], PeerError>> {
     const { store } = this.#deps.settingsStore;
     const keys: string[] = [];
@@ -117,7 +119,9 @@ export class JobList {
     this.#deps.onChange();
     const saved = await saving;
     for (const progress of held) progress.isQueued = false;
-    return saved.ok ? ok(await Promise.all(keys.map((key) => this.#attempt(key, true)))) : saved;
+    if (!saved.ok) return saved;
+    onStored?.();
+    return ok(await Promise.all(keys.map((key) => this.#attempt(key, true))));
   }
 
   /** Tries listed jobs now, for a command of their worker's service that answers only afterwards. A failure becomes a notice. */

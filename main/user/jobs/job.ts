@@ -18,6 +18,8 @@ export const jobSchema = v.variant('kind', [
     /** Who is invited to come back as that person. */
     heir: v.optional(v.object({ ...place.entries, name: v.string(), passesRights: v.boolean() })),
   }),
+  /** Repeats a lock-out until `until`: the log may still bring a device that a thief has linked just before. */
+  v.object({ kind: v.literal('keep-out'), ...place.entries, until: v.number() }),
   /** Withdraws the invitations that a lost device could still accept, and dismisses the warnings that the user needs no more. */
   v.object({
     kind: v.literal('distrust'),

@@ -17,13 +17,12 @@ import {
   selfMemberOf,
 } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf, recordedNameOf } from '../common/through-carrier.ts';
 import { type AddressBook, isSameContact, nameOf, placeOf } from '../common/address-book.ts';
 import { isLostDevice } from '../common/identity.ts';
-import { isStillMember, type PeopleContext } from './people-context.ts';
+import type { PeopleContext } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
 import { isSentToAny } from './sent-invitations.ts';
 import { beginJobs, otherAdminsOf, type PeopleJob } from './people-jobs.ts';
@@ -139,18 +138,6 @@ function originalIn(carrier: ActiveMembership, lost: readonly Contact[]): Contac
   return lost
     .filter((contact) => contact.carrier === carrier)
     .toSorted((a, b) => rank(a) - rank(b))[0];
-}
-
-/** Repeats the lock-outs until they expire: the log may still bring a device that a thief has linked just before. */
-export async function enforceLockOuts(context: PeopleContext): Promise<void> {
-  const { book, store } = context;
-  store.data.lockOuts = store.data.lockOuts.filter(
-    ({ group, until }) => until > wallNow() && isStillMember(context, group),
-  );
-  for (const { group, person } of store.data.lockOuts) {
-    const persons = book.groupWith(group)?.peer.persons;
-    if (persons?.mayRemove(person) === true) await persons.lockOut(person);
-  }
 }
 
 export function applyLostReport(

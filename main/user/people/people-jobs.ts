@@ -13,13 +13,23 @@ import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf, foundThrough } from '../common/through-carrier.ts';
-import { type Attempt, attemptOf, DONE, impossible, isForGood, LATER } from '../jobs/attempt.ts';
+import {
+  type Attempt,
+  attemptOf,
+  DONE,
+  impossible,
+  isForGood,
+  LATER,
+  WAITING,
+} from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import { attemptInvitations, inviteOnce, LIFETIME_MS, takeBack } from './sent-invitations.ts';
 import { followSuccessor } from './succeeded-groups.ts';
 
-export type PeopleJob = JobOf<'distrust' | 'founding' | 'lock-out' | 'removal' | 'report'>;
+export type PeopleJob = JobOf<
+  'distrust' | 'founding' | 'keep-out' | 'lock-out' | 'removal' | 'report'
+>;
 
 /** The error names the groups that have refused, beginning with `closed`, which got no job. */
 export async function beginJobs(
@@ -48,6 +58,7 @@ export async function workOn(context: PeopleContext, job: PeopleJob): Promise<At
     data.dismissed = [...new Set([...data.dismissed, ...job.warnings])];
     return DONE;
   }
+  if (job.kind === 'keep-out') return keepOut(context, job);
   const carrier = context.book.groupWith(job.group);
   if (carrier === undefined) {
     if (isStillMember(context, job.group)) return LATER;
@@ -96,22 +107,30 @@ async function retireDevices(
   carrier: ActiveMembership,
   { group, heir, person }: JobOf<'lock-out'>,
 ): Promise<Attempt> {
-  const { data } = context.store;
-  const others = data.lockOuts.filter((one) => one.group !== group || one.person !== person);
-  data.lockOuts = [...others, { group, person, until: wallNow() + LIFETIME_MS }];
-  const invitation =
-    heir &&
-    inviteOnce(
-      context,
-      carrier,
-      { carrier: { origin: heir.group }, person: heir.person },
-      { person, name: heir.name, passesRights: heir.passesRights },
-    );
-  const attempt = attemptOf(await carrier.peer.persons.lockOut(person));
-  if (attempt.kind !== 'failed' || !isForGood(attempt.error)) return attempt;
-  data.lockOuts = data.lockOuts.filter((one) => one.group !== group || one.person !== person);
-  if (invitation !== undefined) takeBack(context, invitation);
-  return attempt;
+  const { jobs, store } = context;
+  const lockedOut = await carrier.peer.persons.lockOut(person);
+  if (!lockedOut.ok) return attemptOf(lockedOut);
+  store.batch(() => {
+    for (const earlier of jobs.of('keep-out'))
+      if (earlier.group === group && earlier.person === person) jobs.cancel(earlier);
+    jobs.add({ kind: 'keep-out', group, person, until: wallNow() + LIFETIME_MS });
+    if (heir === undefined) return;
+    const { name, passesRights } = heir;
+    const contact = { carrier: { origin: heir.group }, person: heir.person };
+    inviteOnce(context, carrier, contact, { person, name, passesRights });
+  });
+  return DONE;
+}
+
+/** No refusal ends it: the next device that turns up must still be retired. */
+async function keepOut(
+  context: PeopleContext,
+  { group, person, until }: JobOf<'keep-out'>,
+): Promise<Attempt> {
+  if (until <= wallNow() || !isStillMember(context, group)) return DONE;
+  const persons = context.book.groupWith(group)?.peer.persons;
+  if (persons?.mayRemove(person) !== true) return WAITING;
+  return (await persons.lockOut(person)).ok ? WAITING : LATER;
 }
 
 export function otherAdminsOf({ carrier: { status }, person }: Contact): readonly PersonKey[] {

@@ -27,7 +27,6 @@ import { publishDeviceProofs } from './device-proofs.ts';
 import {
   applyLostReport,
   dismissWarning,
-  enforceLockOuts,
   lockOut,
   lostWarningsOf,
   removePeople,
@@ -197,12 +196,18 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return this.#command(async (context) => {
       const offer = shownOffer(context, id);
       if (offer === null) return notReady(t.direct.isGone);
-      if (answer !== 'accept') {
-        for (const one of answer === 'ignore' ? offersOf(context) : [])
-          if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
-        markAnswered(context, offer);
-        if (answer === 'block') await context.direct.block(placeOf(offer.sender));
-        return ok(null);
+      if (answer === 'ignore')
+        return this.#store.transact(() => {
+          for (const one of offersOf(context))
+            if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
+          markAnswered(context, offer);
+          return null;
+        });
+      if (answer === 'block') {
+        // The block comes first: it hides the invitation, whereas an answer alone would hide the way to block.
+        const blocked = await context.direct.block(placeOf(offer.sender));
+        if (blocked.ok) this.#store.batch(() => markAnswered(context, offer));
+        return blocked;
       }
       const joined = await accept(context, offer);
       if (!joined.ok) return joined;
@@ -303,11 +308,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     await this.#notes.listen(this.#context().book.groups);
     const context = this.#context();
     closeSettled(context);
-    await Promise.all([
-      publishDeviceProofs(context),
-      this.profile.reconcile(context),
-      enforceLockOuts(context),
-    ]);
+    await Promise.all([publishDeviceProofs(context), this.profile.reconcile(context)]);
     await context.devices.sendChangedValues();
     drainSucceeded(context);
     this.#forgetLeftGroups(context);

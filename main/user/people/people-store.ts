@@ -57,8 +57,6 @@ const schema = v.object({
   /** By the origin of the group that has carried the notes. */
   inboxes: v.record(hexId, inbox),
   sent: v.array(sent),
-  /** The people whom the user has locked out of the group with this origin. */
-  lockOuts: v.array(v.object({ group: hexId, person: key, until: v.number() })),
   /** See `OwnKnowledge.joined`. */
   joined: v.optional(v.array(v.tuple([v.string(), v.string()])), () => []),
   /** The ids of the warnings that the user has dismissed. */
@@ -72,7 +70,7 @@ export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends StoredDocument<PeopleState> {
   constructor({ settingsStore }: ServiceDeps) {
-    const empty = { inboxes: {}, sent: [], lockOuts: [], joined: [], dismissed: [] };
+    const empty = { inboxes: {}, sent: [], joined: [], dismissed: [] };
     const split = { inboxes: 'entries' } as const;
     super(settingsStore.store, { name: 'people', schema, split, empty, failSafe: (left) => left });
   }

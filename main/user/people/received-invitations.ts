@@ -262,11 +262,10 @@ export async function joinInvited(context: PeopleContext, job: Acceptance): Prom
         : impossible(t.direct.isGone);
   if (joined.ok && isSuccessor(invitation)) followSuccessor(carrier, invitation.group);
   if (joined.ok && isOpen)
-    context.settingsStore.store.batch(() => {
+    context.store.batch(() => {
       if (earlier !== undefined)
         context.jobs.add({ kind: 'claim', ref: joined.value, ...earlier, until });
       markAnswered(context, { sender, invitations: [invitation] });
-      context.store.save();
     });
   return attemptAtGroup(joined);
 }

@@ -45,7 +45,7 @@ export function addInvitation(
   { carrier, person }: StoredContact,
   earlier?: Earlier,
 ): SentInvitation {
-  const { jobs, settingsStore, store } = context;
+  const { jobs, store } = context;
   for (const older of store.data.sent)
     if (earlier && older.group === group && older.earlier?.person === earlier.person)
       takeBack(context, older);
@@ -59,9 +59,8 @@ export function addInvitation(
     told: [],
     ...(earlier && { earlier }),
   };
-  store.data.sent.push(sent);
-  settingsStore.store.batch(() => {
-    store.save();
+  store.batch(() => {
+    store.data.sent.push(sent);
     jobs.add(jobFor(sent));
   });
   return sent;

@@ -13,6 +13,7 @@ import type {
   StartView,
 } from '../../../shared/ipc/contract.ts';
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import { isOwnAddress, parseAddress } from '../../util/addresses.ts';
@@ -130,12 +131,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /** Withdraws the request, and returns to the start screen with the values that the user had entered. */
-  async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
+  async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<Result<null, PeerError>> {
     const session = this.#deps.manager.get(ref);
-    if (session?.phase.kind !== 'joining') return null;
-    if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
-    await this.#deps.user.leaving.cancelJoin(session);
-    return null;
+    if (session?.phase.kind !== 'joining') return ok(null);
+    return this.#deps.user.leaving.cancelJoin(session, () => {
+      if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
+    });
   }
 
   /** Parses an invite link for the form. */

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InstallationId, DeviceView } from '../../../shared/ipc/devices.ts';
-import { ok } from '../../../shared/util/result.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -60,7 +59,7 @@ export function RetireSelfDialog({ onClose }: { readonly onClose: () => void }) 
       label={texts.confirm}
       cancelLabel={t.devices.retire.keep}
       isDestructive
-      onConfirm={() => retireSelf({ isOn: true }).then(ok)}
+      onConfirm={() => retireSelf({ isOn: true })}
       onClose={onClose}
     >
       <p>{texts.body}</p>

@@ -3,6 +3,7 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
+import { err } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, snapshot, status } from '../../testing/samples.ts';
@@ -29,6 +30,15 @@ test('the last member is also warned when leaving a group that was not selected'
   await screen.findByText(t.leaving.last);
   await userEvent.click(screen.getByRole('button', { name: t.leaving.leave }));
   expect(fake.requests.find(({ name }) => name === 'leaveGroup')?.args).toEqual({ group: 'other' });
+});
+
+test('a refused leave stays in the dialog, which says why', async () => {
+  const fake = createFakeBridge({ app: appView({ groups }) });
+  fake.bridge.leaveGroup = async () => err({ message: 'The disk is full.' });
+  renderApp(fake);
+  await askToLeave(0);
+  await userEvent.click(screen.getByRole('button', { name: t.leaving.leave }));
+  await within(screen.getByRole('dialog')).findByText('The disk is full.');
 });
 
 test.each([

@@ -32,6 +32,8 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
   const { leaveGroup, setAdmin } = useActions();
   const [chosen, setChosen] = useState<PersonKey | null>(null);
   const [isLeaving, setLeaving] = useState(false);
+  // The confirmation is unmounted while the request runs, so it can't keep the error itself.
+  const [refusal, setRefusal] = useState<string | null>(null);
   const [isExporting, setExporting] = useState(false);
   // Leaving would end an export that is still being written.
   const earlierExport = useExportProgress(group.ref, false);
@@ -55,12 +57,16 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
   const isUnheard = othersPresence === 'away' && !isRemoved && !(status && canPostMail(status));
   const title = texts.title(sanitizeLine(group.name));
   async function leave(): Promise<Result<unknown, PeerError>> {
+    setRefusal(null);
     const appointed =
       successor === undefined ? ok(null) : await setAdmin({ who: successor, isAdmin: true });
     if (!appointed.ok) return appointed;
     setLeaving(true);
-    await leaveGroup({ group: group.ref });
-    return appointed;
+    const left = await leaveGroup({ group: group.ref });
+    if (left.ok) return left;
+    setLeaving(false);
+    setRefusal(left.error.message);
+    return left;
   }
   if (isExporting) return <ExportDialog group={group} onClose={() => setExporting(false)} />;
   if (earlierExport !== null)
@@ -101,6 +107,7 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
       {othersPresence !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {isUnheard && <p>{t.leaving.unheard}</p>}
       {(group.phase === 'ended' || group.phase === 'opening') && <p>{t.leaving.notOpen}</p>}
+      {refusal !== null && <p role="alert">{refusal}</p>}
     </ConfirmDialog>
   );
 }

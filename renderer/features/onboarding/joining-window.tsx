@@ -21,6 +21,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
+import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
@@ -170,9 +171,9 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
       {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
       <div className="joining-buttons">
         {mail !== undefined && <DiagnosticsButton />}
-        <Button onClick={() => void cancelJoin()}>
+        <RequestButton request={() => cancelJoin()}>
           {deletesAll ? t.joining.cancelAndDelete : t.joining.cancel}
-        </Button>
+        </RequestButton>
       </div>
     </details>
   );

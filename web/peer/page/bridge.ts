@@ -66,8 +66,12 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     async leaveGroup(args) {
       const { groups } = await inWorker.getApp({});
       const id = groups.find(({ ref }) => ref === args.group)?.sharedId ?? '';
-      trackJoined(base64UrlOf(bytesOfHex(id)), false);
-      return inWorker.leaveGroup(args);
+      const groupId = base64UrlOf(bytesOfHex(id));
+      // The page may be closed before the answer.
+      trackJoined(groupId, false);
+      const left = await inWorker.leaveGroup(args);
+      if (!left.ok) trackJoined(groupId, true);
+      return left;
     },
     acceptLinking: (args) => inWorker.acceptLinking(args).finally(onJoined),
     async saveFile(args) {

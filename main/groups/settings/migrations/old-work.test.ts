@@ -21,6 +21,7 @@ test('the work in old fields becomes jobs, once', () => {
   stage('people', {
     tasks: [{ kind: 'report', group: origin, person }],
     claims: [{ group: ref, person, name: 'Ada', until: 7 }],
+    lockOuts: [{ group: origin, person, until: 7 }],
     sent: [{ id: '1', group: origin, carrier: origin, person }],
     inboxes: inboxes({ id: '2', isAccepted: true }),
   });
@@ -37,6 +38,7 @@ test('the work in old fields becomes jobs, once', () => {
       { kind: 'call', ref, since: 5 },
       { kind: 'report', group: origin, person },
       { kind: 'claim', ref, person, name: 'Ada', until: 7 },
+      { kind: 'keep-out', group: origin, person, until: 7 },
       { kind: 'invitation', invitation: '1', group: origin, person, target: origin },
       { kind: 'acceptance', group: origin, invitation: '2' },
       { kind: 'chat-founding', ref, group: origin, person },

@@ -41,6 +41,7 @@ function takeFromPeople(people: Fields, add: AddJob): void {
   for (const task of take(people, 'tasks')) add(task);
   for (const { group: ref, ...claim } of take(people, 'claims'))
     add({ kind: 'claim', ref, ...claim });
+  for (const lockOut of take(people, 'lockOuts')) add({ kind: 'keep-out', ...lockOut });
   // The invitations stay, as the list that the user sees. So one whose job was lost to damage gets a new one too.
   for (const { carrier, group, id, person } of itemsOf(people['sent']))
     add({ kind: 'invitation', invitation: id, group: carrier, person, target: group });
