@@ -10,13 +10,17 @@ const SLOP = 10;
 /** Distance at which a swipe triggers its action, px. The row follows the finger only up to this distance. */
 const SWIPE_DISTANCE = 56;
 
-/** Elements that use horizontal drags themselves. */
-const DRAGGABLE = 'input, video, pre, .table, .formula[data-display="true"], [role="slider"]';
+/** Controls on which a finger rests or drags to operate them. */
+const CONTROLS = 'input, video, [role="slider"]';
+
+/** Content that a horizontal drag scrolls. */
+const SCROLLERS = 'pre, .table, .formula[data-display="true"]';
 
 interface Gesture {
   readonly x: number;
   readonly y: number;
   readonly timer: number;
+  readonly canSwipe: boolean;
   kind: 'resting' | 'long-press' | 'swipe' | 'scroll';
 }
 
@@ -47,12 +51,20 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
       gesture.current = null;
       // No long press with a mouse: it has a right button instead, and its `pointerup` may fire on another element.
       if (onLongPress === null || pointerType === 'mouse') return;
-      if (target instanceof Element && target.closest(DRAGGABLE) !== null) return;
+      const isIn = (selector: string): boolean =>
+        target instanceof Element && target.closest(selector) !== null;
+      if (isIn(CONTROLS)) return;
       const timer = window.setTimeout(() => {
         started.kind = 'long-press';
         onLongPress();
       }, LONG_PRESS_MS);
-      const started: Gesture = { x, y, timer, kind: 'resting' };
+      const started: Gesture = {
+        x,
+        y,
+        timer,
+        canSwipe: onSwipe !== null && !isIn(SCROLLERS),
+        kind: 'resting',
+      };
       gesture.current = started;
     },
     onPointerMove({ clientX, clientY, currentTarget: row }: PointerEvent<HTMLElement>): void {
@@ -62,7 +74,7 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
       const down = clientY - active.y;
       if (active.kind === 'resting' && Math.hypot(right, down) > SLOP) {
         clearTimeout(active.timer);
-        active.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
+        active.kind = active.canSwipe && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
       }
       if (active.kind !== 'swipe') return;
       setSwiped(true);

@@ -221,6 +221,21 @@ describe('a message', () => {
     expect(requests('react')).toMatchObject([{ emoji: '👍', isOn: true }]);
   });
 
+  test.each([
+    ['table', '| a | b |\n| - | - |\n| 1 | 2 |'],
+    ['pre', '```\nlet a\n```'],
+  ])('its %s scrolls under a drag, and opens the sheet under a long press', async (name, text) => {
+    const conversation = conversationOf([textRow(1, { text })]);
+    onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ conversation }) });
+    const part = (await screen.findByRole('article')).querySelector(name);
+    fireEvent.pointerDown(part, { clientX: 100, clientY: 100 });
+    fireEvent.pointerMove(part, { clientX: 180, clientY: 100 });
+    fireEvent.pointerUp(part);
+    expect(isReplying()).toBe(false);
+    fireEvent.pointerDown(part);
+    await screen.findByRole('menuitem', { name: t.message.reply });
+  });
+
   test('its sheet quotes it as plain text, with spoilers covered', async () => {
     const conversation = conversationOf([
       textRow(1, { text: `**Who** did it? ${asSpoiler('The butler')}` }),
