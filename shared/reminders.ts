@@ -42,13 +42,18 @@ export function guestsOf(list: List): readonly PersonKey[] {
   return [...new Set(going.flatMap(seatedIn))];
 }
 
+/** When an event begins, as far as the reminder of a device in `zone` is concerned. */
+export function beginningOf({ isAllDay, start }: Start, zone: string): number {
+  return isAllDay ? instantOf(start + DAY_BEGINS_MS, zone) : start;
+}
+
 /** The time in which a reminder is due; null if none is. Somebody who says yes late gets a shorter lead, and within the shortest none. */
 export function reminderPeriodOf(
-  { isAllDay, start }: Start,
+  event: Start,
   { leadHours, zone }: ReminderTerms,
   pickedAt: number,
 ): { readonly from: number; readonly until: number } | null {
-  const until = isAllDay ? instantOf(start + DAY_BEGINS_MS, zone) : start;
+  const until = beginningOf(event, zone);
   const lead = LEAD_HOURS.findLast(
     (hours) => hours > 0 && hours <= leadHours && until - hours * HOUR_MS > pickedAt,
   );

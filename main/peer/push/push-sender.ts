@@ -16,6 +16,7 @@ import {
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import { timeOfId } from '../../../shared/record/record.ts';
+import { beginningOf } from '../../../shared/reminders.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -325,8 +326,18 @@ export class PushSender implements MailPushSender {
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
     const payload = payloadOfPush(push, { author, groupName, isDirect: direct !== undefined });
     const request = pushRequestFor(subscriber.subscription, payload, tagOfPush(push));
-    if (shown.kind !== 'direct' || shown.news.kind !== 'calling') return request;
-    const ringsMs = Math.min(RING_MS, shown.news.until - wallNow());
-    return { ...request, ttl: Math.max(0, Math.floor(ringsMs / 1_000)) };
+    const lifetimeMs = lifetimeOf(push);
+    // Apple's push service refuses a TTL of 0.
+    return lifetimeMs < DAY_MS
+      ? { ...request, ttl: Math.max(1, Math.floor(lifetimeMs / 1_000)) }
+      : request;
   }
+}
+
+/** For how long the notification is true: a call's while it rings, and a reminder's until its event begins. */
+function lifetimeOf({ shown, subscriber }: DuePush): number {
+  if (shown.kind === 'direct' && shown.news.kind === 'calling')
+    return Math.min(RING_MS, shown.news.until - wallNow());
+  if (shown.kind !== 'text' || shown.personal?.kind !== 'reminder') return Infinity;
+  return beginningOf(shown.personal, subscriber.subscription.reminder?.zone ?? 'UTC') - wallNow();
 }

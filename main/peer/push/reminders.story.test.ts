@@ -13,7 +13,7 @@ const terms = (leadHours, zone = 'UTC', locale = 'en-GB') => ({
 });
 
 test('a computer reminds the closed phones of those who have a seat, and an open one reminds itself', async () => {
-  const { addPhone, openLaptop } = await startClub();
+  const { addPhone, openLaptop, service } = await startClub();
   const ben = await addPhone('Ben', terms(3, 'Asia/Tokyo', 'de'));
   const cleo = await addPhone('Cleo', terms(1));
   const never = await addPhone('Dan', { level: 'calls' });
@@ -38,6 +38,8 @@ test('a computer reminds the closed phones of those who have a seat, and an open
     expect.stringMatching(new RegExp(`^Reminder · \\w\\w\\.?,? ${inTokyo}: Training$`)),
   ];
   expect(rings()).toEqual([bens, [], [], []]);
+  // The push service drops the reminder when the event begins.
+  expect(Number(service.received.at(-1).headers.ttl) / 3_600).toBeCloseTo(2.95, 1);
 
   // Ben's page finds its reminder in the log. Cleo's has none yet, and tells the others that it has reminded her.
   await quit(ada);
