@@ -35,6 +35,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0015-spare-state.ts': 'cb739b4102d3cc215ebfe2504a613f9cfb5479478fd5f6d7944591a103a4a57f',
   '0016-replayed-records.ts': 'cbfcbdb7570961f8a8be651e9380251a17b76418c497b99ffb6b83cfe166a3d9',
   '0017-spare-entries.ts': '900adb922a848487052511d0307cd69ec0bd611b0f3a37bf71d86a1f980a7e56',
+  '0018-series.ts': '4358d5c9b1eafbaab7d990fcfce8986ff255914be3fb7cf0fafad72580d5cef9',
 };
 
 const files = repositoryFiles();

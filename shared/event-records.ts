@@ -6,7 +6,12 @@ import { type MemberDevice, type PersonKey, TEXT_BYTES_MAX } from './model.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 import type { Text } from './record/contents.ts';
 import type { List } from './record/list.ts';
-import { type Schedule, type ScheduleChange, withDateLine } from './record/schedule.ts';
+import {
+  type CalendarEvent,
+  type Schedule,
+  type ScheduleChange,
+  withDateLine,
+} from './record/schedule.ts';
 
 /** Appends the date line to an event's title; null if that makes it too long. Any other text stays as it is. */
 export function datedText(title: Text, schedule: Schedule | undefined): Text | null {
@@ -47,13 +52,18 @@ export function changeNoticeOf(
   const hasNewPlace = place !== '' && place !== before.place && change.schedule.rule === undefined;
   const schedule = { ...change.schedule, place: hasNewPlace ? t.events.notices.newPlace : '' };
   const text =
-    describeScheduleChange({ ...change, schedule }, event, 'anywhere') +
+    describeScheduleChange({ ...change, before, schedule }, event, 'anywhere') +
     (addressees && `\n${addressees}`);
   return { text, mentions, replyTo: change.message };
 }
 
 /** The text of a {@link changeNoticeOf} for a notification: its first line is worded from the schedule, and so has the place. */
-export function noticeWithPlace(text: string, change: ScheduleChange, event: Schedule): string {
+export function noticeWithPlace(
+  text: string,
+  change: ScheduleChange,
+  event: CalendarEvent,
+): string {
+  const applied = event.changes.findLast(({ notice }) => notice === change.notice) ?? change;
   const [, ...addressees] = text.split('\n');
-  return [describeScheduleChange(change, event, 'anywhere'), ...addressees].join('\n');
+  return [describeScheduleChange(applied, event, 'anywhere'), ...addressees].join('\n');
 }

@@ -24,7 +24,7 @@ const ON_DEMAND = {
   TeX: /node_modules\/temml/,
   'CSV parser': /papaparse/,
   threads: /thread\/thread-replies/,
-  iCalendar: /ical-generator|timezones-ical-library/,
+  iCalendar: /ical-generator/,
   updater: /electron-updater/,
 };
 

@@ -10,7 +10,7 @@ import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { windowNamesOf } from '../../shared/names.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
-import { occurrenceListOf } from '../../shared/view/series.ts';
+import { listAt } from '../../shared/view/series.ts';
 import { lookUp } from '../host/dht.ts';
 import { memoryTransport } from '../host/transport.ts';
 import { openJournal } from '../year/cuts/page.ts';
@@ -44,12 +44,12 @@ describe.each(releasesSince('2a780de3d'))('of %s', (release) => {
     expect(rowsAt(ada).find(({ id }) => id === rude).kind).toBe('erased');
 
     const { list } = await peerIn(ada, 'Club').lists.resultOf(series);
-    expect([1, 2, 3].map((number) => occurrenceListOf(list, number))).toMatchObject([
+    expect([1, 2, 3].map((number) => listAt(list, number))).toMatchObject([
       { event: { start: Date.UTC(2127, 0, 7, 17), place: 'Pier' } },
       { event: { start: Date.UTC(2127, 0, 15, 17), place: 'Island' } },
       { event: { isCancelled: true } },
     ]);
-    expect(occurrenceListOf(list, 2).options[0].by).toEqual([keys.tom]);
+    expect(listAt(list, 2).options[0].by).toEqual([keys.tom]);
 
     const shownIn = async (topic: string) => {
       await ada.request('selectTopic', { group, topic });

@@ -123,8 +123,9 @@ export function payloadFields(payload: Payload): {
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
     case 'schedule': {
-      const { asAdmin, isCancelled: cancelled, message, occurrence, schedule } = payload;
-      return { schedules: { message, occurrence, ...isoScheduleOf(schedule), cancelled, asAdmin } };
+      const { asAdmin, isCancelled: cancelled, message, occurrence } = payload;
+      const schedule = isoScheduleOf(payload.schedule, payload.endsWith);
+      return { schedules: { message, occurrence, ...schedule, cancelled, asAdmin } };
     }
     case 'call':
       return { call: { outcome: payload.outcome, seconds: payload.seconds } };

@@ -8,7 +8,8 @@ import {
 } from '../../shared/record/schedule.ts';
 import { ok, type Result } from '../../shared/util/result.ts';
 import { instantOf, isKnownZone, ownZone } from '../../shared/util/zones.ts';
-import { dayIn, lastScheduleOf, repeated } from '../../shared/view/series.ts';
+import { firstWallOf, intervalsFrom, isSeries, repeated } from '../../shared/view/recurrence.ts';
+import { dayIn, finalOccurrenceOf } from '../../shared/view/series.ts';
 import { badCommand } from '../peer/command-errors.ts';
 
 const DATE_LENGTH = 'YYYY-MM-DD'.length;
@@ -25,14 +26,15 @@ export interface IsoSchedule {
   readonly until?: string | null | undefined;
 }
 
-/** Times are in UTC; an all-day event has dates. */
-export function isoScheduleOf(schedule: Schedule): IsoSchedule {
-  const { end, isAllDay, place, rule, start } = schedule;
+/** Times are in UTC; an all-day event has dates. `endsWith` is that of a record which ends a series. */
+export function isoScheduleOf(schedule: Schedule, endsWith?: Schedule): IsoSchedule {
+  const { end, isAllDay, place, start } = schedule;
   const iso = (time: number): string =>
     new Date(time).toISOString().slice(0, isAllDay ? DATE_LENGTH : undefined);
   const times = { start: iso(start), end: end === null ? null : iso(end), place: place || null };
-  if (rule === undefined) return times;
-  const last = lastScheduleOf(schedule);
+  if (!isSeries(schedule)) return times;
+  const { rule } = schedule;
+  const last = endsWith ?? finalOccurrenceOf(schedule);
   const until = last && isoDayOf(dayIn(schedule, last));
   return { ...times, every: rule.every, zone: rule.zone, until };
 }
@@ -49,15 +51,11 @@ export function parseIsoDay(name: string, text: string): Result<number, PeerErro
     : ok(day);
 }
 
-/** Dates make an all-day event. A time without an offset is in `zone`, or else in this machine's. */
-export function parseIsoSchedule({
-  end = null,
-  every,
-  place,
-  start,
-  until = null,
-  zone,
-}: IsoSchedule): Result<Schedule, PeerError> {
+/** Dates make an all-day event. A time without an offset is in `zone`, or else in `seriesZone`, or else in this machine's. */
+export function parseIsoSchedule(
+  { end = null, every, place, start, until = null, zone }: IsoSchedule,
+  seriesZone?: string,
+): Result<Schedule, PeerError> {
   if (every === undefined && (until ?? zone) !== undefined)
     return badCommand('invalid-argument', '"until" and "zone" need "every"');
   if (zone !== undefined && !(ZONE_NAME.test(zone) && isKnownZone(zone)))
@@ -74,16 +72,26 @@ export function parseIsoSchedule({
     return badCommand('invalid-argument', '"start" and "end" are both dates, or both times');
   const first = {
     isAllDay,
-    start: timeOf(start, zone),
-    end: end === null ? null : timeOf(end, zone),
+    start: timeOf(start, zone ?? seriesZone),
+    end: end === null ? null : timeOf(end, zone ?? seriesZone),
     place: place?.replaceAll(/\r\n?/g, '\n') ?? '',
   };
   // The peer names what is wrong with a schedule.
   if (every === undefined || scheduleProblem(first) !== null) return ok(first);
   const lastDay = until === null ? ok(null) : parseIsoDay('until', until);
   if (!lastDay.ok) return lastDay;
-  const series = repeated(first, { every, zone: zone ?? ownZone() }, lastDay.value);
-  return series === null ? badCommand('invalid-argument', '"until" is before "start"') : ok(series);
+  const typed = { start: typedWallTimeOf(start), end: typedWallTimeOf(end ?? start) };
+  const series = repeated(first, { every, zone: zone ?? ownZone() }, lastDay.value, typed);
+  if (series === null) return badCommand('invalid-argument', '"until" is before "start"');
+  const intervals = intervalsFrom(firstWallOf(series));
+  return intervals.includes(every)
+    ? ok(series)
+    : badCommand('invalid-argument', `on that "start", "every" is one of ${intervals.join(', ')}`);
+}
+
+/** Undefined for a time with an offset. */
+function typedWallTimeOf(text: string): number | undefined {
+  return ISO_TIME.exec(text.toUpperCase())?.[3] === undefined ? timeOf(text, 'UTC') : undefined;
 }
 
 /** NaN if the text is malformed, or names a day that doesn't exist. */

@@ -31,6 +31,11 @@ export function isClosedToUser(status: PeerStatus | null, topic: TopicView | und
   return !mayWriteIn(topic, 'message', isAdmin(status));
 }
 
+/** Whether a topic lets the user give a message in it other words: an edit, a further option, or another schedule. */
+export function mayReword(status: PeerStatus | null, topic: TopicId | undefined): boolean {
+  return mayWriteIn(topicById({ status }, topic), 'rewording', isAdmin(status));
+}
+
 export function isInClosedTopic(state: ChatState): boolean {
   return isClosedToUser(state.status, shownTopic(state));
 }

@@ -1,9 +1,11 @@
 /** Words an event's time, place and answers, in this device's zone and language. */
 import type { Text } from '../record/contents.ts';
 import type { List, ListOption, NewList } from '../record/list.ts';
-import type { Schedule, ScheduleChange } from '../record/schedule.ts';
+import type { AppliedChange, Rule, Schedule } from '../record/schedule.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
-import { lastScheduleOf, regularSchedule } from '../view/series.ts';
+import { isKnownZone, wallTimeOf } from '../util/zones.ts';
+import { firstWallOf, isSeries, regularSchedule, weekOfMonth } from '../view/recurrence.ts';
+import { finalOccurrenceOf, outermostOf } from '../view/series.ts';
 import { shiftToLocal, utcFormatOf } from './date-formats.ts';
 import { events as german } from './de/events.ts';
 import { events as english } from './en/events.ts';
@@ -12,7 +14,7 @@ import { locale, t } from './texts.ts';
 /** An event's options, in order. */
 const ANSWERS = ['going', 'maybe', 'declined'] as const;
 
-/** `anywhere`: the text may be read in another zone, so it names its own. */
+/** `anywhere`: the text may be read in another zone, so it names its own: that of the series, or else this device's. */
 type ReadWhere = 'here' | 'anywhere';
 
 /** The list of a new event. `seats` is 0 for no limit. */
@@ -43,13 +45,26 @@ export function optionLabelOf(list: List, option: ListOption): string {
 const DAY = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
 const DAY_AND_TIME = { ...DAY, hour: 'numeric', minute: '2-digit' } as const;
 
+/** Undefined for this device's zone. */
+function zoneOf(rule: Rule | undefined, where: ReadWhere): string | undefined {
+  return where === 'anywhere' && rule && isKnownZone(rule.zone) ? rule.zone : undefined;
+}
+
 /** “Sat, 27 Mar 2027, 18:00–20:00”. */
-export function describeEventTime({ end, isAllDay, start }: Schedule, where: ReadWhere): string {
+export function describeEventTime(
+  { end, isAllDay, start }: Schedule,
+  where: ReadWhere,
+  rule?: Rule,
+): string {
   const last = end ?? start;
   if (isAllDay) return utcFormatOf(DAY).formatRange(start, last);
   if (where === 'here')
     return utcFormatOf(DAY_AND_TIME).formatRange(shiftToLocal(start), shiftToLocal(last));
-  const withZone = new Intl.DateTimeFormat(locale(), { ...DAY_AND_TIME, timeZoneName: 'short' });
+  const withZone = new Intl.DateTimeFormat(locale(), {
+    ...DAY_AND_TIME,
+    timeZone: zoneOf(rule, where),
+    timeZoneName: 'short',
+  });
   return withZone.formatRange(start, last);
 }
 
@@ -58,22 +73,44 @@ export function placeLineOf({ place }: Schedule): string {
 }
 
 /** “Tue, 9 Feb 2027”. */
-export function describeEventDay({ isAllDay, start }: Schedule): string {
-  return utcFormatOf(DAY).format(isAllDay ? start : shiftToLocal(start));
+export function describeEventDay({ isAllDay, start }: Schedule, zone?: string): string {
+  if (isAllDay) return utcFormatOf(DAY).format(start);
+  return utcFormatOf(DAY).format(zone ? wallTimeOf(start, zone) : shiftToLocal(start));
 }
 
-/** “Weekly until Tue, 29 Jun 2027”; empty for an event that doesn't repeat. */
-export function describeRule(schedule: Schedule): string {
-  if (schedule.rule === undefined) return '';
-  const { every, until } = t.events.series;
-  const last = lastScheduleOf(schedule);
-  const interval = every[schedule.rule.every];
-  return last === null ? interval : until(interval, describeEventDay(last));
+/** “Monthly on the second Tuesday”, of a series that begins at the wall time `first`. */
+export function describeInterval(every: Rule['every'], first: number): string {
+  const words = t.events.series.every[every];
+  return typeof words === 'string'
+    ? words
+    : words(utcFormatOf({ weekday: 'long' }).format(first), weekOfMonth(first));
 }
 
-/** Time, rule and place, in one line. */
-export function describeSchedule(schedule: Schedule, where: ReadWhere): string {
-  const parts = [describeEventTime(schedule, where), describeRule(schedule), placeLineOf(schedule)];
+/** “Weekly until Tue, 29 Jun 2027”; empty for an event that doesn't repeat. `endsWith` is that of a record which ends the series. */
+export function describeRule(schedule: Schedule, where: ReadWhere, endsWith?: Schedule): string {
+  if (!isSeries(schedule)) return '';
+  const last = endsWith ?? finalOccurrenceOf(schedule);
+  const interval = describeInterval(schedule.rule.every, firstWallOf(schedule));
+  return last === null
+    ? interval
+    : t.events.series.until(interval, describeEventDay(last, zoneOf(schedule.rule, where)));
+}
+
+/** Time, rule and place, in one line. A series has the time of its first occurrence that takes place. */
+export function describeSchedule(
+  schedule: Schedule,
+  where: ReadWhere,
+  endsWith?: Schedule,
+): string {
+  const first = (isSeries(schedule) && outermostOf(schedule, 'first')) || schedule;
+  return lineOf([
+    describeEventTime(first, where, schedule.rule),
+    describeRule(schedule, where, endsWith),
+    placeLineOf(first),
+  ]);
+}
+
+function lineOf(parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(' · ');
 }
 
@@ -84,18 +121,18 @@ export function titleOfOccurrence(title: string, { event }: List): string {
 
 /** “Moved to Sun, 28 Mar 2027, 18:00 · Boathouse”. `event` is the one that is changed. */
 export function describeScheduleChange(
-  { isCancelled, occurrence, schedule }: Omit<ScheduleChange, 'message' | 'notice'>,
+  { before, endsWith, isCancelled, occurrence, schedule }: Omit<AppliedChange, 'author' | 'notice'>,
   event: Schedule,
   where: ReadWhere,
 ): string {
   const { cancelled, ends, moved, movedOne } = t.events.notices;
-  if (isCancelled)
-    return cancelled(schedule.rule ? t.events.series.all : describeEventTime(schedule, where));
-  const last = lastScheduleOf(schedule);
-  if (last !== null) return ends(describeEventDay(last));
-  const regular = occurrence === undefined ? null : regularSchedule(event, occurrence);
-  const target = describeSchedule(schedule, where);
-  return regular === null ? moved(target) : movedOne(describeEventDay(regular), target);
+  const zone = zoneOf(event.rule, where);
+  const time = describeEventTime(schedule, where, event.rule);
+  if (isCancelled) return cancelled(schedule.rule ? t.events.series.all : time);
+  if (endsWith !== undefined) return ends(describeEventDay(endsWith, zone));
+  const from = occurrence && isSeries(event) && (before ?? regularSchedule(event, occurrence));
+  const target = lineOf([time, placeLineOf(schedule)]);
+  return from ? movedOne(describeEventDay(from, zone), target) : moved(target);
 }
 
 /** A message's text where it stands without its card: an event's title is followed by its time and place, or by its cancellation. */

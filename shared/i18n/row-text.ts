@@ -11,7 +11,8 @@ import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
-import { listAt } from '../view/series.ts';
+import { isSeries } from '../view/recurrence.ts';
+import { inOrder, listAt } from '../view/series.ts';
 import { describeSchedule, optionLabelOf } from './event-text.ts';
 import { t } from './texts.ts';
 
@@ -34,9 +35,11 @@ export function describeCount({ style }: List, option: ListOption): string {
 
 /** A list's result as text, one line per option, below an event's time and place. A series has that for each occurrence with a pick or a change. `nameOf` returns a person's display name. */
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
-  if (list.event?.rule !== undefined) {
+  if (isSeries(list.event)) {
     const numbers = Object.keys({ ...list.occurrences, ...list.event.exceptions });
-    const occurrences = numbers.flatMap((number) => listAt(list, Number(number)) ?? []);
+    const occurrences = inOrder(list.event, numbers).flatMap(
+      ({ occurrence }) => listAt(list, occurrence) ?? [],
+    );
     return [
       describeSchedule(list.event, 'anywhere'),
       ...occurrences.flatMap((occurrence) => resultLines(occurrence, nameOf)),

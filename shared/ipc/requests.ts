@@ -66,6 +66,7 @@ import {
   draftTarget,
   notificationLevel,
   bytes,
+  calendarText,
   fileMetadataFields,
   group,
   integer,
@@ -863,7 +864,11 @@ export const SYSTEM_REQUESTS = {
     orError<boolean>,
   ),
   /** Saves an iCalendar file, which is named after `title`, through a save dialog. False if the user cancels. */
-  saveCalendarFile: appRequest('awaited', { title: shortString, text }, orError<boolean>),
+  saveCalendarFile: appRequest(
+    'awaited',
+    { title: shortString, text: calendarText },
+    orError<boolean>,
+  ),
   /** Whether a message's file is an animated image. */
   isAnimated: groupRequest('transient', { message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */

@@ -85,16 +85,22 @@ export const newOption = { label: shortString, seats: integer(0, SEATS_MAX) };
 /** The number of an occurrence of a series. */
 export const occurrence = v.optional(integer(1, OCCURRENCES_MAX));
 
+/** An iCalendar file, which has an entry for each moved occurrence of a series. */
+export const calendarText = v.pipe(v.string(), v.maxLength(8_000_000));
+
+const eventTime = integer(0, EVENT_TIME_MAX);
+
 export const schedule = v.strictObject({
   isAllDay: v.boolean(),
-  start: integer(0, EVENT_TIME_MAX),
-  end: v.nullable(integer(0, EVENT_TIME_MAX)),
+  start: eventTime,
+  end: v.nullable(eventTime),
   place: text,
   rule: v.exactOptional(
     v.strictObject({
       every: v.picklist(INTERVALS),
       zone: v.pipe(v.string(), v.regex(ZONE_NAME)),
       last: v.nullable(integer(1, OCCURRENCES_MAX)),
+      wall: v.optional(v.strictObject({ start: eventTime, end: eventTime })),
     }),
   ),
 });

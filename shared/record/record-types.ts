@@ -63,6 +63,7 @@ import {
   newList,
   optionNumber,
   scheduleChange,
+  seriesChange,
 } from './layouts/lists.ts';
 import {
   admissionLayout,
@@ -225,7 +226,7 @@ export const REDUCED_PICTURE = define(39, 'member', {
   layout: struct({ message: messageId, picture: where(bytes('rest'), isValidReducedPicture) }),
   kind: 'reduced-picture',
 });
-/** Makes a list of the same author an event, or moves or cancels that event (schedule.ts). */
+/** Makes a list of the same author an event, or moves or cancels that event or one occurrence (schedule.ts). In stored logs it also makes a series, or ends it by number. */
 export const SCHEDULE = define(40, 'member', {
   traits: ['deleted-with-message'],
   layout: scheduleChange,
@@ -236,6 +237,13 @@ export const SCHEDULE = define(40, 'member', {
 export const APPLICATION = define(41, 'member', {
   traits: ['deleted-by-admins'],
   layout: bytes('rest'),
+});
+/** Makes a list of the same author a series, or ends or cancels that series. */
+export const SERIES = define(42, 'member', {
+  traits: ['deleted-with-message'],
+  layout: seriesChange,
+  kind: 'schedule',
+  fields: byMember,
 });
 
 // Types 62 and 63 hold the typed text of a decision about the group. They can be deleted, and each start replays them with the control records.
@@ -457,7 +465,12 @@ export const APPROVAL_WITHDRAWAL = define(90, 'custom', {
   traits: ['membership'],
   layout: struct({ invite: inviteKey, applicant: peerKey, signature }),
 });
-// Type 91 is free: no version has used it.
+/** An admin ends or cancels another member's series. The record can't be erased, so it has no place. */
+export const ADMIN_SERIES_END = define(91, 'admin', {
+  layout: where(seriesChange, ({ schedule }) => schedule.place === ''),
+  kind: 'schedule',
+  fields: byAdmin,
+});
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
 export const DIRECT = define(92, 'custom', {
   traits: ['membership'],

@@ -1,14 +1,13 @@
 /** The rules of events. A schedule never affects who is on the list. Pure. */
 import type { PersonKey } from '../model.ts';
 import type { List } from '../record/list.ts';
-import type { CalendarEvent } from '../record/schedule.ts';
+import type { AppliedChange, CalendarEvent, Schedule } from '../record/schedule.ts';
+import { isSeries, regularWallOf, type Series } from './recurrence.ts';
 import type { ListEvent } from './seats.ts';
-import { comingOccurrences, isOver } from './series.ts';
+import { comingOccurrences, endedAt, finalOccurrenceOf, isOver } from './series.ts';
 
 /** The notices of older changes show as their authors worded them. */
 const CHANGES_KEPT = 20;
-
-type Change = CalendarEvent['changes'][number];
 
 /**
  * Applies the schedules among a list's steps, in order. Only the list's `owner` makes it an event. The owner or an admin moves or cancels
@@ -19,47 +18,87 @@ export function listWithSchedules(list: List, owner: PersonKey, steps: readonly 
   let { event } = list;
   for (const step of steps) {
     if (step.kind !== 'schedule') continue;
-    const { asAdmin, author, isCancelled, notice, occurrence, schedule } = step;
+    const { asAdmin, author, ending, isCancelled, notice, occurrence, schedule } = step;
     if (author !== owner && !(asAdmin && event !== undefined)) continue;
-    if (occurrence !== undefined && event?.rule === undefined) continue;
-    const change = { author, isCancelled, notice, schedule, ...(occurrence && { occurrence }) };
-    event =
-      event === undefined
-        ? { ...schedule, isCancelled, sequence: 0, changes: [change] }
-        : eventAfter(event, effectOf(change, event));
+    if ((occurrence ?? ending) !== undefined && !isSeries(event)) continue;
+    const change = { author, isCancelled, notice, schedule };
+    if (event === undefined) {
+      event = { ...schedule, isCancelled, sequence: 0, changes: [change] };
+      continue;
+    }
+    const [after, applied] = effectOf(event, change, step);
+    const changes = [...event.changes, applied].slice(-CHANGES_KEPT);
+    event = { ...after, sequence: event.sequence + 1, changes };
   }
   return event === undefined || event === list.event ? list : { ...list, event };
 }
 
-/** The change as far as the rules allow it. */
-function effectOf({ occurrence, ...change }: Change, event: CalendarEvent): Change {
-  const { end, isAllDay, place, rule, start } = event;
-  const own = { end, isAllDay, place, start, ...(rule && { rule }) };
-  if (event.isCancelled) return { ...change, isCancelled: true, schedule: own };
+/** The event after a change, and the change as far as the rules allow it. */
+type Effect = readonly [CalendarEvent, AppliedChange];
+
+function effectOf(
+  event: CalendarEvent,
+  change: AppliedChange,
+  { ending, occurrence }: Pick<AppliedChange, 'ending' | 'occurrence'>,
+): Effect {
+  if (event.isCancelled) return cancellationOf(event, change);
   const { rule: wanted, ...schedule } = change.schedule;
-  if (rule === undefined) return { ...change, schedule };
-  if (occurrence !== undefined) {
-    const earlier = event.exceptions?.[occurrence];
-    return { ...change, occurrence, ...(earlier?.isCancelled === true ? earlier : { schedule }) };
-  }
-  const ends = [rule.last, wanted?.last].flatMap((last) => last ?? []);
-  const last = ends.length === 0 ? null : Math.min(...ends);
-  return { ...change, schedule: { ...own, rule: { ...rule, last } } };
+  const { isCancelled } = change;
+  if (!isSeries(event))
+    return [
+      { ...event, ...schedule, isCancelled },
+      { ...change, schedule },
+    ];
+  if (occurrence !== undefined)
+    return effectOnOccurrence(event, { ...change, occurrence, schedule });
+  const ended = ending ? endedAt(event, ending) : endedByNumber(event, wanted?.last ?? null);
+  const endsWith = finalOccurrenceOf(ended);
+  if (isCancelled) return cancellationOf(ended, change);
+  // An end that leaves nothing to take place cancels the series.
+  if (ending && endsWith?.isCancelled !== false) return cancellationOf(event, change);
+  return [ended, { ...change, schedule: scheduleOf(ended), ...(endsWith && { endsWith }) }];
 }
 
-function eventAfter(event: CalendarEvent, change: Change): CalendarEvent {
+function scheduleOf({ end, isAllDay, place, rule, start }: Schedule): Schedule {
+  return { end, isAllDay, place, start, ...(rule && { rule }) };
+}
+
+function cancellationOf(event: CalendarEvent, change: AppliedChange): Effect {
+  return [
+    { ...event, isCancelled: true },
+    { ...change, isCancelled: true, schedule: scheduleOf(event) },
+  ];
+}
+
+/** A change can cross an end, and then its occurrence stays away. */
+function effectOnOccurrence(
+  series: CalendarEvent & Series,
+  change: AppliedChange & { readonly occurrence: number },
+): Effect {
   const { isCancelled, occurrence, schedule } = change;
-  const changed =
-    occurrence === undefined
-      ? { ...schedule, isCancelled }
-      : { exceptions: { ...event.exceptions, [occurrence]: { isCancelled, schedule } } };
-  const changes = [...event.changes, change].slice(-CHANGES_KEPT);
-  return { ...event, ...changed, sequence: event.sequence + 1, changes };
+  const earlier = series.exceptions?.[occurrence];
+  if (earlier?.isCancelled === true) return [series, { ...change, ...earlier }];
+  const isRegular =
+    occurrence <= (series.rule.last ?? Infinity) && regularWallOf(series, occurrence) !== null;
+  if (earlier === undefined ? !isRegular : earlier === null)
+    return [series, { ...change, isCancelled: true }];
+  const exceptions = { ...series.exceptions, [occurrence]: { isCancelled, schedule } };
+  return [
+    { ...series, exceptions },
+    { ...change, ...(earlier && { before: earlier.schedule }) },
+  ];
+}
+
+/** The end in a SCHEDULE record takes away all higher numbers, wherever they stand. */
+function endedByNumber(series: CalendarEvent & Series, last: number | null) {
+  if (last === null || last >= (series.rule.last ?? Infinity)) return series;
+  const kept = Object.entries(series.exceptions ?? {}).filter(([number]) => Number(number) <= last);
+  return { ...series, exceptions: Object.fromEntries(kept), rule: { ...series.rule, last } };
 }
 
 /** Whether a list belongs in an overview: an event until it is cancelled or over, any other list until it is closed. */
 export function isCurrentList({ event, isClosed }: List, now: number, zoneMs?: number): boolean {
   if (event === undefined) return !isClosed;
-  if (event.rule === undefined) return !event.isCancelled && !isOver(event, now, zoneMs);
+  if (!isSeries(event)) return !event.isCancelled && !isOver(event, now, zoneMs);
   return comingOccurrences(event, now, zoneMs).some(({ isCancelled }) => !isCancelled);
 }

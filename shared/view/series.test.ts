@@ -1,10 +1,12 @@
 /** The occurrences of a series, and the picks and changes on them. */
 import { expect, test } from 'vitest';
-import { decodeValue, encodeValue, SCHEDULE } from '../record/record-types.ts';
+import { decodeValue, encodeValue, SCHEDULE, SERIES } from '../record/record-types.ts';
+import { describeScheduleChange } from '../i18n/event-text.ts';
 import { reminderPeriodOf } from '../reminders.ts';
 import { isCurrentList, listWithSchedules } from './events.ts';
 import { listAfter, owedSeatNotices } from './seats.ts';
-import { listAt, occurrenceOnDay, presentListOf, regularSchedule, repeated } from './series.ts';
+import { intervalsFrom, regularSchedule, repeated } from './recurrence.ts';
+import { listAt, occurrenceOf, occurrenceOnDay, occurrencesOf, presentListOf } from './series.ts';
 
 const at = Date.parse;
 const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
@@ -33,8 +35,7 @@ const pick = (author, occurrence, isOn = true) => ({
 });
 const fold = (steps, list = BLANK) =>
   listWithSchedules(listAfter(list, 'ada', steps), 'ada', steps);
-const startsOf = (series, ...numbers) =>
-  numbers.map((n) => regularSchedule(series, n)?.start ?? null);
+const startsOf = (series, ...numbers) => numbers.map((n) => occurrenceOf(series, n)?.start ?? null);
 
 test('the time of day stays when the clocks change', () => {
   expect(startsOf(TUESDAYS, 2, 3, 33, 34)).toEqual(
@@ -108,10 +109,98 @@ test('an end only comes forward, and then the last occurrence stays', () => {
   expect(presentListOf(list, at('2030-01-01')).event.occurrence).toBe(2);
 });
 
-test('a rule and an occurrence survive their record', () => {
-  for (const part of [{}, { occurrence: 65_535, isCancelled: true }]) {
+const moveTo = (occurrence, start, part = {}) =>
+  schedule({
+    occurrence,
+    schedule: { isAllDay: false, start: at(start), end: null, place: '' },
+    ...part,
+  });
+const endFrom = (occurrence, start) => schedule({ ending: { occurrence, time: at(start) } });
+const numbersOf = ({ event }) => [...occurrencesOf(event)].map(({ occurrence }) => occurrence);
+const noticeOf = ({ event }) => describeScheduleChange(event.changes.at(-1), event, 'anywhere');
+
+test('an end goes by where the occurrences stand, and a stored end by their numbers', () => {
+  const before = [
+    schedule(),
+    moveTo(4, '2027-03-25T17:00Z'),
+    moveTo(1, '2027-04-20T17:00Z'),
+    pick('ben', 4),
+  ];
+  const ended = fold([...before, endFrom(3, '2027-03-30T16:00Z')]);
+  expect(numbersOf(ended)).toEqual([2, 4]);
+  expect(listAt(ended, 4).options[0].by).toEqual(['ben']);
+  expect(noticeOf(ended)).toMatch(/^The series ends with Thu.* 25\b/);
+  const stored = schedule({ schedule: { ...TUESDAYS, rule: { ...TUESDAYS.rule, last: 2 } } });
+  expect(numbersOf(fold([...before, stored]))).toEqual([2, 1]);
+});
+
+test('after an end, a date that stays can move beyond it, and one that is gone stays away', () => {
+  const ended = fold([schedule(), endFrom(3, '2027-03-30T16:00Z')]);
+  expect(numbersOf(fold([moveTo(1, '2027-05-01T10:00Z')], ended))).toEqual([2, 1]);
+  const crossed = fold([moveTo(3, '2027-03-17T10:00Z')], ended);
+  expect([numbersOf(crossed), noticeOf(crossed)]).toEqual([
+    [1, 2],
+    expect.stringMatching(/^Cancelled/),
+  ]);
+  const nothingLeft = fold(
+    [moveTo(1, '2027-03-16T17:00Z', { isCancelled: true }), endFrom(2, '2027-03-23T17:00Z')],
+    ended,
+  );
+  expect(nothingLeft.event.isCancelled).toBe(true);
+});
+
+test('of two occurrences at one time, an end from the second keeps the first', () => {
+  const steps = [schedule(), moveTo(5, '2027-03-23T17:00Z'), endFrom(5, '2027-03-23T17:00Z')];
+  expect(numbersOf(fold(steps))).toEqual([1, 2]);
+});
+
+test('a day names the occurrence that takes place, and a second move the day that it leaves', () => {
+  const list = fold([
+    schedule(),
+    moveTo(2, '2027-03-23T17:00Z', { isCancelled: true }),
+    moveTo(3, '2027-03-23T19:00Z'),
+  ]);
+  expect(occurrenceOnDay(list.event, at('2027-03-23')).occurrence).toBe(3);
+  expect(noticeOf(fold([moveTo(3, '2027-03-24T23:30Z')], list))).toMatch(
+    /^Tue.* 23\b.* is moved to Thu.* 25\b/,
+  );
+});
+
+test('a series that begins in the night of a clock change repeats its wall times, and a stored one its hours', () => {
+  const night = {
+    isAllDay: false,
+    start: at('2027-03-27T22:00+01:00'),
+    end: at('2027-03-28T06:00+02:00'),
+    place: '',
+  };
+  const series = repeated(night, { every: 'week', zone: 'Europe/Berlin' }, null);
+  expect([2, 32].map((n) => occurrenceOf(series, n).end)).toEqual([
+    at('2027-04-04T06:00+02:00'),
+    at('2027-10-31T06:00+01:00'),
+  ]);
+  const stored = { ...night, rule: { every: 'week', zone: 'Europe/Berlin', last: null } };
+  expect(occurrenceOf(stored, 2).end).toBe(at('2027-04-04T05:00+02:00'));
+});
+
+test.each([
+  ['2027-01-12', ['month-weekday']],
+  ['2027-01-29', ['month-last-weekday']],
+  ['2027-02-28', ['month-weekday', 'month-last-weekday', 'month-last-day']],
+])('from %s months can also go by %s', (day, intervals) => {
+  expect(intervalsFrom(at(day))).toEqual(['week', 'fortnight', 'month', ...intervals]);
+});
+
+test('a rule, an occurrence and an end survive their records', () => {
+  const { wall: _, ...rule } = TUESDAYS.rule;
+  const endsWith = { isAllDay: true, start: 0, end: null, place: '' };
+  for (const [type, part] of [
+    [SCHEDULE, { schedule: { ...TUESDAYS, rule } }],
+    [SCHEDULE, { schedule: endsWith, occurrence: 65_535, isCancelled: true }],
+    [SERIES, {}],
+    [SERIES, { ending: { time: 1, occurrence: 65_535 }, endsWith }],
+  ]) {
     const change = { message: ID, notice: null, isCancelled: false, schedule: TUESDAYS, ...part };
-    expect(decodeValue(SCHEDULE, encodeValue(SCHEDULE, change))).toEqual(change);
+    expect(decodeValue(type, encodeValue(type, change))).toEqual(change);
   }
 });
 

@@ -1,24 +1,43 @@
 /**
- * A *series* is an event with a rule. Its *occurrences* are numbered from 1 and follow from the rule, so the log holds only what people
- * do: picks and changes, each with its occurrence's number. No clock or zone decides who has a seat. Pure.
+ * A *series* is an event with a rule. Its *occurrences* are numbered from 1 and follow from the rule (recurrence.ts), so the log holds only what
+ * people do: picks and changes, each with its occurrence's number. A number only identifies an occurrence: which one comes first, next or last
+ * is decided by {@link occurrencesOf}. No clock or zone decides who has a seat. Pure.
  */
 import type { List } from '../record/list.ts';
 import {
   type CalendarEvent,
   EVENT_TIME_MAX,
   OCCURRENCES_MAX,
-  type Rule,
+  type Position,
   type Schedule,
 } from '../record/schedule.ts';
 import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { instantOf, wallTimeOf } from '../util/zones.ts';
+import {
+  isSeries,
+  numberAround,
+  regularSchedule,
+  regularWallOf,
+  type Series,
+} from './recurrence.ts';
 
-/** The longest distance between two occurrences whose numbers follow each other. */
-const STEP_MS = { week: 7 * DAY_MS, fortnight: 14 * DAY_MS, month: 31 * DAY_MS };
 /** How long an event without an end is taken to last. */
 const OPEN_END_MS = 6 * HOUR_MS;
 /** The offset from UTC of the zone in which a day ends last. */
 const LAST_ZONE_MS = -12 * HOUR_MS;
+/** More than any zone's offset from UTC, and than any clock change. */
+const MARGIN_MS = 2 * DAY_MS;
+
+const BEGINNING: Position = { time: -MARGIN_MS, occurrence: 0 };
+const END: Position = { time: EVENT_TIME_MAX + MARGIN_MS, occurrence: 0 };
+
+/** A series with the changes that it has had, if any. */
+export type ChangedSeries = Series & Partial<Pick<CalendarEvent, 'exceptions' | 'isCancelled'>>;
+
+interface Occurrence extends Schedule {
+  readonly occurrence: number;
+  readonly isCancelled: boolean;
+}
 
 /** `zoneMs` is the reader's offset from UTC. Without it, an all-day event is over once it is over in every zone. */
 export function isOver(
@@ -29,157 +48,167 @@ export function isOver(
   return now >= (isAllDay ? (end ?? start) + DAY_MS - zoneMs : (end ?? start + OPEN_END_MS));
 }
 
-function zoneOf({ isAllDay, rule }: Schedule): string {
-  return isAllDay || rule === undefined ? 'UTC' : rule.zone;
-}
-
-function lastNumberOf({ rule }: Schedule): number {
-  return rule === undefined ? 0 : (rule.last ?? OCCURRENCES_MAX);
-}
-
-/** Null if that month lacks the day. */
-function monthsAfter(wallTime: number, months: number): number | null {
-  // oxlint-disable-next-line no-restricted-globals -- With an argument it reads no clock.
-  const date = new Date(wallTime);
-  const day = date.getUTCDate();
-  date.setUTCMonth(date.getUTCMonth() + months);
-  return date.getUTCDate() === day ? date.getTime() : null;
-}
-
-/** An occurrence as the rule has it. Null if the series lacks it, as a monthly one does in a month without its day. */
-export function regularSchedule(series: Schedule, occurrence: number): Schedule | null {
-  const { end, isAllDay, place, rule } = series;
-  if (rule === undefined || occurrence < 1 || occurrence > lastNumberOf(series)) return null;
-  const first = wallTimeOf(series.start, zoneOf(series));
-  const steps = occurrence - 1;
-  const wall =
-    rule.every === 'month' ? monthsAfter(first, steps) : first + steps * STEP_MS[rule.every];
-  if (wall === null || wall >= EVENT_TIME_MAX) return null;
-  const start = occurrence === 1 ? series.start : instantOf(wall, zoneOf(series));
-  return { isAllDay, place, start, end: end === null ? null : start + end - series.start };
-}
-
-/** An occurrence as an event of its own. */
-export function occurrenceOf(series: CalendarEvent, occurrence: number): CalendarEvent | null {
-  const regular = regularSchedule(series, occurrence);
-  if (regular === null) return null;
+/** The occurrence with this number, as it now stands. Null if the series lacks it, or has ended without it. */
+export function occurrenceOf(series: ChangedSeries, occurrence: number): Occurrence | null {
   const exception = series.exceptions?.[occurrence];
-  const isCancelled = series.isCancelled || exception?.isCancelled === true;
-  const { changes, sequence } = series;
-  return { ...(exception?.schedule ?? regular), isCancelled, changes, sequence, occurrence };
+  const isRegular = exception === undefined && occurrence <= (series.rule.last ?? Infinity);
+  const schedule = isRegular ? regularSchedule(series, occurrence) : exception?.schedule;
+  const isCancelled = series.isCancelled === true || exception?.isCancelled === true;
+  return schedule ? { ...schedule, isCancelled, occurrence } : null;
 }
 
-/** An occurrence as a list of its own. */
-export function occurrenceListOf(list: List, occurrence: number): List | null {
-  const { occurrences, ...plain } = list;
-  const event = list.event === undefined ? null : occurrenceOf(list.event, occurrence);
-  const options = occurrences?.[occurrence] ?? list.options.map((one) => ({ ...one, by: [] }));
-  return event && { ...plain, options, event };
+/** A whole day begins at midnight in the series' zone. */
+export function positionOf(
+  { rule }: Series,
+  { isAllDay, occurrence, start }: Occurrence,
+): Position {
+  return { time: isAllDay ? instantOf(start, rule.zone) : start, occurrence };
 }
 
-/** The nearest number before or after `occurrence` that the series has; null if there is none. */
-export function neighbourOf(series: Schedule, occurrence: number, step: 1 | -1): number | null {
-  // No two months in a row lack a day.
-  const numbers = [occurrence + step, occurrence + 2 * step];
-  return numbers.find((number) => regularSchedule(series, number) !== null) ?? null;
+function compare(a: Position, b: Position): number {
+  return a.time - b.time || a.occurrence - b.occurrence;
 }
 
-/** The regular occurrences from one that starts no later than `time`, if there is such a one. */
-function* regularFrom(series: Schedule, time: number): Generator<readonly [number, Schedule]> {
-  if (series.rule === undefined) return;
-  const passed = Math.floor((time - series.start) / STEP_MS[series.rule.every]);
-  const before = Math.max(0, Math.min(passed, lastNumberOf(series)) - 2);
-  for (let n = neighbourOf(series, before, 1); n !== null; n = neighbourOf(series, n, 1)) {
-    const schedule = regularSchedule(series, n);
-    if (schedule !== null) yield [n, schedule];
+/** The occurrences with these numbers, the earliest first. */
+export function inOrder(series: ChangedSeries, numbers: readonly string[]): Occurrence[] {
+  return numbers
+    .flatMap((number) => occurrenceOf(series, Number(number)) ?? [])
+    .sort((a, b) => compare(positionOf(series, a), positionOf(series, b)));
+}
+
+/**
+ * The occurrences as they now stand, in the order of their starts: the moved ones at their new time, the cancelled ones marked, and none
+ * that an end has taken away. It yields those after `from` or, with `step` -1, those before it, backwards.
+ */
+export function* occurrencesOf(
+  series: ChangedSeries,
+  from = BEGINNING,
+  step: 1 | -1 = 1,
+): Generator<Occurrence, void> {
+  const { exceptions = {}, rule } = series;
+  const isPast = (one: Occurrence, position: Position): boolean =>
+    step * compare(positionOf(series, one), position) > 0;
+  const changed = inOrder(series, Object.keys(exceptions)).filter((one) => isPast(one, from));
+  if (step < 0) changed.reverse();
+  const last = rule.last ?? Math.min(OCCURRENCES_MAX, numberAround(series, EVENT_TIME_MAX));
+  const near = numberAround(series, from.time - step * MARGIN_MS);
+  for (let n = Math.max(1, Math.min(near, last)); n >= 1 && n <= last; n += step) {
+    const regular = n in exceptions ? null : occurrenceOf(series, n);
+    if (regular === null || !isPast(regular, from)) continue;
+    while (changed[0] && isPast(regular, positionOf(series, changed[0])))
+      yield* changed.splice(0, 1);
+    yield regular;
   }
+  yield* changed;
+}
+
+/** The nearest occurrence before or after this one; null if there is none. */
+export function neighbourOf(
+  series: ChangedSeries,
+  occurrence: number,
+  step: 1 | -1,
+): Occurrence | null {
+  const from = occurrenceOf(series, occurrence);
+  const [nearest = null] = from ? occurrencesOf(series, positionOf(series, from), step) : [];
+  return nearest;
+}
+
+/** The first or the last occurrence that takes place. If none does, it is the first or the last of the cancelled ones. */
+export function outermostOf(series: ChangedSeries, which: 'first' | 'last'): Occurrence | null {
+  let cancelled: Occurrence | null = null;
+  for (const one of which === 'first' ? occurrencesOf(series) : occurrencesOf(series, END, -1)) {
+    if (!one.isCancelled || series.isCancelled === true) return one;
+    cancelled ??= one;
+  }
+  return cancelled;
+}
+
+/** The occurrence with which a series ends; null if it has no end. */
+export function finalOccurrenceOf(series: ChangedSeries): Occurrence | null {
+  return series.rule.last === null ? null : outermostOf(series, 'last');
+}
+
+/** The series without the occurrence that `ending` names, and without those that stand after its position. */
+export function endedAt<One extends ChangedSeries>(series: One, ending: Position): One {
+  const [regular] = occurrencesOf({ ...series, exceptions: {} }, ending, -1);
+  const exceptions = { ...series.exceptions, [ending.occurrence]: null };
+  for (const one of inOrder(series, Object.keys(exceptions)))
+    if (compare(positionOf(series, one), ending) > 0) exceptions[one.occurrence] = null;
+  return { ...series, exceptions, rule: { ...series.rule, last: regular?.occurrence ?? 0 } };
 }
 
 /** The next occurrence that is not over, after the cancelled ones that come before it. If all are cancelled, there are only those. */
 export function comingOccurrences(
-  series: CalendarEvent,
+  series: ChangedSeries,
   now: number,
   zoneMs?: number,
-): readonly CalendarEvent[] {
+): readonly Occurrence[] {
   const { end, exceptions = {}, start } = series;
-  const numbers = Object.keys(exceptions).map(Number);
-  for (const [n, schedule] of regularFrom(series, now - ((end ?? start) - start))) {
-    if (n in exceptions || isOver(schedule, now, zoneMs)) continue;
-    numbers.push(n);
-    break;
+  const from = { time: now - ((end ?? start) - start) - MARGIN_MS, occurrence: 0 };
+  // A moved occurrence may last longer than a regular one.
+  const begun = inOrder(series, Object.keys(exceptions)).filter(
+    (one) => positionOf(series, one).time < from.time,
+  );
+  const coming: Occurrence[] = [];
+  for (const some of [begun, occurrencesOf(series, from)]) {
+    for (const one of some) {
+      if (isOver(one, now, zoneMs)) continue;
+      coming.push(one);
+      if (!one.isCancelled || series.isCancelled === true) return coming;
+    }
   }
-  const coming = numbers
-    .flatMap((number) => occurrenceOf(series, number) ?? [])
-    .filter((event) => !isOver(event, now, zoneMs))
-    .sort((a, b) => a.start - b.start);
-  const next = coming.findIndex(({ isCancelled }) => !isCancelled);
-  return next < 0 ? coming : coming.slice(0, next + 1);
+  return coming;
+}
+
+/** The day on which an occurrence starts in the series' zone, as its midnight in UTC. */
+export function dayIn({ rule }: Series, { isAllDay, start }: Schedule): number {
+  return Math.floor((isAllDay ? start : wallTimeOf(start, rule.zone)) / DAY_MS) * DAY_MS;
+}
+
+/** The occurrences on `day` and after it. */
+export function occurrencesFromDay(series: ChangedSeries, day: number): Iterable<Occurrence> {
+  return occurrencesOf(series, { time: instantOf(day, series.rule.zone), occurrence: 0 });
+}
+
+/**
+ * The occurrence that is on `day`, or else the one that was moved away from it. Of several, one that takes place goes first, and then the
+ * day's regular one: the others can still be named by the days that they came from.
+ */
+export function occurrenceOnDay(series: ChangedSeries, day: number): Occurrence | null {
+  const number = numberAround(series, day + DAY_MS - 1);
+  const wall = regularWallOf(series, number) ?? Infinity;
+  const regular = wall >= day && wall < day + DAY_MS ? occurrenceOf(series, number) : null;
+  const onDay: Occurrence[] = [];
+  for (const one of occurrencesFromDay(series, day)) {
+    if (dayIn(series, one) > day) break;
+    onDay.splice(one.occurrence === number ? 0 : Infinity, 0, one);
+  }
+  return onDay.find(({ isCancelled }) => !isCancelled) ?? onDay[0] ?? regular;
+}
+
+/** An occurrence as a list of its own, or without `occurrence` the list itself. */
+export function listAt(list: List, occurrence: number | undefined): List | null {
+  if (occurrence === undefined) return list;
+  const { event: series, occurrences, ...plain } = list;
+  if (!isSeries(series)) return null;
+  const one = occurrenceOf(series, occurrence);
+  const options = occurrences?.[occurrence] ?? list.options.map((each) => ({ ...each, by: [] }));
+  const { changes, sequence } = series;
+  return one && { ...plain, options, event: { ...one, changes, sequence } };
 }
 
 /** What stands for a list on a screen: for a series its next occurrence, or else its last one. */
 export function presentListOf(list: List, now: number, zoneMs?: number): List {
   const { event } = list;
-  if (event?.rule === undefined) return list;
-  const next = comingOccurrences(event, now, zoneMs).at(-1)?.occurrence;
-  const last = neighbourOf(event, lastNumberOf(event) + 1, -1);
-  return occurrenceListOf(list, next ?? last ?? 1) ?? list;
+  if (!isSeries(event)) return list;
+  const shown = comingOccurrences(event, now, zoneMs).at(-1) ?? outermostOf(event, 'last');
+  return listAt(list, shown?.occurrence) ?? list;
 }
 
-/** The lists on which people may stand: the list itself, or those occurrences of a series that have had a pick. */
+/** The lists on which people may stand: the list itself, or those occurrences of a series that have had a pick, the earliest first. */
 export function pickedListsOf(list: List): readonly List[] {
-  if (list.event?.rule === undefined) return [list];
-  return Object.keys(list.occurrences ?? {}).flatMap(
-    (number) => occurrenceListOf(list, Number(number)) ?? [],
+  if (!isSeries(list.event)) return [list];
+  return inOrder(list.event, Object.keys(list.occurrences ?? {})).flatMap(
+    ({ occurrence }) => listAt(list, occurrence) ?? [],
   );
-}
-
-/** The list itself without `occurrence`. */
-export function listAt(list: List, occurrence: number | undefined): List | null {
-  return occurrence === undefined ? list : occurrenceListOf(list, occurrence);
-}
-
-/** The day on which an occurrence starts in the series' zone, as its midnight in UTC. */
-export function dayIn(series: Schedule, { isAllDay, start }: Schedule): number {
-  const wall = isAllDay ? start : wallTimeOf(start, series.rule?.zone ?? 'UTC');
-  return Math.floor(wall / DAY_MS) * DAY_MS;
-}
-
-/** The number of the last regular occurrence on or before `day`; null if the series begins later. */
-export function lastNumberUntil(series: Schedule, day: number): number | null {
-  let last: number | null = null;
-  for (const [n, schedule] of regularFrom(series, day)) {
-    if (dayIn(series, schedule) > day) break;
-    last = n;
-  }
-  return last;
-}
-
-/** The occurrence that is on `day`, or else the one that was moved away from it. */
-export function occurrenceOnDay(series: CalendarEvent, day: number): CalendarEvent | null {
-  const regular = lastNumberUntil(series, day) ?? 0;
-  const numbers = [regular, ...Object.keys(series.exceptions ?? {}).map(Number)];
-  const isOnDay = (schedule: Schedule | null): boolean =>
-    schedule !== null && dayIn(series, schedule) === day;
-  const found = numbers.map((number) => occurrenceOf(series, number)).find(isOnDay);
-  return (
-    found ?? (isOnDay(regularSchedule(series, regular)) ? occurrenceOf(series, regular) : null)
-  );
-}
-
-/** A schedule that repeats until the day `until`, or for good. Null if that day is before its start. */
-export function repeated(
-  first: Schedule,
-  { every, zone }: Omit<Rule, 'last'>,
-  until: number | null,
-): Schedule | null {
-  const series = { ...first, rule: { every, zone, last: null } };
-  if (until === null) return series;
-  const last = lastNumberUntil(series, until);
-  return last === null ? null : { ...first, rule: { every, zone, last } };
-}
-
-/** The last regular occurrence; null for a series without an end. */
-export function lastScheduleOf(series: Schedule): Schedule | null {
-  const last = series.rule?.last ?? null;
-  return last === null ? null : regularSchedule(series, neighbourOf(series, last + 1, -1) ?? 1);
 }

@@ -115,7 +115,7 @@ export class EntryFormatter {
       case 'schedule':
         return payload.isCancelled
           ? ` cancelled ${list}`
-          : ` scheduled ${list} for ${printable(describeSchedule(payload.schedule, 'here'))}`;
+          : ` scheduled ${list} for ${printable(describeSchedule(payload.schedule, 'here', payload.endsWith))}`;
       case 'seat-notice':
         return ` says that ${this.#names.ofKey(payload.who)} has moved up to a seat on ${list}`;
     }

@@ -27,3 +27,10 @@ test.each([
 ])('%s is refused', (typed) => {
   expect(parseSchedule(typed).error?.message).toMatch(/local times|clocks/);
 });
+
+test('a monthly series can go by weekday', () => {
+  const parsed = (by) =>
+    parseSchedule(`2031-06-27 18:00 by ${by} until 2031-08-29 | Hall`, 'month');
+  expect(parsed('last-weekday').value.rule).toMatchObject({ every: 'month-last-weekday', last: 3 });
+  expect(parsed('moon').error.message).toMatch(/^months go by/);
+});

@@ -8,7 +8,7 @@ import {
   type NewOption,
   LIST_PRESETS,
 } from '../../../shared/record/list.ts';
-import type { Rule, Schedule } from '../../../shared/record/schedule.ts';
+import { INTERVALS, type Rule, type Schedule } from '../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -25,6 +25,7 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /task QUESTION     something that one person takes; /queue is a line of raised hands
   /event TITLE | START[/END] [| PLACE]   START is like 2027-03-27 18:00[-20:00], or a day; "TITLE =8" has eight seats
   /weekly, /fortnightly, /monthly   like /event, for a series; "START until 2027-06-30" gives it an end
+                     a monthly START may be followed by "by weekday", "by last-weekday" or "by last-day"
   /end-series #SEQ   cancels its next date and all later ones; "#SEQ on 2027-03-30" names a date, also in the commands below
   /move-event #SEQ START[/END] [| PLACE]   gives it another time and place; /cancel-event #SEQ cancels it
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
@@ -133,7 +134,7 @@ export class TerminalListsAndTopics {
     const rest = date === undefined || name === '/move' || name === '/option' ? words : afterDate;
     const topic = this.#topic;
     const run = (command: (list: ListRef) => Promise<SendOutcome>): Promise<Lines> =>
-      report(onList(peer, { message, date }, command));
+      report(onList(peer, { message, date }, command, name === '/end-series' ? 'from' : 'on'));
     if (name === '/close') return report(lists.closeList({ message }));
     if (name === '/cancel-event' || name === '/end-series') {
       // A mistyped date must not cancel the next one.
@@ -162,9 +163,10 @@ export class TerminalListsAndTopics {
         Promise.resolve(ok(targetIn(result.list, occurrence) ?? result.list)),
       );
       if (!found.ok) return [errorLine(found.error)];
-      const title = [result.text, result.list.event && describeRule(result.list.event)].filter(
-        Boolean,
-      );
+      const title = [
+        result.text,
+        result.list.event && describeRule(result.list.event, 'here'),
+      ].filter(Boolean);
       return [`-- ${printable(title.join(' · '))}`, ...this.linesOf(found.value)];
     }
     if (rest === '') return usageError('/option takes the words of the option');
@@ -206,10 +208,14 @@ function parseOption(typed: string, defaultSeats: number): NewOption {
   return { label, seats: Number(seats) };
 }
 
-/** Parses `START[/END] [| PLACE]`, or `DAY 18:00-20:00 [| PLACE]`. A dash after a time is never an offset from UTC. The times of a series may end with `until DAY`. */
+/** Parses `START[/END] [| PLACE]`, or `DAY 18:00-20:00 [| PLACE]`. A dash after a time is never an offset from UTC. The times of a series may end with `until DAY`, and before that those of a monthly one with `by weekday` or the like. */
 export function parseSchedule(typed: string, every?: Rule['every']): Result<Schedule, PeerError> {
   const [when = '', ...place] = typed.split('|');
-  const [times = '', lastDay] = every === undefined ? [when] : when.trim().split(/\s+until\s+/i);
+  const [first = '', lastDay] = every === undefined ? [when] : when.trim().split(/\s+until\s+/i);
+  const [times = '', by] = every === 'month' ? first.split(/\s+by\s+/i) : [first];
+  const interval = by === undefined ? every : INTERVALS.find((one) => one === `month-${by}`);
+  if (by !== undefined && interval === undefined)
+    return badCommand('invalid-argument', 'months go by weekday, last-weekday or last-day');
   const [, day, from = '', to = ''] =
     /^(\S+) (\d\d:\d\d) *[-–/] *(\d\d:\d\d)$/.exec(times.trim()) ?? [];
   const until = to === '00:00' ? '24:00' : to;
@@ -230,7 +236,7 @@ export function parseSchedule(typed: string, every?: Rule['every']): Result<Sche
     start,
     end: end.join('/') || null,
     place: place.join('|').trim(),
-    every,
+    every: interval,
     until: lastDay,
   });
 }

@@ -22,6 +22,7 @@ import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_SCHEDULE,
+  ADMIN_SERIES_END,
   DELETION,
   DEVICE_DELETION,
   DEVICE_PATH_MAX,
@@ -39,9 +40,10 @@ export type CascadingDeletionDeps = Pick<
   'group' | 'guard' | 'history' | 'outbox' | 'status'
 >;
 
-/** An ADMIN_SCHEDULE can't be erased, but the reply that it names can. */
+/** An ADMIN_SCHEDULE or ADMIN_SERIES_END can't be erased, but the reply that it names can. */
 function isTracked(body: Uint8Array): boolean {
-  return isAddition(body) || recordTypeOf(body) === ADMIN_SCHEDULE;
+  const type = recordTypeOf(body);
+  return isAddition(body) || type === ADMIN_SCHEDULE || type === ADMIN_SERIES_END;
 }
 
 export class CascadingDeletion implements MessageListener {

@@ -13,11 +13,13 @@ import {
 import {
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
+  ADMIN_SERIES_END,
   LIST,
   LIST_CLOSING,
   LIST_OPTION,
   LIST_PICK,
   SCHEDULE,
+  SERIES,
   TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -31,16 +33,21 @@ import {
 import type { Tapped } from '../../../shared/taps.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
+import { isSeries } from '../../../shared/view/recurrence.ts';
 import {
+  endedAt,
+  finalOccurrenceOf,
   listAt,
-  neighbourOf,
+  occurrenceOf,
   occurrenceOnDay,
+  occurrencesFromDay,
   pickedListsOf,
+  positionOf,
   presentListOf,
 } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
 import { badCommand } from '../command-errors.ts';
-import { recordOf } from '../record/encoded-record.ts';
+import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult, OccurrenceFilter } from './list-index.ts';
@@ -89,7 +96,7 @@ export class ListCommands {
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
   async checkedPick(pick: OptionPick): Promise<SendOutcome> {
-    const whole = (await this.#deps.listIndex.listStateOf(pick.message))?.list;
+    const whole = await this.outlineOf(pick.message);
     if (whole === undefined) return NO_LIST;
     if (whole.isClosed) return CLOSED_REJECTION;
     const list = targetIn(whole, pick.occurrence);
@@ -148,7 +155,7 @@ export class ListCommands {
       : badCommand('invalid-argument', problem);
   }
 
-  /** Cancels an event for good, and closes its list. Of a series it cancels one occurrence, or with `endsSeries` also all later ones. */
+  /** Cancels an event for good, and closes its list. Of a series it cancels one occurrence, or with `endsSeries` also all that stand after it. */
   cancelEvent({
     endsSeries,
     ...target
@@ -178,14 +185,10 @@ export class ListCommands {
       return badCommand('no-change', 'the event has that time and place');
     const { members } = status.current();
     const change = { message, ...changeFor(wish, event, list.event) };
-    const from = list.event.occurrence ?? 0;
-    const affected =
-      wish === 'end'
-        ? pickedListsOf(result.list).filter((one) => (one.event?.occurrence ?? 0) >= from)
-        : [list];
+    const affected = wish === 'end' ? listsEndedBy(change, result.list) : [list];
     const closing = recordOf(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
     const followUps: SendCompletion['followUps'] = (notice) => [
-      recordOf(isOwn ? SCHEDULE : ADMIN_RESCHEDULE, { ...change, notice }),
+      scheduleRecordOf({ ...change, notice }, isOwn),
       // A schedule never affects who is on the list: only a closing ends the picks.
       ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
@@ -206,12 +209,22 @@ export class ListCommands {
     return this.#deps.listIndex.resultOf(messageId, isWanted);
   }
 
-  /** The number of a series' occurrence on a day, which is given as its midnight in UTC. */
-  async occurrenceOn(message: MessageId, day: number): Promise<Result<number, PeerError>> {
-    const event = (await this.#deps.listIndex.listStateOf(message))?.list.event;
-    if (event?.rule === undefined) return badCommand('wrong-kind', 'that message is no series');
-    const occurrence = occurrenceOnDay(event, day)?.occurrence;
-    return occurrence === undefined ? NO_OCCURRENCE : ok(occurrence);
+  /** A list without its picks, pending changes included. */
+  async outlineOf(message: MessageId): Promise<List | undefined> {
+    return (await this.#deps.listIndex.listStateOf(message))?.list;
+  }
+
+  /** The number of a series' occurrence on a day, which is given as its midnight in UTC. `from` asks for the first that stands on that day or later. */
+  async occurrenceOn(
+    message: MessageId,
+    day: number,
+    which: 'on' | 'from',
+  ): Promise<Result<number, PeerError>> {
+    const event = (await this.outlineOf(message))?.event;
+    if (!isSeries(event)) return badCommand('wrong-kind', 'that message is no series');
+    const named = occurrenceOnDay(event, day);
+    const [found] = named && which === 'from' ? occurrencesFromDay(event, day) : [named];
+    return found ? ok(found.occurrence) : NO_OCCURRENCE;
   }
 }
 
@@ -227,11 +240,29 @@ function changeFor(
   target: CalendarEvent,
 ): Omit<ScheduleChange, 'message' | 'notice'> {
   const { occurrence } = target;
-  if (wish === 'end' && event.rule !== undefined) {
-    const last = neighbourOf(event, occurrence ?? 1, -1);
-    const schedule = last === null ? event : { ...event, rule: { ...event.rule, last } };
-    return { schedule, isCancelled: last === null };
+  const first = isSeries(event) && occurrenceOf(event, occurrence ?? 0);
+  if (wish === 'end' && first) {
+    const ending = positionOf(event, first);
+    const endsWith = finalOccurrenceOf(endedAt(event, ending));
+    return endsWith?.isCancelled === false
+      ? { schedule: event, isCancelled: false, ending, endsWith }
+      : { schedule: event, isCancelled: true };
   }
   const isCancelled = typeof wish === 'string';
   return { schedule: isCancelled ? target : wish, isCancelled, ...(occurrence && { occurrence }) };
+}
+
+function listsEndedBy({ ending }: Pick<ScheduleChange, 'ending'>, list: List): readonly List[] {
+  const ended = ending && isSeries(list.event) && endedAt(list.event, ending);
+  return pickedListsOf(list).filter(
+    ({ event }) => !ended || occurrenceOf(ended, event?.occurrence ?? 0) === null,
+  );
+}
+
+function scheduleRecordOf(change: ScheduleChange, isOwn: boolean): EncodedRecord {
+  const { schedule } = change;
+  if (!isSeries(schedule)) return recordOf(isOwn ? SCHEDULE : ADMIN_RESCHEDULE, change);
+  return isOwn
+    ? recordOf(SERIES, change)
+    : recordOf(ADMIN_SERIES_END, { ...change, schedule: { ...schedule, place: '' } });
 }

@@ -8,6 +8,7 @@ import {
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  ADMIN_SERIES_END,
   DELETION,
   DEPARTURE,
   DEVICE_DELETION,
@@ -19,6 +20,7 @@ import {
   REMOVAL,
   SCHEDULE,
   SEAT_NOTICE,
+  SERIES,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -79,6 +81,8 @@ const STRUCTURAL: ReadonlySet<unknown> = new Set([
   SCHEDULE,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  SERIES,
+  ADMIN_SERIES_END,
 ]);
 /**
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
@@ -98,6 +102,7 @@ const LIST_CONTROLS: ReadonlySet<unknown> = new Set([
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  ADMIN_SERIES_END,
   SEAT_NOTICE,
 ]);
 

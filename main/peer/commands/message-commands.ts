@@ -37,6 +37,7 @@ import {
   LIST,
   REACTION,
   SCHEDULE,
+  SERIES,
   TEXT,
   TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
@@ -132,7 +133,7 @@ export class MessageCommands {
     const followUps: SendCompletion['followUps'] = (message) => {
       if (schedule === undefined) return [];
       const change = { message, schedule, isCancelled: false, notice: null };
-      return [recordOf(SCHEDULE, change)];
+      return [recordOf(schedule.rule ? SERIES : SCHEDULE, change)];
     };
     const encoded = this.#encodeList(text, list, schedule);
     return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle, tap }));

@@ -37,6 +37,8 @@ const LIST_CHANGES: ReadonlySet<unknown> = new Set([
   types.SCHEDULE,
   types.ADMIN_RESCHEDULE,
   types.ADMIN_SCHEDULE,
+  types.SERIES,
+  types.ADMIN_SERIES_END,
   types.HIDING,
 ]);
 

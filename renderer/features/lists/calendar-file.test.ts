@@ -4,9 +4,12 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { calendarFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
-import { occurrenceOf, regularSchedule } from '../../../shared/view/series.ts';
+import { wallTimeOf } from '../../../shared/util/zones.ts';
+import { regularSchedule } from '../../../shared/view/recurrence.ts';
+import { occurrenceOf } from '../../../shared/view/series.ts';
 import { calendarFileOf } from './calendar-file.ts';
-import { draftOf, validateRule, validateSchedule } from './event-draft.ts';
+import { zoneBlockOf } from './calendar-zone.ts';
+import { draftOf, intervalOf, validateRule, validateSchedule } from './event-draft.ts';
 
 const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
 const { form } = t.events;
@@ -157,4 +160,50 @@ test.for([
     .map((one) => [one.start, one.end ?? one.start]);
   expect(own.length).toBeGreaterThan(7);
   expect(read).toEqual(own);
+});
+
+test.each([
+  'Europe/Berlin',
+  'Asia/Jerusalem',
+  'America/Winnipeg',
+  'Africa/Casablanca',
+  'Africa/Cairo',
+  'Asia/Kathmandu',
+])('a parser reads this engine’s offsets from the rules of %s', (zone) => {
+  const [from, to] = [Date.parse('2022-01-01T12:00Z'), Date.parse('2039-01-01')];
+  const parsed = new ICAL.Timezone(ICAL.Component.fromString(zoneBlockOf(zone, from, to)));
+  const wrong = [];
+  for (let time = from; time < to; time += 3 * DAY_MS) {
+    const wall = new Date(wallTimeOf(time, zone));
+    if (parsed.utcOffset(ICAL.Time.fromJSDate(wall, true)) * 1_000 !== wall.getTime() - time)
+      wrong.push(wall);
+  }
+  expect(wrong).toEqual([]);
+});
+
+test.each([
+  ['Europe/Berlin', ['BYMONTH=3;BYDAY=-1SU', 'BYMONTH=10;BYDAY=-1SU']],
+  [
+    'Asia/Jerusalem',
+    ['BYMONTH=3;BYDAY=FR;BYMONTHDAY=23,24,25,26,27,28,29', 'BYMONTH=10;BYDAY=-1SU'],
+  ],
+])('%s has two yearly rules without an end', (zone, rules) => {
+  const block = zoneBlockOf(zone, Date.parse('2027-01-01'), Date.parse('2039-01-01'));
+  expect(block.match(/(?<=^RRULE:FREQ=YEARLY;).*/gm)).toEqual(rules);
+});
+
+test('a series on the 31st excludes the last days of shorter months, which Outlook would take', () => {
+  const first = typed('2027-01-31', '', { isAllDay: true }).value;
+  const series = validateRule({ every: 'month', until: '2027-06-30' }, first).value;
+  const { text } = calendarFileOf(ID, 'Rent', { ...series, isCancelled: false, sequence: 0 });
+  expect(text.match(/(?<=^EXDATE;VALUE=DATE:).*/gm)).toEqual(['20270228', '20270430']);
+});
+
+test.each([
+  ['month-last-weekday', '2027-01-12', 'month-weekday'],
+  ['month-weekday', '2027-01-29', 'month-last-weekday'],
+  ['month-last-day', '2027-01-12', 'month'],
+  ['month-weekday', '', 'month'],
+])('with another start date, %s on “%s” becomes %s', (every, date, expected) => {
+  expect(intervalOf({ every, start: { date } })).toBe(expected);
 });

@@ -1,20 +1,32 @@
 /** An event as an iCalendar file (RFC 5545). Loaded on demand. */
 import { ICalAlarmType, ICalCalendar, type ICalEventData, ICalEventStatus } from 'ical-generator';
-import { tzlib_get_ical_block } from 'timezones-ical-library';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { CalendarEvent, Schedule } from '../../../shared/record/schedule.ts';
-import { DAY_MS } from '../../../shared/util/durations.ts';
+import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 import { wallTimeOf } from '../../../shared/util/zones.ts';
-import { lastScheduleOf, occurrenceOf, regularSchedule } from '../../../shared/view/series.ts';
+import {
+  dayOfMonth,
+  firstWallOf,
+  isSeries,
+  numberAround,
+  regularWallOf,
+  type Series,
+  weekOfMonth,
+} from '../../../shared/view/recurrence.ts';
+import { finalOccurrenceOf, occurrenceOf } from '../../../shared/view/series.ts';
+import { stampOf, weekdayOf, zoneBlockOf } from './calendar-zone.ts';
 
 const TITLE_LENGTH_MAX = 1_000;
 /** Seconds before the start. An all-day event starts at midnight, so its alarm is on the morning before. */
 const ALARM_LEAD = { timed: 3_600, allDay: 15 * 3_600 };
 
-const FREQUENCIES = { week: 'WEEKLY', fortnight: 'WEEKLY;INTERVAL=2', month: 'MONTHLY' };
+/** For how far ahead the file is checked against the zone's clock changes. In twelve years a date falls on every weekday. */
+const HORIZON_MS = 12 * 366 * DAY_MS;
+/** No clock change skips or repeats more time than this. */
+const CLOCK_CHANGE_MS_MAX = 2 * HOUR_MS;
 
 /** A single event's times are in UTC. A series has those of its zone, whose rules the file holds. */
 export function calendarFileOf(
@@ -27,36 +39,100 @@ export function calendarFileOf(
   // The library calls this even if it is given an id, and a page on plain http lacks it.
   if (!('randomUUID' in crypto)) Object.assign(crypto, { randomUUID });
   const calendar = new ICalCalendar({ prodId: '//Lockstep//Lockstep//EN' });
-  const zone = event.isAllDay ? undefined : event.rule?.zone;
-  const [zoneRules, zoneId = `TZID=${zone}`] = (zone && tzlib_get_ical_block(zone)) || [];
-  const stampOf = (time: number): string => {
-    const stamp = new Date(wallTimeOf(time, zone ?? 'UTC'))
-      .toISOString()
-      .replaceAll(/[:-]|\..*/g, '');
-    return zone === undefined ? `;VALUE=DATE:${stamp.slice(0, 8)}` : `;${zoneId}:${stamp}`;
-  };
-  const rule = event.rule && [`RRULE:FREQ=${FREQUENCIES[event.rule.every]}${untilOf(event)}`];
   const master = calendar.createEvent(fieldsOf(id, title, event));
-  for (const number of Object.keys(event.exceptions ?? {}).map(Number)) {
-    const [regular, changed] = [regularSchedule(event, number), occurrenceOf(event, number)];
-    if (regular === null || changed === null) continue;
-    if (changed.isCancelled) rule?.push(`EXDATE${stampOf(regular.start)}`);
-    else calendar.createEvent(fieldsOf(id, title, changed)).x('X-REPLACES', String(regular.start));
-  }
-  if (rule !== undefined) master.repeating(rule.join('\n'));
-  let text = calendar
+  if (!isSeries(event)) return { title, text: textOf(calendar) };
+  const horizon = Math.max(Date.now(), event.start) + HORIZON_MS;
+  const { excluded, last, replaced } = deviationsOf(event, horizon);
+  const wallStampOf = (wall: number): string =>
+    event.isAllDay
+      ? `;VALUE=DATE:${stampOf(wall).slice(0, 8)}`
+      : `;TZID=${event.rule.zone}:${stampOf(wall)}`;
+  const exclusions = excluded.map((wall) => `EXDATE${wallStampOf(wall)}`);
+  master.repeating([`RRULE:FREQ=${frequencyOf(event)}${untilOf(last)}`, ...exclusions].join('\n'));
+  for (const [wall, schedule] of replaced)
+    calendar
+      .createEvent(fieldsOf(id, title, { ...event, ...schedule, isCancelled: event.isCancelled }))
+      .x('X-REPLACES', String(wall));
+  // The library has no RECURRENCE-ID for a whole day, and writes a zone's times only for the date objects of other libraries.
+  const text = textOf(calendar).replaceAll(
+    /^X-REPLACES:(\d+)/gm,
+    (_, wall) => `RECURRENCE-ID${wallStampOf(Number(wall))}`,
+  );
+  if (event.isAllDay) return { title, text };
+  const first = firstWallOf(event);
+  const { wall = { start: event.start, end: event.end ?? event.start }, zone } = event.rule;
+  const length = wall.end - wall.start;
+  // Every occurrence gets the exact length between DTSTART and DTEND.
+  const end = meetsClockChange(event, zone)
+    ? `DURATION:PT${Math.floor(length / 1_000)}S`
+    : `DTEND${wallStampOf(first + length)}`;
+  return {
+    title,
+    text: text
+      .replace(/^DTSTART:.*/m, () => `DTSTART${wallStampOf(first)}`)
+      .replace(/^DTEND:.*(?=\r\nRRULE)/m, () => end)
+      .replace(/^(?=BEGIN:VEVENT)/m, () => `${zoneBlockOf(zone, event.start, horizon)}\r\n`),
+  };
+}
+
+/** The library writes STATUS after the alarm, but RFC 5545 puts all properties first. */
+function textOf(calendar: ICalCalendar): string {
+  const text = calendar
     .toString()
-    // The library writes STATUS after the alarm, but RFC 5545 puts all properties first.
-    .replaceAll(/(\r\nBEGIN:VALARM.*?\r\nEND:VALARM)(.*?)(?=\r\nEND:VEVENT)/gs, '$2$1')
-    // It has no RECURRENCE-ID for a whole day, and writes a zone's times only for the date objects of other libraries.
-    .replaceAll(/^X-REPLACES:(\d+)/gm, (_, time) => `RECURRENCE-ID${stampOf(Number(time))}`);
-  if (zone !== undefined) {
-    text = text
-      .replace(/^DTSTART:.*/m, () => `DTSTART${stampOf(event.start)}`)
-      .replace(/^DTEND:.*(?=\r\nRRULE)/m, () => `DTEND${stampOf(event.end ?? event.start)}`)
-      .replace(/^(?=BEGIN:VEVENT)/m, () => (zoneRules ? `${zoneRules}\r\n` : ''));
+    .replaceAll(/(\r\nBEGIN:VALARM.*?\r\nEND:VALARM)(.*?)(?=\r\nEND:VEVENT)/gs, '$2$1');
+  return `${text.trimEnd()}\r\n`;
+}
+
+/**
+ * How the occurrences differ from what a calendar makes of the rule, each by the wall time that the rule gives it. The rule runs up to
+ * `last`, which is beyond the series' end if a later occurrence was moved before that.
+ */
+function deviationsOf(event: CalendarEvent & Series, horizon: number) {
+  const series = { ...event, isCancelled: false };
+  const { exceptions = {}, isAllDay, rule } = series;
+  const changed = Object.keys(exceptions).map(Number);
+  const kept = changed.filter((number) => exceptions[number] !== null);
+  const end = rule.last === null ? null : Math.max(rule.last, ...kept);
+  const length = end ?? numberAround(series, horizon);
+  const numbers = new Set([...Array.from({ length }, (_, at) => at + 1), ...changed]);
+  const excluded: number[] = [];
+  const replaced: (readonly [number, Schedule])[] = [];
+  for (const number of numbers) {
+    const wall = number > (end ?? Infinity) ? null : regularWallOf(series, number);
+    if (wall === null || (wall > horizon && number <= (rule.last ?? 0) && !(number in exceptions)))
+      continue;
+    const one = occurrenceOf(series, number);
+    if (one === null || one.isCancelled) {
+      excluded.push(wall);
+      continue;
+    }
+    // Calendars disagree on the start or the end of an occurrence that meets a clock change.
+    if (number in exceptions || (!isAllDay && meetsClockChange(one, rule.zone)))
+      replaced.push([wall, one]);
+    // Outlook takes the last day of a month that lacks the day. It is excluded only before an occurrence that takes place, because ical.js
+    // overlooks an exclusion that follows one without an occurrence.
+    const skipped = number > 1 && regularWallOf(series, number - 1) === null;
+    if (skipped) excluded.push(wall - dayOfMonth(wall) * DAY_MS);
   }
-  return { title, text: `${text.trimEnd()}\r\n` };
+  const last = finalOccurrenceOf({ ...series, exceptions: {}, rule: { ...rule, last: end } });
+  return { excluded, last, replaced };
+}
+
+function meetsClockChange({ end, start }: Schedule, zone: string): boolean {
+  const [before, after] = [start - CLOCK_CHANGE_MS_MAX, (end ?? start) + CLOCK_CHANGE_MS_MAX];
+  return wallTimeOf(before, zone) - before !== wallTimeOf(after, zone) - after;
+}
+
+function frequencyOf(series: Series): string {
+  const first = firstWallOf(series);
+  return {
+    week: 'WEEKLY',
+    fortnight: 'WEEKLY;INTERVAL=2',
+    month: 'MONTHLY',
+    'month-weekday': `MONTHLY;BYDAY=${weekOfMonth(first)}${weekdayOf(first)}`,
+    'month-last-weekday': `MONTHLY;BYDAY=-1${weekdayOf(first)}`,
+    'month-last-day': 'MONTHLY;BYMONTHDAY=-1',
+  }[series.rule.every];
 }
 
 function fieldsOf(id: MessageId, title: string, event: CalendarEvent): ICalEventData {
@@ -78,11 +154,12 @@ function fieldsOf(id: MessageId, title: string, event: CalendarEvent): ICalEvent
   };
 }
 
-/** UNTIL is in UTC, or a date. */
-function untilOf(series: Schedule): string {
-  const last = lastScheduleOf(series);
-  const stamp = last && new Date(last.start).toISOString().replaceAll(/[:-]|\.\d+/g, '');
-  return stamp === null ? '' : `;UNTIL=${series.isAllDay ? stamp.slice(0, 8) : stamp}`;
+/** UNTIL is a date, or a time in UTC that is late enough for either reading of an hour that occurs twice. */
+function untilOf(last: Schedule | null): string {
+  if (last === null) return '';
+  return last.isAllDay
+    ? `;UNTIL=${stampOf(last.start).slice(0, 8)}`
+    : `;UNTIL=${stampOf(last.start + CLOCK_CHANGE_MS_MAX)}Z`;
 }
 
 /** A blob's URL ends with a new UUID. */

@@ -10,7 +10,7 @@ import {
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { ownZone } from '../../../shared/util/zones.ts';
-import { repeated } from '../../../shared/view/series.ts';
+import { intervalsFrom, repeated } from '../../../shared/view/recurrence.ts';
 
 /** The values of a date input and a time input. Each may be empty. */
 interface MomentDraft {
@@ -88,6 +88,21 @@ export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Valid
   const place = draft.place.replaceAll(/[\s\p{Cc}\p{Surrogate}]+/gu, ' ').trim();
   const schedule = { isAllDay, start: start.value, end: end.value, place };
   return scheduleProblem(schedule) === null ? ok(schedule) : err({ message: form.longPlace });
+}
+
+/** The intervals that the form offers for its start date. Some name the weekday, so they need a complete date. */
+export function intervalsFor({ start }: ScheduleDraft): readonly Rule['every'][] {
+  const day = Date.parse(start.date);
+  return isEventTime(day) ? intervalsFrom(day) : ['week', 'fortnight', 'month'];
+}
+
+/** The chosen interval or, if the start date has changed so that it no longer fits, the most similar one. */
+export function intervalOf(draft: ScheduleDraft & RuleDraft): RuleDraft['every'] {
+  const { every } = draft;
+  const offered = intervalsFor(draft);
+  if (every === 'never' || offered.includes(every)) return every;
+  const byWeekday = offered.find((one) => one.endsWith('weekday'));
+  return (every.endsWith('weekday') && byWeekday) || 'month';
 }
 
 /** A series keeps its time of day in this device's zone. */

@@ -1,12 +1,17 @@
 /** The dialogs that create, move and cancel an event. Loaded on demand. */
 import { useState } from 'react';
-import { describeEventDay, eventListOf } from '../../../shared/i18n/event-text.ts';
+import {
+  describeEventDay,
+  describeInterval,
+  eventListOf,
+} from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { type CalendarEvent, INTERVALS, isSameSchedule } from '../../../shared/record/schedule.ts';
+import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
+import { MONTH_DAYS_MIN } from '../../../shared/view/recurrence.ts';
 import { listAt } from '../../../shared/view/series.ts';
 import { isAdmin, isSelfPerson, latestHeirOf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -19,6 +24,8 @@ import { useTextMessage } from '../message-text/quote.tsx';
 import {
   BLANK_SCHEDULE,
   draftOf,
+  intervalOf,
+  intervalsFor,
   type RuleDraft,
   type ScheduleDraft,
   startsInPast,
@@ -57,7 +64,9 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
     const text = typed.title.trim();
     if (text === '') return err({ message: form.noTitle });
     const first = scheduleIn(element, typed);
-    const schedule = first.ok ? validateRule(typed, first.value) : first;
+    const schedule = first.ok
+      ? validateRule({ ...typed, every: intervalOf(typed) }, first.value)
+      : first;
     if (!schedule.ok) return schedule;
     const going = validateOptions([{ label: '', seats: typed.seats }], false);
     if (!going.ok) return going;
@@ -237,9 +246,6 @@ function ScheduleFields(props: {
   );
 }
 
-/** Every month has this many days. */
-const MONTH_DAYS_MIN = 28;
-
 function RuleFields(props: {
   readonly typed: EventDraft;
   readonly onChange: (part: Partial<RuleDraft>) => void;
@@ -247,18 +253,23 @@ function RuleFields(props: {
   const { onChange, typed } = props;
   const { form, series } = t.events;
   const day = Number(typed.start.date.slice(-2));
+  const chosen = intervalOf(typed);
   return (
     <>
       <div className="event-rule">
         <Select
           label={form.repeats}
-          choices={['never', ...INTERVALS]}
-          describe={(every) => series.every[every]}
-          chosen={typed.every}
+          choices={['never', ...intervalsFor(typed)]}
+          describe={(every) =>
+            every === 'never'
+              ? series.every.never
+              : describeInterval(every, Date.parse(typed.start.date))
+          }
+          chosen={chosen}
           onChoose={(every) => onChange({ every })}
         />
       </div>
-      {typed.every === 'month' && day > MONTH_DAYS_MIN && (
+      {chosen === 'month' && day > MONTH_DAYS_MIN && (
         <p className="field-hint">{form.skipsMonths(day)}</p>
       )}
       {typed.every !== 'never' && (

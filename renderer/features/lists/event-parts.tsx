@@ -15,7 +15,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { latestHeirOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage } from '../../store/topics.ts';
+import { mayManage, mayReword } from '../../store/topics.ts';
 import { LinkedLine, MessageText } from '../message-text/message-text.tsx';
 import { useMessage } from '../message-text/quote.tsx';
 
@@ -56,14 +56,16 @@ export function EventActions(
   props: EventProps & { readonly message: ShownText; readonly isTabbable: boolean },
 ) {
   const { event, hasEnded } = props;
-  const { author, content, id } = props.message;
+  const { author, content, id, topic } = props.message;
   // A calendar gets the whole series.
   const whole = content.list?.event ?? event;
   const target = { messageId: id, occurrence: event.occurrence };
   const { copyText, openDialog, saveCalendarFile, showWarning } = useActions();
   // An heir looks for these buttons on an earlier event too. Their dialog says whom to ask.
   const offersChange =
-    useChat(({ status }) => mayManage(status, latestHeirOf(status, author))) && !event.isCancelled;
+    useChat(
+      ({ status }) => mayManage(status, latestHeirOf(status, author)) && mayReword(status, topic),
+    ) && !event.isCancelled;
   const [step, setStep] = useState<'none' | 'offered' | 'copied'>('none');
   // On iOS only Safari hands the file to the calendar, and a page can't tell whether that has worked.
   const isBrowser = useCapabilities().host === 'browser';

@@ -194,6 +194,22 @@ test('in an announcement topic a member takes a seat, but has no composer', asyn
   expect(asked('pick')).toHaveLength(1);
 });
 
+test.each([
+  [{}, [t.lists.addOption, t.lists.close, t.events.move, t.events.cancel.open]],
+  [ANNOUNCING, [t.lists.close]],
+])('in a topic with %o a member’s own poll and event offer %s', async (state, actions) => {
+  const poll = { ...carRow([]), author: ann, topic: TRIP };
+  const schedule = { isAllDay: true, start: Date.parse('2099-03-27'), end: null, place: '' };
+  const event = { ...schedule, isCancelled: false, sequence: 0, changes: [] };
+  const second = textRow(2, { author: ann, topic: TRIP, list: { ...poll.list, event } });
+  showTopic([2], state, [poll, second]);
+  await screen.findByRole('button', { name: t.events.addToCalendar });
+  const offered = [...document.querySelectorAll('.seats-foot button')].map(
+    (one) => one.textContent,
+  );
+  expect(offered.filter((label) => label !== t.events.addToCalendar)).toEqual(actions);
+});
+
 test('an announcement topic stays in the bar, unlike a closed one', async () => {
   const news = { id: 'bb'.repeat(8), name: 'News', by: ben, ...ANNOUNCING };
   show({ status: status({ topics: [...withTrip(true).status.topics, news] }) });

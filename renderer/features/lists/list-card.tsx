@@ -6,13 +6,14 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
 import { optionLabelOf } from '../../../shared/i18n/event-text.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
+import { isSeries } from '../../../shared/view/recurrence.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import { listAt } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage } from '../../store/topics.ts';
+import { mayManage, mayReword } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { EventActions, EventHead } from './event-parts.tsx';
 import { dependsOnOrder, isCurrentHere, presentListHere, summarisePick } from './list-summary.ts';
@@ -38,7 +39,7 @@ export function ListCard(props: ListCardProps) {
   const now = useMinute();
   const [chosen, setChosen] = useState<number | null>(null);
   const series = whole.event;
-  if (series?.rule === undefined) return <SingleListCard {...props} />;
+  if (!isSeries(series)) return <SingleListCard {...props} />;
   const list = (chosen !== null && listAt(whole, chosen)) || presentListHere(whole, now);
   const occurrence = list.event?.occurrence ?? 1;
   const final = message.finalList;
@@ -204,7 +205,7 @@ function Avatars(props: { readonly people: readonly PersonKey[]; readonly isOrde
 /** The card's footer: the list's kind and further actions. */
 function Footer(props: ListCardProps & { readonly children: ReactNode }) {
   const { isTabbable, list } = props;
-  const { author, id, content, finalList } = props.message;
+  const { author, id, content, finalList, topic } = props.message;
   const isEvent = list.event !== undefined;
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
@@ -212,7 +213,8 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
   const isOwn =
     useChat(({ status }) => isSelfPerson(status, author)) && content.mayBeForged !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
-  const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
+  const isUnbarred = useChat(({ status }) => mayReword(status, topic));
+  const mayAdd = mayClose && isOwn && isUnbarred && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.
   const mayChangeOutcome = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   // An event's head shows what it is, and that it is cancelled.

@@ -73,7 +73,7 @@ export function describeList(list: List): string {
   if (event !== undefined) {
     const time = describeEventTime(event, 'here');
     if (event.isCancelled) return t.events.notices.cancelled(time);
-    if (event.rule !== undefined) return describeRule(event);
+    if (event.rule !== undefined) return describeRule(event, 'here');
     const going = options.find((option) => answerOf(list, option) === 'going');
     return going === undefined ? time : `${time} · ${t.events.going(seatedIn(going).length)}`;
   }

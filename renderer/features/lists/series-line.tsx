@@ -3,8 +3,7 @@ import { ChevronLeft, ChevronRight, Repeat } from 'lucide-react';
 import { zoneMsAt } from '../../../shared/i18n/date-formats.ts';
 import { describeEventDay, describeRule } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { CalendarEvent } from '../../../shared/record/schedule.ts';
-import { comingOccurrences, neighbourOf } from '../../../shared/view/series.ts';
+import { type ChangedSeries, comingOccurrences, neighbourOf } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import './series-line.css';
 
@@ -12,7 +11,7 @@ import './series-line.css';
 const CANCELLED_MAX = 3;
 
 export function SeriesLine(props: {
-  readonly series: CalendarEvent;
+  readonly series: ChangedSeries;
   /** The one that is shown. */
   readonly occurrence: number;
   readonly isTabbable: boolean;
@@ -22,7 +21,7 @@ export function SeriesLine(props: {
   const now = useMinute();
   const coming = comingOccurrences(series, now, zoneMsAt(now));
   const skipped = series.isCancelled ? [] : coming.slice(0, -1);
-  const days = skipped.slice(0, CANCELLED_MAX).map(describeEventDay);
+  const days = skipped.slice(0, CANCELLED_MAX).map((one) => describeEventDay(one));
   if (skipped.length > CANCELLED_MAX) days.push(t.lists.more(skipped.length - CANCELLED_MAX));
   const stepButton = (step: 1 | -1) => {
     const to = neighbourOf(series, occurrence, step);
@@ -34,7 +33,7 @@ export function SeriesLine(props: {
         // A disabled button would lose the focus.
         aria-disabled={to === null}
         tabIndex={props.isTabbable ? 0 : -1}
-        onClick={() => to !== null && props.onStep(to)}
+        onClick={() => to !== null && props.onStep(to.occurrence)}
       >
         <Icon size={16} aria-hidden />
       </button>
@@ -44,7 +43,7 @@ export function SeriesLine(props: {
     <>
       <Repeat size={16} aria-hidden />
       <div className="series-line">
-        <p>{describeRule(series)}</p>
+        <p>{describeRule(series, 'here')}</p>
         {stepButton(-1)}
         {stepButton(1)}
       </div>

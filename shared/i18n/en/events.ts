@@ -24,7 +24,16 @@ export const events = {
       keep: 'Keep it',
     },
     series: {
-      every: { never: 'Never', week: 'Weekly', fortnight: 'Every second week', month: 'Monthly' },
+      every: {
+        never: 'Never',
+        week: 'Weekly',
+        fortnight: 'Every second week',
+        month: 'Monthly',
+        'month-weekday': (weekday: string, week: number) =>
+          `Monthly on the ${['first', 'second', 'third', 'fourth', 'fifth'][week - 1]} ${weekday}`,
+        'month-last-weekday': (weekday: string) => `Monthly on the last ${weekday}`,
+        'month-last-day': 'Monthly on the last day',
+      },
       until: (interval: string, day: string) => `${interval} until ${day}`,
       all: 'all dates',
       earlier: 'Earlier date',

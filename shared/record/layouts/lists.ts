@@ -26,9 +26,11 @@ import {
   OPTIONS_MAX,
 } from '../list.ts';
 import {
+  EVENT_TIME_MAX,
   INTERVALS,
   OCCURRENCES_MAX,
   type Rule,
+  type Schedule,
   type ScheduleChange,
   scheduleProblem,
 } from '../schedule.ts';
@@ -51,13 +53,15 @@ const occurrenceNumber = range(u16, 1, OCCURRENCES_MAX);
 /** Missing unless the record is about one occurrence of a series. */
 export const lastOccurrence = last(occurrenceNumber);
 
+const lastNumber = map(
+  u16,
+  (number) => number || null,
+  (number) => number ?? 0,
+);
+
 const repetition: Layout<Rule> = struct({
-  every: oneOf(INTERVALS),
-  last: map(
-    u16,
-    (number) => number || null,
-    (number) => number ?? 0,
-  ),
+  every: oneOf<Rule['every']>(['week', 'fortnight', 'month']),
+  last: lastNumber,
   zone: text(u8),
 });
 
@@ -106,3 +110,31 @@ export const scheduleChange = where(
   ),
   ({ schedule }) => scheduleProblem(schedule) === null,
 );
+
+const seriesRule: Layout<Rule> = struct({
+  every: oneOf(INTERVALS),
+  last: lastNumber,
+  zone: text(u8),
+  wall: optional(struct({ start: u53, end: u53 })),
+});
+
+const eventTime = range(u53, 0, EVENT_TIME_MAX - 1);
+
+const startOnly = map(
+  struct({ isAllDay: flag, start: eventTime }),
+  (start): Schedule => ({ ...start, end: null, place: '' }),
+  (schedule) => schedule,
+);
+
+/** A change of a whole series. Its schedule always has a rule. */
+export const seriesChange: Layout<ScheduleChange> = struct({
+  message: messageId,
+  notice: orNull(optional(messageId)),
+  isCancelled: flag,
+  ending: optional(struct({ time: eventTime, occurrence: occurrenceNumber })),
+  endsWith: optional(startOnly),
+  schedule: where<Schedule>(
+    merge(struct({ rule: seriesRule }), timeAndPlace),
+    (schedule) => scheduleProblem(schedule) === null,
+  ),
+});

@@ -12,6 +12,7 @@ import {
 import { INTERVALS } from '../../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
+import { isSeries } from '../../../../shared/view/recurrence.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { dayIn } from '../../../../shared/view/series.ts';
 import { isoDayOf, isoScheduleOf, parseIsoSchedule } from '../../../export/iso-schedule.ts';
@@ -75,7 +76,8 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
       v.object({ ...target, start: text, ...endAndPlace }, MISSING),
       (fields, { peer }) =>
         onList(peer, fields, async (list) => {
-          const schedule = parseIsoSchedule(fields);
+          const series = (await peer.lists.outlineOf(list.message))?.event;
+          const schedule = parseIsoSchedule(fields, series?.rule?.zone);
           return schedule.ok
             ? peer.lists.moveEvent({ ...list, schedule: schedule.value })
             : schedule;
@@ -85,7 +87,7 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
       onList(peer, fields, (list) => peer.lists.cancelEvent(list)),
     ),
     'end-series': blockingCommand(v.object(target, MISSING), (fields, { peer }) =>
-      onList(peer, fields, (list) => peer.lists.cancelEvent({ ...list, endsSeries: true })),
+      onList(peer, fields, (list) => peer.lists.cancelEvent({ ...list, endsSeries: true }), 'from'),
     ),
     result: blockingCommand(v.object(target, MISSING), (fields, context) =>
       onList(context.peer, fields, (list) => replyWithResult(list, context)),
@@ -188,7 +190,7 @@ async function replyWithResult(
 }
 
 function seriesFields({ event: series }: List, { event }: List): object {
-  if (series?.rule === undefined || event === undefined) return {};
+  if (!isSeries(series) || event === undefined) return {};
   const { every, until, zone } = isoScheduleOf(series);
   return { every, until, zone, occurrence: event.occurrence, date: isoDayOf(dayIn(series, event)) };
 }

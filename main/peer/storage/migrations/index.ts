@@ -21,6 +21,7 @@ import { tombstonesMigration } from './0014-tombstones.ts';
 import { spareStateMigration } from './0015-spare-state.ts';
 import { replayedRecordsMigration } from './0016-replayed-records.ts';
 import { spareEntriesMigration } from './0017-spare-entries.ts';
+import { seriesMigration } from './0018-series.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -41,6 +42,7 @@ const migrations: readonly string[] = [
   spareStateMigration,
   replayedRecordsMigration,
   spareEntriesMigration,
+  seriesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
