@@ -5,23 +5,17 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { DiscardEditDialog } from '../composer/discard-edit-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
-import { ShareDialog } from '../composer/share-dialog.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
-import { ListDialog } from '../lists/list-dialog.tsx';
-import { ListForm } from '../lists/list-form.tsx';
 import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
-import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
-import { ReachDialog } from '../reach/reach-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
-import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
 import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { CommandPalette } from '../palette/command-palette.tsx';
@@ -34,6 +28,14 @@ const Gallery = lazy(async () => ({
   default: (await import('../attachments/gallery.tsx')).Gallery,
 }));
 
+const ShareDialog = lazy(async () => ({
+  default: (await import('../composer/share-dialog.tsx')).ShareDialog,
+}));
+
+const ListDialog = lazy(async () => ({
+  default: (await import('../lists/list-dialog.tsx')).ListDialog,
+}));
+const ListForm = lazy(async () => ({ default: (await import('../lists/list-form.tsx')).ListForm }));
 const NewEventForm = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).NewEventForm,
 }));
@@ -56,11 +58,17 @@ const OnlyAdminDialog = lazy(async () => ({
 
 /** The dialogs that take no prop but `onClose`. */
 const SIMPLE_DIALOGS = {
-  'always-on': AlwaysOnDialog,
-  'safety-number': SafetyNumberDialog,
+  'always-on': lazy(async () => ({
+    default: (await import('../status/always-on-dialog.tsx')).AlwaysOnDialog,
+  })),
+  'safety-number': lazy(async () => ({
+    default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
+  })),
   diagnostics: DiagnosticsDialog,
   fork: ForkDialog,
-  reach: ReachDialog,
+  reach: lazy(async () => ({
+    default: (await import('../reach/reach-dialog.tsx')).ReachDialog,
+  })),
   palette: CommandPalette,
   shortcuts: ShortcutsDialog,
   topic: NewTopicDialog,
