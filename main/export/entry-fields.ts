@@ -113,8 +113,9 @@ export function payloadFields(payload: Payload): {
     case 'text':
       return textFields(payload);
     case 'pick': {
-      const { isOn: on, message, occurrence, option } = payload;
-      return { picks: { message, occurrence, option, on } };
+      const { isOn: on, message, occurrence, option, since } = payload;
+      const everyTime = since !== undefined && { everyTimeFrom: new Date(since).toISOString() };
+      return { picks: { message, occurrence, option, on, ...everyTime } };
     }
     case 'option': {
       const { label, message, option, seats } = payload;

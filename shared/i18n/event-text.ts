@@ -1,7 +1,14 @@
 /** Words an event's time, place and answers, in this device's zone and language. */
 import type { Text } from '../record/contents.ts';
 import type { List, ListOption, NewList } from '../record/list.ts';
-import type { AppliedChange, Rule, Schedule } from '../record/schedule.ts';
+import {
+  agendaOf,
+  type AppliedChange,
+  type Rule,
+  type Schedule,
+  titleOf,
+  withAgenda,
+} from '../record/schedule.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import { isKnownZone, wallTimeOf } from '../util/zones.ts';
 import { firstWallOf, isSeries, regularSchedule, weekOfMonth } from '../view/recurrence.ts';
@@ -115,8 +122,9 @@ function lineOf(parts: readonly string[]): string {
 }
 
 /** A list's title, followed by its day if it is an occurrence of a series. */
-export function titleOfOccurrence(title: string, { event }: List): string {
-  return event?.occurrence === undefined ? title : `${title} · ${describeEventDay(event)}`;
+export function titleOfOccurrence(text: string, { event }: List): string {
+  if (event === undefined) return text;
+  return lineOf([titleOf(text), event.occurrence === undefined ? '' : describeEventDay(event)]);
 }
 
 /** “Moved to Sun, 28 Mar 2027, 18:00 · Boathouse”. `event` is the one that is changed. */
@@ -142,5 +150,6 @@ export function textWithSchedule(
 ): string {
   const event = list?.event;
   if (event === undefined) return text;
-  return `${text} · ${event.isCancelled ? t.events.cancelled : describeSchedule(event, where)}`;
+  const schedule = event.isCancelled ? t.events.cancelled : describeSchedule(event, where);
+  return withAgenda(`${titleOf(text)} · ${schedule}`, agendaOf(text));
 }

@@ -13,7 +13,7 @@ import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
 import { isSeries } from '../view/recurrence.ts';
 import { inOrder, listAt } from '../view/series.ts';
-import { describeSchedule, optionLabelOf } from './event-text.ts';
+import { answerOf, describeSchedule, optionLabelOf } from './event-text.ts';
 import { t } from './texts.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
@@ -40,8 +40,13 @@ export function resultLines(list: List, nameOf: (who: PersonKey) => string): rea
     const occurrences = inOrder(list.event, numbers).flatMap(
       ({ occurrence }) => listAt(list, occurrence) ?? [],
     );
+    const going = list.options.find((option) => answerOf(list, option) === 'going');
+    const regulars = (list.standing ?? []).flatMap(({ option, until, who }) =>
+      option === going?.number && until === null ? nameOf(who) : [],
+    );
     return [
       describeSchedule(list.event, 'anywhere'),
+      ...(regulars.length > 0 ? [`${t.events.series.everyTime}: ${regulars.join(', ')}`] : []),
       ...occurrences.flatMap((occurrence) => resultLines(occurrence, nameOf)),
       ...(list.event.isCancelled && occurrences.length === 0 ? [t.events.cancelled] : []),
     ];

@@ -67,6 +67,7 @@ import {
   notificationLevel,
   bytes,
   calendarText,
+  eventTime,
   fileMetadataFields,
   group,
   integer,
@@ -508,10 +509,10 @@ export const MESSAGE_REQUESTS = {
 
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
-  /** Selects or deselects an option for the user. */
+  /** Selects or deselects an option for the user. With `since` it is a standing pick on a series. */
   pick: groupRequest(
     'journalled',
-    { message, occurrence, option, isOn: v.boolean() },
+    { message, occurrence, option, isOn: v.boolean(), since: v.optional(eventTime) },
     orError<MessageId>,
   ),
   /** Adds an option to one of the user's lists. */

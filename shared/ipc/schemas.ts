@@ -88,7 +88,7 @@ export const occurrence = v.optional(integer(1, OCCURRENCES_MAX));
 /** An iCalendar file, which has an entry for each moved occurrence of a series. */
 export const calendarText = v.pipe(v.string(), v.maxLength(8_000_000));
 
-const eventTime = integer(0, EVENT_TIME_MAX);
+export const eventTime = integer(0, EVENT_TIME_MAX - 1);
 
 export const schedule = v.strictObject({
   isAllDay: v.boolean(),

@@ -2,7 +2,7 @@
 import type { MessageId, PersonKey } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { ValueOf } from './declaration.ts';
-import type { LIST_CLOSING, LIST_PICK, SEAT_NOTICE } from './record-types.ts';
+import type { LIST_CLOSING, SEAT_NOTICE } from './record-types.ts';
 import type { CalendarEvent } from './schedule.ts';
 
 /** How a list is displayed. All styles follow the same rules. */
@@ -54,6 +54,16 @@ export interface List extends NewList {
   readonly event?: CalendarEvent;
   /** The options of each occurrence of a series that has had a pick, by its number. */
   readonly occurrences?: Readonly<Record<number, readonly ListOption[]>>;
+  readonly standing?: readonly StandingPick[];
+}
+
+/** A person is on an option of each occurrence that begins in this period, unless they have picked something on that occurrence. */
+export interface StandingPick {
+  readonly who: PersonKey;
+  readonly option: number;
+  readonly since: number;
+  /** Null until the person ends it. */
+  readonly until: number | null;
 }
 
 /** A list, or one occurrence of a series. */
@@ -63,7 +73,12 @@ export interface ListRef {
 }
 
 /** A member picks an option, or withdraws the pick. */
-export type OptionPick = ValueOf<typeof LIST_PICK>;
+export interface OptionPick extends ListRef {
+  readonly option: number;
+  readonly isOn: boolean;
+  /** Makes it a standing pick, or the end of one, from this time on. */
+  readonly since?: number | undefined;
+}
 
 /** Closes a list: later picks have no effect. */
 export type Closing = ValueOf<typeof LIST_CLOSING>;

@@ -73,7 +73,7 @@ import {
   sealedSubscription,
 } from './layouts/members.ts';
 import { attachment, linkPreview, reply, words } from './layouts/texts.ts';
-import { openListOf } from './list.ts';
+import { openListOf, type OptionPick } from './list.ts';
 import { isRelayUrl, RELAYS_MAX } from './mailbox.ts';
 import { EVENT_TIME_MAX } from './schedule.ts';
 
@@ -128,6 +128,7 @@ export interface Deletion {
 type WithRole<Value> = Value & { readonly asAdmin: boolean };
 
 const asText = (value: Text): TextFields => value;
+const asPick = (value: OptionPick): OptionPick => value;
 const asDeletion = ({ message }: Deletion): Deletion => ({ message });
 const byMember = <Value>(value: Value): WithRole<Value> => ({ ...value, asAdmin: false });
 const byAdmin = <Value>(value: Value): WithRole<Value> => ({ ...value, asAdmin: true });
@@ -360,6 +361,18 @@ export const LIST_PICK = define(75, 'member', {
     occurrence: lastOccurrence,
   }),
   kind: 'pick',
+  fields: asPick,
+});
+/** The author picks an option without a limit for all occurrences of a series from a time on, or ends that. */
+export const STANDING_PICK = define(111, 'member', {
+  layout: struct({
+    message: messageId,
+    option: optionNumber,
+    isOn: flag,
+    since: range(u53, 0, EVENT_TIME_MAX - 1),
+  }),
+  kind: 'pick',
+  fields: asPick,
 });
 /** Closes a list of the same author. */
 export const LIST_CLOSING = define(76, 'member', {

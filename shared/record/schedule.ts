@@ -114,6 +114,21 @@ export function isSameSchedule(a: Schedule, b: Schedule): boolean {
   return a.isAllDay === b.isAllDay && a.start === b.start && a.end === b.end && a.place === b.place;
 }
 
+const BLANK_LINE = '\n\n';
+
+/** An event's text is its title and, after a blank line, its agenda. */
+export function withAgenda(title: string, agenda: string): string {
+  return agenda === '' ? title : title + BLANK_LINE + agenda;
+}
+
+export function titleOf(text: string): string {
+  return text.split(BLANK_LINE, 1)[0] ?? '';
+}
+
+export function agendaOf(text: string): string {
+  return text.slice(titleOf(text).length + BLANK_LINE.length);
+}
+
 const DATE_LINE_MARK = '\n🗓️ ';
 
 /** An event's text in the log. Its last line, the *date line*, has time and place as of its writing, for programs and for notifications. */

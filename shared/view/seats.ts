@@ -3,7 +3,7 @@
  * peers have the same result at the same seq. Pure.
  */
 import type { PersonKey } from '../model.ts';
-import type { List, ListOption } from '../record/list.ts';
+import type { List, ListOption, StandingPick } from '../record/list.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
 
 /** A member's action on a list. */
@@ -32,6 +32,7 @@ export type ListEvent = ListChange | MemberLeftEvent;
  *   another option stands.
  * - The owner or an admin closes the list. Nothing changes it after that.
  * - Each occurrence of a series is a list of its own for the picks that name it.
+ * - A standing pick is on no option here: `listAt` adds it to the occurrences that it covers.
  */
 export function listAfter(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
   if (list.isClosed || steps.length === 0) return list;
@@ -51,7 +52,8 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListEven
     else if (byOccurrence.has(step.occurrence)) byOccurrence.get(step.occurrence)?.push(step);
     else byOccurrence.set(step.occurrence, [...general, step]);
   }
-  const after = singleListAfter(list, owner, undated);
+  const standing = standingAfter(list, owner, undated);
+  const after = { ...singleListAfter(list, owner, undated), ...(standing && { standing }) };
   if (byOccurrence.size === 0) return after;
   const blank = list.options.map((option) => ({ ...option, by: [] }));
   const occurrences = Array.from(byOccurrence, ([number, own]) => {
@@ -59,6 +61,33 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListEven
     return [number, singleListAfter({ ...list, options }, owner, own).options] as const;
   });
   return { ...after, occurrences: Object.fromEntries(occurrences) };
+}
+
+/** A person has one standing pick at a time. Its end leaves the earlier occurrences as they were. */
+function standingAfter(
+  list: List,
+  owner: PersonKey,
+  steps: readonly ListEvent[],
+): List['standing'] {
+  let { standing } = list;
+  for (const step of steps) {
+    const { author } = step;
+    if (step.kind === 'closing' && (step.asAdmin || author === owner)) break;
+    if (step.kind === 'member-left') {
+      const { heir } = step;
+      standing = standing?.flatMap((one) => {
+        if (one.who !== author) return one;
+        return heir === undefined ? [] : { ...one, who: heir };
+      });
+    } else if (step.kind === 'pick' && step.since !== undefined) {
+      const { isOn, option, since } = step;
+      const ended = (standing ?? []).map((one): StandingPick =>
+        one.who === author && (one.until ?? Infinity) > since ? { ...one, until: since } : one,
+      );
+      standing = isOn ? [...ended, { who: author, option, since, until: null }] : ended;
+    }
+  }
+  return standing;
 }
 
 /** Takes every pick as one on `list.options`. */
@@ -87,7 +116,7 @@ function singleListAfter(list: List, owner: PersonKey, steps: readonly ListEvent
       const { label, option: number, seats } = step;
       if (author !== owner || options.has(number)) continue;
       options.set(number, { number, label, seats, by: new Set() });
-    } else if (step.kind === 'pick') {
+    } else if (step.kind === 'pick' && step.since === undefined) {
       const by = options.get(step.option)?.by;
       if (!step.isOn) by?.delete(author);
       else if (by !== undefined && !by.has(author)) {

@@ -215,3 +215,28 @@ test('a late yes gets a shorter lead, and an all-day event is due in the readerâ
     at('2027-03-15T10:00+09:00'),
   );
 });
+
+test('a standing pick holds in its period, yields to a pick on a date, and takes no limited seat', () => {
+  const open = { ...BLANK, options: [1, 2].map((number) => ({ number, seats: 0, by: [] })) };
+  const standing = (author, since, isOn = true) => ({
+    ...pick(author, undefined, isOn),
+    since: at(since),
+  });
+  const steps = [
+    schedule(),
+    standing('ben', '2027-03-20'),
+    standing('cleo', '2027-03-01'),
+    standing('dan', '2027-03-01'),
+    { ...pick('ben', 3), option: 2 },
+    standing('cleo', '2027-03-25', false),
+    { kind: 'member-left', author: 'dan' },
+  ];
+  const goingOn = (list) => [1, 2, 3, 4].map((n) => listAt(list, n).options[0].by);
+  const list = fold(steps, open);
+  expect(goingOn(list)).toEqual([['cleo'], ['ben', 'cleo'], [], ['ben']]);
+  for (const split of steps.keys())
+    expect(fold(steps.slice(split), fold(steps.slice(0, split), open))).toEqual(list);
+  const inherited = fold([{ kind: 'member-left', author: 'ben', heir: 'eva' }], list);
+  expect(goingOn(inherited).slice(2)).toEqual([[], ['eva']]);
+  expect(goingOn(fold(steps)).flat()).toEqual([]);
+});

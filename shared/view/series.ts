@@ -3,7 +3,7 @@
  * people do: picks and changes, each with its occurrence's number. A number only identifies an occurrence: which one comes first, next or last
  * is decided by {@link occurrencesOf}. No clock or zone decides who has a seat. Pure.
  */
-import type { List } from '../record/list.ts';
+import type { List, ListOption, StandingPick } from '../record/list.ts';
 import {
   type CalendarEvent,
   EVENT_TIME_MAX,
@@ -189,12 +189,54 @@ export function occurrenceOnDay(series: ChangedSeries, day: number): Occurrence 
 /** An occurrence as a list of its own, or without `occurrence` the list itself. */
 export function listAt(list: List, occurrence: number | undefined): List | null {
   if (occurrence === undefined) return list;
-  const { event: series, occurrences, ...plain } = list;
+  const { event: series, occurrences, standing = [], ...plain } = list;
   if (!isSeries(series)) return null;
   const one = occurrenceOf(series, occurrence);
-  const options = occurrences?.[occurrence] ?? list.options.map((each) => ({ ...each, by: [] }));
+  if (one === null) return null;
+  const picked = occurrences?.[occurrence] ?? list.options.map((each) => ({ ...each, by: [] }));
+  const options =
+    standing.length === 0 ? picked : withStanding(picked, standing, positionOf(series, one));
   const { changes, sequence } = series;
-  return one && { ...plain, options, event: { ...one, changes, sequence } };
+  return { ...plain, options, event: { ...one, changes, sequence } };
+}
+
+/** A standing pick takes no limited seat, so that no time decides who has one. */
+function withStanding(
+  options: readonly ListOption[],
+  standing: readonly StandingPick[],
+  { time }: Position,
+): readonly ListOption[] {
+  const answered = new Set(options.flatMap(({ by }) => by));
+  const covering = standing.filter(
+    ({ since, until, who }) => since <= time && time < (until ?? Infinity) && !answered.has(who),
+  );
+  return options.map((one) => {
+    const people = covering.flatMap(({ option, who }) => (option === one.number ? who : []));
+    return one.seats > 0 ? one : { ...one, by: [...new Set([...one.by, ...people])] };
+  });
+}
+
+/** An occurrence with only its standing picks. */
+export function standingListAt(list: List, occurrence: number | undefined): List | null {
+  return listAt({ ...list, occurrences: {} }, occurrence);
+}
+
+/** The `since` of a standing pick that is made or ended now. It includes an occurrence that has begun and is not over. */
+export function standingSince(series: ChangedSeries, now: number, zoneMs?: number): number {
+  const next = comingOccurrences(series, now, zoneMs).at(-1);
+  return Math.max(0, Math.min(now, next ? positionOf(series, next).time : now));
+}
+
+/** The occurrences within two days of `now` on which nobody has picked, so that they have only standing picks. */
+export function unpickedListsAround(list: List, now: number): readonly List[] {
+  const lists: List[] = [];
+  if (!isSeries(list.event)) return lists;
+  for (const one of occurrencesOf(list.event, { time: now - MARGIN_MS, occurrence: 0 })) {
+    if (one.start > now + MARGIN_MS) break;
+    const unpicked = !list.occurrences?.[one.occurrence] && listAt(list, one.occurrence);
+    if (unpicked) lists.push(unpicked);
+  }
+  return lists;
 }
 
 /** What stands for a list on a screen: for a series its next occurrence, or else its last one. */

@@ -107,7 +107,7 @@ export class EntryFormatter {
     const list = date + this.#referenceTo(payload.message);
     switch (payload.kind) {
       case 'pick':
-        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${list}`;
+        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${payload.since === undefined ? '' : 'every date of '}${list}`;
       case 'option':
         return ` added option ${payload.option} to ${list}: ${printable(payload.label)}`;
       case 'closing':

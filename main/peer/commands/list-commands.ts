@@ -20,6 +20,7 @@ import {
   LIST_PICK,
   SCHEDULE,
   SERIES,
+  STANDING_PICK,
   TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -43,6 +44,8 @@ import {
   occurrencesFromDay,
   pickedListsOf,
   positionOf,
+  standingListAt,
+  standingSince,
   presentListOf,
 } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -76,6 +79,7 @@ type Wish = Schedule | 'cancel' | 'end';
 
 export const NO_LIST = badCommand('wrong-kind', 'that message is no list');
 const NO_EVENT = badCommand('wrong-kind', 'that message is no event');
+const NO_SERIES = badCommand('wrong-kind', 'that message is no series');
 export const NO_OCCURRENCE = badCommand('invalid-argument', 'that event has no such date');
 const CANCELLED = badCommand('list-closed', 'that event is cancelled');
 export const CLOSED_REJECTION = badCommand('list-closed', 'that list is closed');
@@ -90,8 +94,21 @@ export class ListCommands {
   }
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the rejection. */
-  pick({ tap, ...pick }: OptionPick & Tapped): Promise<SendOutcome> {
-    return this.#deps.outbox.send(LIST_PICK, pick, tap);
+  pick({ since, tap, ...pick }: OptionPick & Tapped): Promise<SendOutcome> {
+    const { outbox } = this.#deps;
+    return since === undefined
+      ? outbox.send(LIST_PICK, pick, tap)
+      : outbox.send(STANDING_PICK, { ...pick, since }, tap);
+  }
+
+  /** Makes or ends a standing pick from now on, if it would have an effect. */
+  async pickEveryTime(pick: OptionPick): Promise<SendOutcome> {
+    const list = await this.outlineOf(pick.message);
+    if (list === undefined || !isSeries(list.event)) return NO_SERIES;
+    if (list.isClosed) return CLOSED_REJECTION;
+    return list.options.some(({ number, seats }) => number === pick.option && seats === 0)
+      ? this.pick({ ...pick, since: standingSince(list.event, wallNow()) })
+      : badCommand('invalid-argument', `that list has no option ${pick.option} without a limit`);
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
@@ -185,7 +202,13 @@ export class ListCommands {
       return badCommand('no-change', 'the event has that time and place');
     const { members } = status.current();
     const change = { message, ...changeFor(wish, event, list.event) };
-    const affected = wish === 'end' ? listsEndedBy(change, result.list) : [list];
+    const affected =
+      wish === 'end'
+        ? [
+            ...listsEndedBy(change, result.list),
+            standingListAt(result.list, list.event.occurrence) ?? list,
+          ]
+        : [list];
     const closing = recordOf(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
     const followUps: SendCompletion['followUps'] = (notice) => [
       scheduleRecordOf({ ...change, notice }, isOwn),
@@ -221,7 +244,7 @@ export class ListCommands {
     which: 'on' | 'from',
   ): Promise<Result<number, PeerError>> {
     const event = (await this.outlineOf(message))?.event;
-    if (!isSeries(event)) return badCommand('wrong-kind', 'that message is no series');
+    if (!isSeries(event)) return NO_SERIES;
     const named = occurrenceOnDay(event, day);
     const [found] = named && which === 'from' ? occurrencesFromDay(event, day) : [named];
     return found ? ok(found.occurrence) : NO_OCCURRENCE;

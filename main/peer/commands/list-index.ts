@@ -21,8 +21,10 @@ import {
   SCHEDULE,
   SEAT_NOTICE,
   SERIES,
+  STANDING_PICK,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { titleOf } from '../../../shared/record/schedule.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import {
@@ -55,7 +57,9 @@ export interface ListResult {
 export interface Attendance {
   readonly title: string;
   readonly lists: readonly List[];
-  /** When a person last picked on an occurrence; 0 if never. */
+  /** The whole list, if it has standing picks. */
+  readonly series: List | undefined;
+  /** When a person last picked on an occurrence, or else made a standing pick; 0 if never. */
   readonly pickedAt: (person: PersonKey, occurrence: number | undefined) => number;
 }
 
@@ -98,6 +102,7 @@ const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([
 /** The control records that concern one list. */
 const LIST_CONTROLS: ReadonlySet<unknown> = new Set([
   LIST_PICK,
+  STANDING_PICK,
   LIST_CLOSING,
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
@@ -196,9 +201,11 @@ export class ListIndex implements MessageListener {
     for (const { author, payload, sentAt } of [...final, ...read.pending])
       if (payload.kind === 'pick') times.set(`${author} ${payload.occurrence}`, sentAt);
     return {
-      title: read.result.text,
+      title: titleOf(read.result.text),
+      series: read.result.list.standing && read.result.list,
       lists: pickedListsOf(read.result.list).filter((list) => isCurrentList(list, wallNow())),
-      pickedAt: (person, occurrence) => times.get(`${person} ${occurrence}`) ?? 0,
+      pickedAt: (person, occurrence) =>
+        times.get(`${person} ${occurrence}`) ?? times.get(`${person} undefined`) ?? 0,
     };
   }
 

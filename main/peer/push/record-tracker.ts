@@ -10,6 +10,7 @@ import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
 import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
+import { titleOf } from '../../../shared/record/schedule.ts';
 import { reminderIn } from '../../../shared/reminders.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -107,7 +108,7 @@ export class PushRecordTracker {
     if ((await history.find(list).catch(() => null)) === null) return '';
     const result = await listIndex.resultSoFar(list).catch(() => null);
     this.#trackedOf(list).listAuthor = result?.author ?? null;
-    return result?.text ?? '';
+    return result?.list.event ? titleOf(result.text) : (result?.text ?? '');
   }
 
   #isListGone(list: MessageId): boolean {

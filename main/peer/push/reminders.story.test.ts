@@ -123,3 +123,28 @@ test('a late yes gets the shorter lead, by the time of the pick in the log', asy
   await advance(0.02 * HOUR_MS);
   expect(reminders()).toMatchObject([{ message }]);
 });
+
+test('a guest who goes every time is reminded of each date that she has not declined, also after a restart', async () => {
+  const { data, peer: first } = await startPeer(1);
+  const start = Date.now() + 1.1 * HOUR_MS;
+  const at = (minutes) => ({
+    isAllDay: false,
+    start: start + minutes * 60_000,
+    end: null,
+    place: '',
+  });
+  const schedule = { ...at(0), rule: { every: 'week', zone: 'UTC', last: null } };
+  const list = { ...eventListOf(0), text: 'Training\n\nWarm-up', schedule };
+  const message = await finalAt(first, first.messages.sendList(list));
+  await finalAt(first, first.lists.pickEveryTime({ message, option: 1, isOn: true }));
+  for (const occurrence of [2, 3])
+    await finalAt(first, first.lists.moveEvent({ message, occurrence, schedule: at(occurrence) }));
+  await finalAt(first, first.lists.pick({ message, occurrence: 2, option: 3, isOn: true }));
+  await first.close();
+  const { events } = await startPeer(1, { data, reminderLead: () => 1 });
+  await advance(0.2 * HOUR_MS);
+  expect(events.filter(({ kind }) => kind === 'reminder')).toMatchObject([
+    { start, title: 'Training' },
+    { start: at(3).start },
+  ]);
+});

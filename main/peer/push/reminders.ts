@@ -15,6 +15,7 @@ import {
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ownZone } from '../../../shared/util/zones.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
+import { unpickedListsAround } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type Attendance, freesAllSeats, type ListIndex } from '../commands/list-index.ts';
 import type { MessageListener } from '../runtime/message-listener.ts';
@@ -34,6 +35,7 @@ const RECHECK_MS = 5 * 60_000;
 
 const LIST_CHANGES: ReadonlySet<unknown> = new Set([
   types.LIST_PICK,
+  types.STANDING_PICK,
   types.SCHEDULE,
   types.ADMIN_RESCHEDULE,
   types.ADMIN_SCHEDULE,
@@ -163,11 +165,12 @@ export class Reminders implements MessageListener {
     for (const message of messages) {
       const coming = this.#coming.get(message);
       if (coming === undefined) continue;
-      const { pickedAt, title } = coming;
-      const lists = coming.lists.filter(
+      const { pickedAt, series, title } = coming;
+      const lists = [...coming.lists, ...(series ? unpickedListsAround(series, now) : [])].filter(
         (list) => isCurrentList(list, now) && guestsOf(list).length > 0,
       );
-      if (lists.length === 0) this.#coming.delete(message);
+      if (lists.length === 0 && !(series && isCurrentList(series, now)))
+        this.#coming.delete(message);
       for (const list of lists) {
         const { isAllDay = false, occurrence, start = 0 } = list.event ?? {};
         const guests = guestsOf(list);

@@ -26,6 +26,7 @@ const SCOPES = new Map<unknown, Scope>([
     types.APPOINTMENT,
     types.HIDING,
     types.LIST_PICK,
+    types.STANDING_PICK,
     types.TOPIC,
     types.MAILBOX,
     types.BROWSER_POLICY,
@@ -51,6 +52,7 @@ const PERSONAL: ReadonlySet<unknown> = new Set([
   types.MEMBER_NAME,
   types.MEMBER_PICTURE,
   types.LIST_PICK,
+  types.STANDING_PICK,
   types.EDIT,
   types.REACTION,
 ]);

@@ -28,9 +28,9 @@ function typed(start, end = '', part = {}) {
   });
 }
 
-function readBack(part, title = 'Tour') {
+function readBack(part, title = 'Tour', agenda = '') {
   const event = { ...typed('2027-03-27 18:00').value, isCancelled: false, sequence: 0, ...part };
-  const { text } = calendarFileOf(ID, title, event);
+  const { text } = calendarFileOf(ID, title, event, agenda);
   for (const line of text.split('\r\n')) {
     expect(line).not.toMatch(/[\p{Cc}\p{Surrogate}]/u);
     expect(Buffer.byteLength(line)).toBeLessThanOrEqual(75);
@@ -86,7 +86,8 @@ test.each([
   'Grüße 🛶 湖'.repeat(30),
 ])('users’ text stays text (%#)', (text) => {
   const same = text.replaceAll(/\r\n?/g, '\n');
-  expect(readBack({ place: text }, `\0${text}`)).toMatchObject({
+  expect(readBack({ place: text }, `\0${text}`, `\0${text}`)).toMatchObject({
+    description: same,
     summary: same,
     location: same,
     alarms: [{ description: same }],

@@ -20,6 +20,7 @@ import { finalOccurrenceOf, occurrenceOf } from '../../../shared/view/series.ts'
 import { stampOf, weekdayOf, zoneBlockOf } from './calendar-zone.ts';
 
 const TITLE_LENGTH_MAX = 1_000;
+const AGENDA_LENGTH_MAX = 4_000;
 /** Seconds before the start. An all-day event starts at midnight, so its alarm is on the morning before. */
 const ALARM_LEAD = { timed: 3_600, allDay: 15 * 3_600 };
 
@@ -33,13 +34,14 @@ export function calendarFileOf(
   id: MessageId,
   plainTitle: string,
   event: CalendarEvent,
+  plainAgenda = '',
 ): Args<'saveCalendarFile'> {
-  // The format can't escape other control characters.
-  const title = truncateToLength(plainTitle, TITLE_LENGTH_MAX).replaceAll(/[^\P{Cc}\r\n\t]/gu, '');
+  const title = escapable(truncateToLength(plainTitle, TITLE_LENGTH_MAX));
+  const description = escapable(truncateToLength(plainAgenda, AGENDA_LENGTH_MAX)) || null;
   // The library calls this even if it is given an id, and a page on plain http lacks it.
   if (!('randomUUID' in crypto)) Object.assign(crypto, { randomUUID });
   const calendar = new ICalCalendar({ prodId: '//Lockstep//Lockstep//EN' });
-  const master = calendar.createEvent(fieldsOf(id, title, event));
+  const master = calendar.createEvent({ ...fieldsOf(id, title, event), description });
   if (!isSeries(event)) return { title, text: textOf(calendar) };
   const horizon = Math.max(Date.now(), event.start) + HORIZON_MS;
   const { excluded, last, replaced } = deviationsOf(event, horizon);
@@ -52,6 +54,7 @@ export function calendarFileOf(
   for (const [wall, schedule] of replaced)
     calendar
       .createEvent(fieldsOf(id, title, { ...event, ...schedule, isCancelled: event.isCancelled }))
+      .description(description)
       .x('X-REPLACES', String(wall));
   // The library has no RECURRENCE-ID for a whole day, and writes a zone's times only for the date objects of other libraries.
   const text = textOf(calendar).replaceAll(
@@ -73,6 +76,11 @@ export function calendarFileOf(
       .replace(/^DTEND:.*(?=\r\nRRULE)/m, () => end)
       .replace(/^(?=BEGIN:VEVENT)/m, () => `${zoneBlockOf(zone, event.start, horizon)}\r\n`),
   };
+}
+
+/** The format can't escape other control characters. */
+function escapable(text: string): string {
+  return text.replaceAll(/[^\P{Cc}\r\n\t]/gu, '');
 }
 
 /** The library writes STATUS after the alarm, but RFC 5545 puts all properties first. */

@@ -8,7 +8,7 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
+import { type CalendarEvent, isSameSchedule, withAgenda } from '../../../shared/record/schedule.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
 import { MONTH_DAYS_MIN } from '../../../shared/view/recurrence.ts';
@@ -42,6 +42,7 @@ const LAST_DAY = '2999-12-31';
 
 interface EventDraft extends ScheduleDraft, RuleDraft {
   readonly title: string;
+  readonly agenda: string;
   readonly seats: string;
 }
 
@@ -52,6 +53,7 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
   const topic = useChat(({ conversation }) => conversation.topic);
   const draft = useListDraft<EventDraft>('event', (saved) => ({
     ...BLANK_SCHEDULE,
+    agenda: '',
     seats: '',
     every: 'never',
     until: '',
@@ -71,7 +73,7 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
     const going = validateOptions([{ label: '', seats: typed.seats }], false);
     if (!going.ok) return going;
     return sendList({
-      text,
+      text: withAgenda(text, typed.agenda.trim()),
       ...eventListOf(going.value[0]?.seats ?? 0),
       schedule: schedule.value,
       ...(topic !== undefined && { topic }),
@@ -90,6 +92,16 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
       <ScheduleFields typed={typed} onChange={change} />
       <RuleFields typed={typed} onChange={change} />
       <SeatsField value={typed.seats} onChange={(seats) => change({ seats })} />
+      <label className="field">
+        <span className="field-label">{form.agenda}</span>
+        <textarea
+          className="field-input event-agenda"
+          dir="auto"
+          rows={3}
+          value={typed.agenda}
+          onChange={({ target }) => change({ agenda: target.value })}
+        />
+      </label>
     </Form>
   );
 }

@@ -10,7 +10,7 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import type { CalendarEvent } from '../../../shared/record/schedule.ts';
+import { agendaOf, type CalendarEvent, titleOf } from '../../../shared/record/schedule.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { latestHeirOf } from '../../store/selectors.ts';
@@ -74,7 +74,14 @@ export function EventActions(
   async function save(): Promise<void> {
     const loaded = await import('./calendar-file.ts').catch(() => null);
     if (loaded === null) return showWarning(t.cards.notLoaded.body);
-    const saved = await saveCalendarFile(loaded.calendarFileOf(id, plainText(content.text), whole));
+    const saved = await saveCalendarFile(
+      loaded.calendarFileOf(
+        id,
+        plainText(titleOf(content.text)),
+        whole,
+        plainText(agendaOf(content.text)),
+      ),
+    );
     if (!saved.ok) showWarning(saved.error.message);
     // A share sheet may list no calendar, so a user who closes it needs the copy too.
     if (isBrowser || (saved.ok && saved.value)) setStep('offered');

@@ -70,11 +70,12 @@ test('the form keeps its draft after Escape', async () => {
   await fill(form.start.date, '2099-03-27');
   await fill(form.start.time, '18:00');
   await fill(t.lists.form.seats, '4');
+  await fill(form.agenda, '1. Boats\n');
   act(() => screen.getByRole<HTMLDialogElement>('dialog').close());
   await create('event');
   await press(t.lists.form.send);
   expect(asked('sendList')).toEqual([
-    { group: 'here', text: 'Tour', ...eventListOf(4), schedule: SCHEDULE },
+    { group: 'here', text: 'Tour\n\n1. Boats', ...eventListOf(4), schedule: SCHEDULE },
   ]);
 });
 
@@ -263,4 +264,17 @@ test('a series shows one date, and each tap names the date that is shown', async
   await press(t.events.series.andLater, 'checkbox');
   await press(t.events.series.end);
   expect(asked('cancelEvent')).toMatchObject([{ occurrence: 3, endsSeries: true }]);
+});
+
+test('a series without limited seats offers to go every time, and then a tap on Going declines that date', async () => {
+  const row = eventRow(1, { rule: { every: 'week', zone: 'Asia/Tokyo', last: null } });
+  const options = eventListOf(0).options.map((one, at) => ({ ...one, number: at + 1, by: [] }));
+  const standing = [{ who: ann, option: 1, since: 0, until: null }];
+  show({ ...row, list: { ...row.list, options, standing } }, { ...eventRow(2), list: row.list });
+  await userEvent.click(await screen.findByRole('button', { name: /^Going/, pressed: true }));
+  await press(t.events.series.everyTime, 'checkbox');
+  expect(asked('pick')).toMatchObject([
+    { occurrence: 1, option: 3, isOn: true },
+    { option: 1, isOn: false, since: expect.any(Number) },
+  ]);
 });

@@ -4,11 +4,11 @@ import { type CSSProperties, type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
-import { optionLabelOf } from '../../../shared/i18n/event-text.ts';
+import { answerOf, optionLabelOf } from '../../../shared/i18n/event-text.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { isSeries } from '../../../shared/view/recurrence.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
-import { listAt } from '../../../shared/view/series.ts';
+import { listAt, standingListAt } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
@@ -16,6 +16,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage, mayReword } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { EventActions, EventHead } from './event-parts.tsx';
+import { EveryTime } from './every-time.tsx';
 import { dependsOnOrder, isCurrentHere, presentListHere, summarisePick } from './list-summary.ts';
 import { SeriesLine } from './series-line.tsx';
 import './list-card.css';
@@ -45,7 +46,7 @@ export function ListCard(props: ListCardProps) {
   const final = message.finalList;
   const finalList = final === whole ? list : final && (listAt(final, occurrence) ?? undefined);
   return (
-    <SingleListCard {...props} list={list} message={{ ...message, finalList }}>
+    <SingleListCard {...props} list={list} message={{ ...message, finalList }} whole={whole}>
       <SeriesLine
         series={series}
         occurrence={occurrence}
@@ -56,9 +57,11 @@ export function ListCard(props: ListCardProps) {
   );
 }
 
-/** `children` go into an event's head. */
-function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }) {
-  const { list, message, selfPerson } = props;
+/** `children` go into an event's head. `whole` is the series, if the list is one of its occurrences. */
+function SingleListCard(
+  props: ListCardProps & { readonly children?: ReactNode; readonly whole?: List },
+) {
+  const { list, message, selfPerson, whole } = props;
   const { pick, showWarning } = useActions();
   const { event } = list;
   const now = useMinute();
@@ -70,11 +73,19 @@ function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }
     clickedOption && summarisePick(selfPerson, clickedOption, list, message.finalList).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
+    // A standing pick would still put the user on the option, so they leave it by declining this date.
+    const standing = whole && standingListAt(whole, event?.occurrence)?.options;
+    const isHeld =
+      by.includes(selfPerson) &&
+      standing?.some((one) => one.number === number && one.by.includes(selfPerson)) === true;
+    const declined = isHeld
+      ? list.options.find((one) => answerOf(list, one) === 'declined')
+      : undefined;
     const picked = await pick({
       message: message.id,
       ...(event?.occurrence !== undefined && { occurrence: event.occurrence }),
-      option: number,
-      isOn: !by.includes(selfPerson),
+      option: declined?.number ?? number,
+      isOn: declined !== undefined || !by.includes(selfPerson),
     });
     if (picked.ok) setClicked(number);
     else showWarning(picked.error.message);
@@ -99,6 +110,7 @@ function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }
           </li>
         ))}
       </ul>
+      {whole && <EveryTime {...props} message={message.id} list={whole} />}
       <Footer {...props}>
         {event && <EventActions {...props} event={event} hasEnded={hasEnded} />}
       </Footer>

@@ -13,6 +13,7 @@ import {
 } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceOrPersonKey, PersonKey, Seq } from '../../../shared/model.ts';
+import { agendaOf, titleOf } from '../../../shared/record/schedule.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import {
   type Delivery,
@@ -324,7 +325,13 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   const isTouch = useIsTouch();
   // In touch mode, `AlbumCaption` shows an album's text below its last picture instead.
   const hasText = !isTouch || props.part === 'alone';
-  const shown = { text, mentions, unfolded: props.unfolded, onToggle: () => props.onToggle(id) };
+  const agenda = list?.event === undefined ? '' : agendaOf(text);
+  const shown = {
+    text: agenda === '' ? text : titleOf(text),
+    mentions,
+    unfolded: props.unfolded,
+    onToggle: () => props.onToggle(id),
+  };
   return (
     <div className="row-body">
       {replyTo !== undefined && <Quote id={replyTo} isTabbable={isActive} />}
@@ -346,6 +353,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
         ) : (
           <ReplyText {...shown} reply={props} replyTo={replyTo} />
         ))}
+      {agenda !== '' && <MessageText {...shown} text={agenda} />}
       {list !== undefined && (
         <ListCard message={props} list={list} selfPerson={props.selfPerson} isTabbable={isActive} />
       )}

@@ -24,7 +24,7 @@ import type { DirectTerms } from '../direct.ts';
 import { adminDeletionIn, erasureTargetsOf } from '../erasure.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
-import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT } from '../record-types.ts';
+import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT, STANDING_PICK } from '../record-types.ts';
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
 import {
   type AdmissionProblem,
@@ -541,7 +541,8 @@ export class Roster {
   /** Whether a pending record may take effect. Some records need an admin, a pick needs a member, and none may come from a retired device. */
   permits({ author, body }: Message): boolean {
     if (this.isRetired(author)) return false;
-    if (recordTypeOf(body) === LIST_PICK) return this.isAuthorised(author);
+    const type = recordTypeOf(body);
+    if (type === LIST_PICK || type === STANDING_PICK) return this.isAuthorised(author);
     if (isServerChoice(body)) return this.mayChooseServers(author);
     return !needsAdmin(body) || this.admins.has(author);
   }

@@ -65,6 +65,10 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
       ({ on, option, ...fields }, { peer }) =>
         onList(peer, fields, (list) => peer.lists.checkedPick({ ...list, option, isOn: on })),
     ),
+    'pick-every-time': blockingCommand(
+      v.object({ message, option: v.optional(integer, 1), on }, MISSING),
+      ({ on, ...fields }, { peer }) => peer.lists.pickEveryTime({ ...fields, isOn: on }),
+    ),
     'add-option': blockingCommand(
       v.object({ message, label: text, seats: v.optional(integer, 0) }, MISSING),
       (fields, { peer }) => peer.lists.addOption(fields),

@@ -10,7 +10,7 @@ import {
   type SignatureCheck,
   payloadOf,
 } from '../../../../shared/record/payload.ts';
-import { LIST, LIST_PICK } from '../../../../shared/record/record-types.ts';
+import { LIST, LIST_PICK, STANDING_PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { Rulings } from '../../../../shared/record/roster/rulings.ts';
 import type { DescriptionView } from '../../../../shared/status/group-info.ts';
@@ -146,7 +146,7 @@ export class RecordIndex {
   openLists(): readonly Message[] {
     const open: Message[] = [];
     for (const list of this.#lists.toReversed()) {
-      const changes = this.#changesOf(list, ({ body }) => recordTypeOf(body) !== LIST_PICK);
+      const changes = this.#changesOf(list, ({ body }) => !isPick(body));
       const state = this.#contentOf(list, changes)?.list;
       if (state !== undefined && isCurrentList(state, wallNow())) open.push(list);
       if (open.length === LISTS_MAX) break;
@@ -166,8 +166,7 @@ export class RecordIndex {
     if (records.length === 0) return [];
     const isEffective = (record: Message): boolean =>
       group.roster.isAuthorised(record.author) && history.isTrusted(record);
-    if (!records.every((record) => recordTypeOf(record.body) === LIST_PICK || isEffective(record)))
-      return [];
+    if (!records.every((record) => isPick(record.body) || isEffective(record))) return [];
     const before = message.after === null ? undefined : await this.find(message.after);
     return before !== undefined && assignedTopicIn(before.body) !== null
       ? [before, ...records]
@@ -251,14 +250,18 @@ export class RecordIndex {
   }
 }
 
-/** The changes needed to reproduce a list's current state: its added options, the picks that still stand, and its closing. Of a series, only the coming occurrences. */
+function isPick(body: Uint8Array): boolean {
+  return recordTypeOf(body) === LIST_PICK || recordTypeOf(body) === STANDING_PICK;
+}
+
+/** The changes needed to reproduce a list's current state: its added options, the picks that still stand, and its closing. Of a series, only the coming occurrences, and each person's last standing pick. */
 function changesNeededFor(
   result: List,
   owner: PersonKey,
   changes: readonly RecordedChange[],
 ): readonly RecordedChange[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
-  const blank: List = { ...result, options, occurrences: {}, isClosed: false };
+  const blank: List = { ...result, options, occurrences: {}, standing: [], isClosed: false };
   const coming = pickedListsOf(result).filter((list) => isCurrentList(list, wallNow()));
   const wanted = new Set([undefined, ...coming.map(({ event }) => event?.occurrence)]);
   const structural: RecordedChange[] = [];
@@ -270,10 +273,15 @@ function changesNeededFor(
     else if (change.kind === 'closing' && listAfter(blank, owner, [change]).isClosed) {
       structural.push(change);
       break;
+    } else if (change.kind === 'pick' && change.since !== undefined) {
+      const others = (picks.get(author) ?? []).filter(({ since }) => since === undefined);
+      picks.set(author, change.isOn ? [...others, change] : others);
     } else if (change.kind === 'pick' && wanted.has(change.occurrence)) {
       // Of repeated picks the first is kept, since it holds the person's place in line.
       const all = [...(picks.get(author) ?? []), change];
-      const here = all.filter(({ occurrence }) => occurrence === change.occurrence);
+      const here = all.filter(
+        ({ occurrence, since }) => occurrence === change.occurrence && since === undefined,
+      );
       const picked = listAt(listAfter(blank, owner, here), change.occurrence)?.options ?? [];
       const standing = picked.flatMap(
         ({ by, number }) => (by.length > 0 && here.find(({ option }) => option === number)) || [],

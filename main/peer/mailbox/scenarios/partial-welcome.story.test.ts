@@ -1,4 +1,5 @@
 /** What a newcomer by mail sees of a history that is too long for a welcome. */
+import { eventListOf } from '../../../../shared/i18n/event-text.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { foldPending } from '../../../../shared/view/fold-pending.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
@@ -90,6 +91,13 @@ test('a newcomer sees the old description, pins and open lists, and picks before
   const message = await poll(ada, 'dinner');
   valueOf(await ada.lists.addOption({ message, label: 'pasta', seats: 0 }));
   for (const option of [3, 1, 3]) valueOf(await ada.lists.pick({ message, option, isOn: true }));
+  const rule = { every: 'week', zone: 'UTC', last: null };
+  const schedule = { isAllDay: true, start: Date.UTC(2127, 0, 7), end: null, place: '', rule };
+  const choir = await finalAt(
+    ada,
+    ada.messages.sendList({ ...eventListOf(0), text: 'choir', schedule }),
+  );
+  valueOf(await ada.lists.pickEveryTime({ message: choir, option: 1, isOn: true }));
   await bury(ada);
   const [info, { key }] = [infoAt(ada), ada.status()];
 
@@ -104,6 +112,7 @@ test('a newcomer sees the old description, pins and open lists, and picks before
     { text: 'door 3' },
     { text: 'decided', list: { isClosed: true, options: [{ by: [] }, { by: [key] }] } },
     { text: 'dinner', list: { isClosed: false, options } },
+    { text: 'choir', list: { event: { rule }, standing: [{ who: key }] } },
     { text: 'newest' },
   ]);
 
