@@ -113,8 +113,9 @@ export function payloadFields(payload: Payload): {
     case 'text':
       return textFields(payload);
     case 'pick': {
-      const { isOn: on, message, occurrence, option } = payload;
-      return { picks: { message, occurrence, option, on } };
+      const { isOn: on, message, occurrence, option, since } = payload;
+      const everyTime = since !== undefined && { everyTimeFrom: new Date(since).toISOString() };
+      return { picks: { message, occurrence, option, on, ...everyTime } };
     }
     case 'option': {
       const { label, message, option, seats } = payload;
@@ -123,8 +124,9 @@ export function payloadFields(payload: Payload): {
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
     case 'schedule': {
-      const { asAdmin, isCancelled: cancelled, message, occurrence, schedule } = payload;
-      return { schedules: { message, occurrence, ...isoScheduleOf(schedule), cancelled, asAdmin } };
+      const { asAdmin, isCancelled: cancelled, message, occurrence } = payload;
+      const schedule = isoScheduleOf(payload.schedule, payload.endsWith);
+      return { schedules: { message, occurrence, ...schedule, cancelled, asAdmin } };
     }
     case 'call':
       return { call: { outcome: payload.outcome, seconds: payload.seconds } };

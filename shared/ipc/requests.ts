@@ -66,6 +66,8 @@ import {
   draftTarget,
   notificationLevel,
   bytes,
+  calendarText,
+  eventTime,
   fileMetadataFields,
   group,
   integer,
@@ -507,10 +509,10 @@ export const MESSAGE_REQUESTS = {
 
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
-  /** Selects or deselects an option for the user. */
+  /** Selects or deselects an option for the user. With `since` it is a standing pick on a series. */
   pick: groupRequest(
     'journalled',
-    { message, occurrence, option, isOn: v.boolean() },
+    { message, occurrence, option, isOn: v.boolean(), since: v.optional(eventTime) },
     orError<MessageId>,
   ),
   /** Adds an option to one of the user's lists. */
@@ -863,7 +865,11 @@ export const SYSTEM_REQUESTS = {
     orError<boolean>,
   ),
   /** Saves an iCalendar file, which is named after `title`, through a save dialog. False if the user cancels. */
-  saveCalendarFile: appRequest('awaited', { title: shortString, text }, orError<boolean>),
+  saveCalendarFile: appRequest(
+    'awaited',
+    { title: shortString, text: calendarText },
+    orError<boolean>,
+  ),
   /** Whether a message's file is an animated image. */
   isAnimated: groupRequest('transient', { message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */

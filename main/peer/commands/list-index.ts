@@ -8,6 +8,7 @@ import {
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  ADMIN_SERIES_END,
   DELETION,
   DEPARTURE,
   DEVICE_DELETION,
@@ -19,8 +20,11 @@ import {
   REMOVAL,
   SCHEDULE,
   SEAT_NOTICE,
+  SERIES,
+  STANDING_PICK,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { titleOf } from '../../../shared/record/schedule.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import {
@@ -53,7 +57,9 @@ export interface ListResult {
 export interface Attendance {
   readonly title: string;
   readonly lists: readonly List[];
-  /** When a person last picked on an occurrence; 0 if never. */
+  /** The whole list, if it has standing picks. */
+  readonly series: List | undefined;
+  /** When a person last picked on an occurrence, or else made a standing pick; 0 if never. */
   readonly pickedAt: (person: PersonKey, occurrence: number | undefined) => number;
 }
 
@@ -79,6 +85,8 @@ const STRUCTURAL: ReadonlySet<unknown> = new Set([
   SCHEDULE,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  SERIES,
+  ADMIN_SERIES_END,
 ]);
 /**
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
@@ -94,10 +102,12 @@ const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([
 /** The control records that concern one list. */
 const LIST_CONTROLS: ReadonlySet<unknown> = new Set([
   LIST_PICK,
+  STANDING_PICK,
   LIST_CLOSING,
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
   ADMIN_SCHEDULE,
+  ADMIN_SERIES_END,
   SEAT_NOTICE,
 ]);
 
@@ -191,9 +201,11 @@ export class ListIndex implements MessageListener {
     for (const { author, payload, sentAt } of [...final, ...read.pending])
       if (payload.kind === 'pick') times.set(`${author} ${payload.occurrence}`, sentAt);
     return {
-      title: read.result.text,
+      title: titleOf(read.result.text),
+      series: read.result.list.standing && read.result.list,
       lists: pickedListsOf(read.result.list).filter((list) => isCurrentList(list, wallNow())),
-      pickedAt: (person, occurrence) => times.get(`${person} ${occurrence}`) ?? 0,
+      pickedAt: (person, occurrence) =>
+        times.get(`${person} ${occurrence}`) ?? times.get(`${person} undefined`) ?? 0,
     };
   }
 

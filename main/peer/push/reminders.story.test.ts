@@ -13,7 +13,7 @@ const terms = (leadHours, zone = 'UTC', locale = 'en-GB') => ({
 });
 
 test('a computer reminds the closed phones of those who have a seat, and an open one reminds itself', async () => {
-  const { addPhone, openLaptop } = await startClub();
+  const { addPhone, openLaptop, service } = await startClub();
   const ben = await addPhone('Ben', terms(3, 'Asia/Tokyo', 'de'));
   const cleo = await addPhone('Cleo', terms(1));
   const never = await addPhone('Dan', { level: 'calls' });
@@ -38,6 +38,8 @@ test('a computer reminds the closed phones of those who have a seat, and an open
     expect.stringMatching(new RegExp(`^Reminder · \\w\\w\\.?,? ${inTokyo}: Training$`)),
   ];
   expect(rings()).toEqual([bens, [], [], []]);
+  // The push service drops the reminder when the event begins.
+  expect(Number(service.received.at(-1).headers.ttl) / 3_600).toBeCloseTo(2.95, 1);
 
   // Ben's page finds its reminder in the log. Cleo's has none yet, and tells the others that it has reminded her.
   await quit(ada);
@@ -120,4 +122,29 @@ test('a late yes gets the shorter lead, by the time of the pick in the log', asy
   expect(reminders()).toEqual([]);
   await advance(0.02 * HOUR_MS);
   expect(reminders()).toMatchObject([{ message }]);
+});
+
+test('a guest who goes every time is reminded of each date that she has not declined, also after a restart', async () => {
+  const { data, peer: first } = await startPeer(1);
+  const start = Date.now() + 1.1 * HOUR_MS;
+  const at = (minutes) => ({
+    isAllDay: false,
+    start: start + minutes * 60_000,
+    end: null,
+    place: '',
+  });
+  const schedule = { ...at(0), rule: { every: 'week', zone: 'UTC', last: null } };
+  const list = { ...eventListOf(0), text: 'Training\n\nWarm-up', schedule };
+  const message = await finalAt(first, first.messages.sendList(list));
+  await finalAt(first, first.lists.pickEveryTime({ message, option: 1, isOn: true }));
+  for (const occurrence of [2, 3])
+    await finalAt(first, first.lists.moveEvent({ message, occurrence, schedule: at(occurrence) }));
+  await finalAt(first, first.lists.pick({ message, occurrence: 2, option: 3, isOn: true }));
+  await first.close();
+  const { events } = await startPeer(1, { data, reminderLead: () => 1 });
+  await advance(0.2 * HOUR_MS);
+  expect(events.filter(({ kind }) => kind === 'reminder')).toMatchObject([
+    { start, title: 'Training' },
+    { start: at(3).start },
+  ]);
 });

@@ -1,12 +1,17 @@
 /** The dialogs that create, move and cancel an event. Loaded on demand. */
 import { useState } from 'react';
-import { describeEventDay, eventListOf } from '../../../shared/i18n/event-text.ts';
+import {
+  describeEventDay,
+  describeInterval,
+  eventListOf,
+} from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { type CalendarEvent, INTERVALS, isSameSchedule } from '../../../shared/record/schedule.ts';
+import { type CalendarEvent, isSameSchedule, withAgenda } from '../../../shared/record/schedule.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
+import { MONTH_DAYS_MIN } from '../../../shared/view/recurrence.ts';
 import { listAt } from '../../../shared/view/series.ts';
 import { isAdmin, isSelfPerson, latestHeirOf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -19,6 +24,8 @@ import { useTextMessage } from '../message-text/quote.tsx';
 import {
   BLANK_SCHEDULE,
   draftOf,
+  intervalOf,
+  intervalsFor,
   type RuleDraft,
   type ScheduleDraft,
   startsInPast,
@@ -35,6 +42,7 @@ const LAST_DAY = '2999-12-31';
 
 interface EventDraft extends ScheduleDraft, RuleDraft {
   readonly title: string;
+  readonly agenda: string;
   readonly seats: string;
 }
 
@@ -45,6 +53,7 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
   const topic = useChat(({ conversation }) => conversation.topic);
   const draft = useListDraft<EventDraft>('event', (saved) => ({
     ...BLANK_SCHEDULE,
+    agenda: '',
     seats: '',
     every: 'never',
     until: '',
@@ -57,12 +66,14 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
     const text = typed.title.trim();
     if (text === '') return err({ message: form.noTitle });
     const first = scheduleIn(element, typed);
-    const schedule = first.ok ? validateRule(typed, first.value) : first;
+    const schedule = first.ok
+      ? validateRule({ ...typed, every: intervalOf(typed) }, first.value)
+      : first;
     if (!schedule.ok) return schedule;
     const going = validateOptions([{ label: '', seats: typed.seats }], false);
     if (!going.ok) return going;
     return sendList({
-      text,
+      text: withAgenda(text, typed.agenda.trim()),
       ...eventListOf(going.value[0]?.seats ?? 0),
       schedule: schedule.value,
       ...(topic !== undefined && { topic }),
@@ -81,6 +92,16 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
       <ScheduleFields typed={typed} onChange={change} />
       <RuleFields typed={typed} onChange={change} />
       <SeatsField value={typed.seats} onChange={(seats) => change({ seats })} />
+      <label className="field">
+        <span className="field-label">{form.agenda}</span>
+        <textarea
+          className="field-input event-agenda"
+          dir="auto"
+          rows={3}
+          value={typed.agenda}
+          onChange={({ target }) => change({ agenda: target.value })}
+        />
+      </label>
     </Form>
   );
 }
@@ -237,9 +258,6 @@ function ScheduleFields(props: {
   );
 }
 
-/** Every month has this many days. */
-const MONTH_DAYS_MIN = 28;
-
 function RuleFields(props: {
   readonly typed: EventDraft;
   readonly onChange: (part: Partial<RuleDraft>) => void;
@@ -247,18 +265,23 @@ function RuleFields(props: {
   const { onChange, typed } = props;
   const { form, series } = t.events;
   const day = Number(typed.start.date.slice(-2));
+  const chosen = intervalOf(typed);
   return (
     <>
       <div className="event-rule">
         <Select
           label={form.repeats}
-          choices={['never', ...INTERVALS]}
-          describe={(every) => series.every[every]}
-          chosen={typed.every}
+          choices={['never', ...intervalsFor(typed)]}
+          describe={(every) =>
+            every === 'never'
+              ? series.every.never
+              : describeInterval(every, Date.parse(typed.start.date))
+          }
+          chosen={chosen}
           onChoose={(every) => onChange({ every })}
         />
       </div>
-      {typed.every === 'month' && day > MONTH_DAYS_MIN && (
+      {chosen === 'month' && day > MONTH_DAYS_MIN && (
         <p className="field-hint">{form.skipsMonths(day)}</p>
       )}
       {typed.every !== 'never' && (

@@ -4,17 +4,19 @@ import { type CSSProperties, type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
-import { optionLabelOf } from '../../../shared/i18n/event-text.ts';
+import { answerOf, optionLabelOf } from '../../../shared/i18n/event-text.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
+import { isSeries } from '../../../shared/view/recurrence.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
-import { listAt } from '../../../shared/view/series.ts';
+import { listAt, standingListAt } from '../../../shared/view/series.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage } from '../../store/topics.ts';
+import { mayManage, mayReword } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { EventActions, EventHead } from './event-parts.tsx';
+import { EveryTime } from './every-time.tsx';
 import { dependsOnOrder, isCurrentHere, presentListHere, summarisePick } from './list-summary.ts';
 import { SeriesLine } from './series-line.tsx';
 import './list-card.css';
@@ -38,13 +40,13 @@ export function ListCard(props: ListCardProps) {
   const now = useMinute();
   const [chosen, setChosen] = useState<number | null>(null);
   const series = whole.event;
-  if (series?.rule === undefined) return <SingleListCard {...props} />;
+  if (!isSeries(series)) return <SingleListCard {...props} />;
   const list = (chosen !== null && listAt(whole, chosen)) || presentListHere(whole, now);
   const occurrence = list.event?.occurrence ?? 1;
   const final = message.finalList;
   const finalList = final === whole ? list : final && (listAt(final, occurrence) ?? undefined);
   return (
-    <SingleListCard {...props} list={list} message={{ ...message, finalList }}>
+    <SingleListCard {...props} list={list} message={{ ...message, finalList }} whole={whole}>
       <SeriesLine
         series={series}
         occurrence={occurrence}
@@ -55,9 +57,11 @@ export function ListCard(props: ListCardProps) {
   );
 }
 
-/** `children` go into an event's head. */
-function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }) {
-  const { list, message, selfPerson } = props;
+/** `children` go into an event's head. `whole` is the series, if the list is one of its occurrences. */
+function SingleListCard(
+  props: ListCardProps & { readonly children?: ReactNode; readonly whole?: List },
+) {
+  const { list, message, selfPerson, whole } = props;
   const { pick, showWarning } = useActions();
   const { event } = list;
   const now = useMinute();
@@ -69,11 +73,19 @@ function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }
     clickedOption && summarisePick(selfPerson, clickedOption, list, message.finalList).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
+    // A standing pick would still put the user on the option, so they leave it by declining this date.
+    const standing = whole && standingListAt(whole, event?.occurrence)?.options;
+    const isHeld =
+      by.includes(selfPerson) &&
+      standing?.some((one) => one.number === number && one.by.includes(selfPerson)) === true;
+    const declined = isHeld
+      ? list.options.find((one) => answerOf(list, one) === 'declined')
+      : undefined;
     const picked = await pick({
       message: message.id,
       ...(event?.occurrence !== undefined && { occurrence: event.occurrence }),
-      option: number,
-      isOn: !by.includes(selfPerson),
+      option: declined?.number ?? number,
+      isOn: declined !== undefined || !by.includes(selfPerson),
     });
     if (picked.ok) setClicked(number);
     else showWarning(picked.error.message);
@@ -98,6 +110,7 @@ function SingleListCard(props: ListCardProps & { readonly children?: ReactNode }
           </li>
         ))}
       </ul>
+      {whole && <EveryTime {...props} message={message.id} list={whole} />}
       <Footer {...props}>
         {event && <EventActions {...props} event={event} hasEnded={hasEnded} />}
       </Footer>
@@ -204,7 +217,7 @@ function Avatars(props: { readonly people: readonly PersonKey[]; readonly isOrde
 /** The card's footer: the list's kind and further actions. */
 function Footer(props: ListCardProps & { readonly children: ReactNode }) {
   const { isTabbable, list } = props;
-  const { author, id, content, finalList } = props.message;
+  const { author, id, content, finalList, topic } = props.message;
   const isEvent = list.event !== undefined;
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
@@ -212,7 +225,8 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
   const isOwn =
     useChat(({ status }) => isSelfPerson(status, author)) && content.mayBeForged !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
-  const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
+  const isUnbarred = useChat(({ status }) => mayReword(status, topic));
+  const mayAdd = mayClose && isOwn && isUnbarred && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.
   const mayChangeOutcome = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   // An event's head shows what it is, and that it is cancelled.

@@ -24,8 +24,18 @@ export const events = {
       keep: 'Keep it',
     },
     series: {
-      every: { never: 'Never', week: 'Weekly', fortnight: 'Every second week', month: 'Monthly' },
+      every: {
+        never: 'Never',
+        week: 'Weekly',
+        fortnight: 'Every second week',
+        month: 'Monthly',
+        'month-weekday': (weekday: string, week: number) =>
+          `Monthly on the ${['first', 'second', 'third', 'fourth', 'fifth'][week - 1]} ${weekday}`,
+        'month-last-weekday': (weekday: string) => `Monthly on the last ${weekday}`,
+        'month-last-day': 'Monthly on the last day',
+      },
       until: (interval: string, day: string) => `${interval} until ${day}`,
+      everyTime: 'Going every time',
       all: 'all dates',
       earlier: 'Earlier date',
       later: 'Later date',
@@ -50,6 +60,7 @@ export const events = {
       move: 'Move the event',
       moveHint: 'The group gets a message. All answers stay.',
       title: 'Title',
+      agenda: 'Agenda (optional)',
       isAllDay: 'All day',
       start: { label: 'Start', date: 'Start date', time: 'Start time' },
       end: { label: 'End (optional)', date: 'End date', time: 'End time' },
