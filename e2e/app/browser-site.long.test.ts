@@ -77,7 +77,7 @@ async function lose(kind: 'indexed-db' | 'opfs'): Promise<void> {
   await phone.app.page.goto(`${group.site.url}/app/`);
 }
 
-test('a name and one tap lead to the first message by mailbox, and the page then opens offline', async () => {
+test('a name and one tap lead to the first message by mailbox, and the link then opens offline', async () => {
   group = await groupOnSite(launcher, lasting());
   const { ada, folder, relays, site, url } = group;
   await ada.messages.sendText({ text: 'Who brings bread?' });
@@ -101,7 +101,7 @@ test('a name and one tap lead to the first message by mailbox, and the page then
   site.close();
   for (const relay of relays) relay.disappear();
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
-  await page.reload();
+  await page.goto(url);
   await expect.poll(() => shownTexts(phone)).toEqual(said);
   expect(await page.getByText(english.keepsLittle).count()).toBe(0);
 

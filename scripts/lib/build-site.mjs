@@ -6,6 +6,9 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, runnerImport } from 'vite';
+import { classicScript } from '../../build/classic-script.ts';
+import { BUILD_TARGETS } from '../../shared/browsers.ts';
+import { INVITATION_PAGE } from '../../shared/invites/link.ts';
 import { pageEditsFor } from '../../shared/page-settings.ts';
 import { readManifest } from './files.mjs';
 import { licencesOfWeb } from './licences.mjs';
@@ -24,12 +27,13 @@ const source = join(root, 'web', 'site');
  */
 let compiled;
 
-/** @returns {Promise<[{ script: string, style: string }, { module: { pagesOf: (build: object) => ReadonlyMap<string, string> } }]>} */
+/** @returns {Promise<[{ script: string, style: string }, { module: { pagesOf: (build: object) => ReadonlyMap<string, string> } }, string]>} */
 async function compile() {
   const pages = join(source, 'pages', 'index.tsx');
   return [
     await buildBrowserPart(),
     await runnerImport(pages, { configFile: false, logLevel: 'warn' }),
+    await classicScript(join(root, 'web', 'peer', 'invitation-worker.ts'), BUILD_TARGETS),
   ];
 }
 
@@ -44,7 +48,7 @@ export async function buildSite(
   { fileServers = [], forwarder = null, relays = [], releases, site },
   stunServers = null,
 ) {
-  const [{ script, style }, { module }] = await (compiled ??= compile());
+  const [{ script, style }, { module }, invitationWorker] = await (compiled ??= compile());
   const policy = [
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
     `script-src ${hashOf(script)}; style-src ${hashOf(style)}`,
@@ -57,6 +61,7 @@ export async function buildSite(
     mkdirSync(join(folder, dirname(path)), { recursive: true });
     writeFileSync(join(folder, path), page);
   }
+  writeFileSync(join(folder, INVITATION_PAGE, 'service-worker.js'), invitationWorker);
   cpSync(join(source, 'pictures'), join(folder, 'pictures'), { recursive: true });
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));

@@ -6,7 +6,9 @@
  */
 import { languageOfLocale } from '../../shared/i18n/system-language.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
+import { INVITATION_PAGE } from '../../shared/invites/link.ts';
 import { incrementBadge } from './app-badge.ts';
+import { forwardingPage } from './forwarding-page.ts';
 import { storeShare } from './share-target.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -160,4 +162,7 @@ self.addEventListener('fetch', (event) => {
   if (url === scope && event.request.method === 'POST')
     event.respondWith(storeShare(event.request));
   else if (url === scope || FILES.has(url)) event.respondWith(serve(url));
+  // As main/platform/pages/page-server.ts redirects them.
+  else if (url === scope + INVITATION_PAGE || url === `${scope}app/`)
+    event.respondWith(forwardingPage(scope));
 });

@@ -1,4 +1,5 @@
 /** Registers the service worker, and detects and activates its updates. */
+import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
 
 /** While joining, caching of the lazily loaded files is delayed this long, so that their download doesn't slow the join. */
 const PRECACHE_DELAY_MS = 10_000;
@@ -57,6 +58,9 @@ export class PageUpdates {
       .catch(() => null);
     if (registration === null) return;
     this.#registration = registration;
+    // On the site: see ../invitation-worker.ts.
+    if (registration.scope.endsWith('/app/'))
+      navigator.serviceWorker.register(`../${INVITATION_PAGE}service-worker.js`).catch(() => null);
     const checkWaiting = (): void => {
       // Without an active service worker, the waiting one is the first installation and not an update.
       if (registration.waiting !== null && registration.active !== null) onReady();
