@@ -101,6 +101,7 @@ export class GroupOpener implements OpenerState {
   readonly #diskRetry: DiskRetry;
   #phase: GroupPhase = { kind: 'opening' };
   #attempt: OpeningAttempt | null = null;
+  #lastParams: OpenParams | null = null;
   #selfPerson: PersonKey | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
   #announcedFork: AnnouncedFork | null = null;
@@ -128,6 +129,11 @@ export class GroupOpener implements OpenerState {
 
   get attempt(): OpeningAttempt | null {
     return this.#attempt;
+  }
+
+  /** Those of the newest attempt, also after it has ended. */
+  get lastParams(): OpenParams | null {
+    return this.#lastParams;
   }
 
   get selfPerson(): PersonKey | null {
@@ -159,6 +165,7 @@ export class GroupOpener implements OpenerState {
     this.#diskRetry.cancel();
     const attempt = new OpeningAttempt(params);
     this.#attempt = attempt;
+    this.#lastParams = params;
     this.#failure = null;
     this.#announcedFork = null;
     this.#dueFork = null;

@@ -22,6 +22,8 @@ export interface OpenParams {
   readonly requestedLink?: string;
   /** The user stays out of this new group's mailbox and DHT, by what they said at this time elsewhere. */
   readonly stayedOutAt?: number | undefined;
+  /** What a group that is being founded is called until its log names it. */
+  readonly title?: string;
   /** Passed to the peer as they are. */
   readonly options?: Pick<
     PeerOptions,

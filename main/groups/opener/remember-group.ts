@@ -18,7 +18,7 @@ export function rememberGroup(
   const profile = { id, name, host, port };
   const now = wallNow();
   const known = groupSettings ?? {
-    title: params.target.parsedLink?.groupName ?? '',
+    title: params.title ?? params.target.parsedLink?.groupName ?? '',
     readTo: null,
     notificationLevel: null,
     people: {},

@@ -30,8 +30,10 @@ import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-memb
 export interface CardSource {
   readonly directChat: DirectCardFields;
   readonly closing: ClosingCardFields;
-  /** The current attempt's join target; null without one. */
+  /** The newest attempt's join target; null without one. */
   readonly target: JoinTarget | null;
+  /** See `OpenParams.title`. */
+  readonly title: string | undefined;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;
   /** See `GroupCard.hasUnsent`. */
@@ -52,6 +54,7 @@ export function groupCardOf(
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     settings?.title ??
+    source.title ??
     target?.parsedLink?.groupName ??
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;

@@ -205,7 +205,8 @@ export class GroupSession {
     return groupCardOf(this.#context, {
       directChat: this.directChat.cardFields,
       closing: this.closing.cardFields,
-      target: this.opener.attempt?.params.target ?? null,
+      target: this.opener.lastParams?.target ?? null,
+      title: this.opener.lastParams?.title,
       error: this.opener.failure?.error ?? null,
       hasUnsent: unreplicatedMessagesOf(this.#context, this.#context.lastStatus).messages > 0,
       now: wallNow(),

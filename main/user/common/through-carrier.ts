@@ -46,6 +46,8 @@ interface Founding {
   readonly ref: GroupRef;
   /** Null for a direct chat. */
   readonly groupName: string | null;
+  /** See `OpenParams.title`; by default `groupName`. */
+  readonly title?: string;
   /** The user's name; by default the one in the carrier. */
   readonly name?: string | undefined;
   /** Writes the group's further first records. */
@@ -56,7 +58,7 @@ interface Founding {
 export async function foundThrough(
   { leaving, manager }: ServiceDeps,
   carrier: ActiveMembership,
-  { begin, groupName, name, ref }: Founding,
+  { begin, groupName, name, ref, title = groupName ?? '' }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
   const requested = identityIn(carrier, name);
   const opening = foundParams({ ...requested, groupName: groupName ?? '' });
@@ -70,7 +72,7 @@ export async function foundThrough(
   await begun?.opener.whenStarted();
   const opened =
     begun === null
-      ? await manager.addAndOpen(ref, { ...opening, options, stayedOutAt }, true)
+      ? await manager.addAndOpen(ref, { ...opening, options, stayedOutAt, title }, true)
       : ok(null);
   if (!opened.ok) return notOpened(opened.error);
   const founded = activeMembershipOf(manager.get(ref));

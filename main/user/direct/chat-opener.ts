@@ -33,7 +33,12 @@ export async function createDirectChat(
   };
   const begin = async ({ peer }: ActiveMembership): Promise<Result<null, PeerError>> =>
     peer.direct.terms === null ? peer.direct.begin(terms) : ok(null);
-  const chat = await foundThrough(deps, carrier, { ref, groupName: null, begin });
+  const chat = await foundThrough(deps, carrier, {
+    ref,
+    groupName: null,
+    title: terms.name,
+    begin,
+  });
   return chat.ok ? ok(chat.value.session.ref) : chat;
 }
 

@@ -160,10 +160,21 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Shows the start screen with prefilled values and the last attempt's error. */
   showForm(prefill: Prefill, error: FormError | null = null): void {
+    this.fillForm(prefill, error);
+    this.#window.select(null);
+  }
+
+  /** Like {@link showForm}, but it tells the window nothing. */
+  fillForm(prefill: Prefill, error: FormError | null): void {
     this.#prefill = { ...this.#prefill, isFromClipboard: false, ...prefill };
     const { inviteLink = '', isFromClipboard = false } = this.#prefill;
     this.#view = { ...this.#view, inviteLink, isFromClipboard, error };
-    this.#window.select(null);
+  }
+
+  /** Drops the form's invitation once the user is in its group, also by another way, such as a passkey or a second link. */
+  onGroupOpened(): void {
+    const parsed = parseInvite(this.#view.inviteLink);
+    if (parsed.ok && this.#groupOf(parsed.value) !== null) this.fillForm({ inviteLink: '' }, null);
   }
 
   /**
@@ -208,13 +219,6 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const form = { ...this.#view.proposed, name, seed: '', inviteLink, code: '' };
     const joined = await this.joinGroup(form);
     if (!joined.ok) this.showForm({ name, inviteLink }, joined.error);
-  }
-
-  /** Returns to the form after a failed join, with the error at its field. */
-  backToForm(session: GroupSession): void {
-    const failure = session.opener.failure;
-    if (failure !== null) this.showForm(failure.prefill, failure.error);
-    void this.#deps.manager.removeAndStop(session);
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */

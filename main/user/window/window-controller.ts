@@ -81,6 +81,8 @@ export class WindowController
   /** Errors that came while their group was not on screen. */
   readonly #unseenErrors = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
+  /** The app has selected a join of its own, and the user has selected nothing since. */
+  #isSelectedUnasked = false;
   /** The invitation to a direct chat that is shown in place of a group. */
   #invitation: DirectChatView | null = null;
   #firstScreenDecided: Promise<void> = Promise.resolve();
@@ -237,10 +239,11 @@ export class WindowController
     const session = ref === null ? null : manager.get(ref);
     if ((ref !== null && session === null) || manager.isShutDown) return;
     if (session !== null && session.opener.failure !== null) {
-      this.startScreen.backToForm(session);
+      this.#backToForm(session);
       return;
     }
     this.#selected = ref;
+    this.#isSelectedUnasked = false;
     this.#invitation = invitation;
     this.#pollStatus();
     if (ref === null) {
@@ -255,11 +258,20 @@ export class WindowController
 
   /** Selects the group, but only if no group is selected and the user has no other group. */
   onJoinedAutomatically(ref: GroupRef): void {
-    if (
-      this.#selected === null &&
-      this.#deps.settingsStore.groups().every((known) => known.ref === ref)
-    )
-      this.select(ref);
+    const hasOthers = this.#deps.settingsStore.groups().some((known) => known.ref !== ref);
+    if (this.#selected !== null || hasOthers) return;
+    this.select(ref);
+    this.#isSelectedUnasked = this.#selected === ref;
+  }
+
+  /** A join that the app has selected gives way to the first group that opens, unless the user has written in it. */
+  #onOpened(ref: GroupRef): void {
+    const { manager } = this.#deps;
+    this.startScreen.onGroupOpened();
+    const shown = this.#isSelectedUnasked ? manager.get(this.#selected ?? '') : null;
+    if (shown?.phase.kind !== 'joining' || manager.get(ref)?.directChat.isDirect !== false) return;
+    const { earlyMessages, hasDraft } = this.drafts.cardFieldsOf(shown);
+    if (!hasDraft && earlyMessages === undefined) this.select(ref);
   }
 
   /** Selects a group and jumps to a message in it. */
@@ -285,6 +297,7 @@ export class WindowController
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.listings.onGroupEvent(event);
+    if (event.kind === 'phase-changed' && event.payload.kind === 'open') this.#onOpened(ref);
     if (event.kind === 'error-reported' && !this.#isErrorShown(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);
       return;
@@ -330,7 +343,17 @@ export class WindowController
   }
 
   onOpenFailed(session: GroupSession): void {
-    if (this.#selected === session.ref) this.startScreen.backToForm(session);
+    if (this.#selected === session.ref) this.#backToForm(session);
+  }
+
+  /** Returns to the form after a failed join. The error moves from the group's card to its field in one update. */
+  #backToForm(session: GroupSession): void {
+    const { failure } = session.opener;
+    if (failure !== null) this.startScreen.fillForm(failure.prefill, failure.error);
+    this.#selected = null;
+    this.#invitation = null;
+    void this.#deps.manager.removeAndStop(session);
+    this.select(null);
   }
 
   onRemoved(ref: GroupRef): void {
