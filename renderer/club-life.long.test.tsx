@@ -1,7 +1,7 @@
 /** What the window says and offers when a club's people change: a silent voter, a successor, a new device, a freed seat. */
-import { cleanup, screen } from '@testing-library/react';
+import { act, cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventListOf } from '../shared/i18n/event-text.ts';
 import { t } from '../shared/i18n/texts.ts';
 import { DAY_MS, HOUR_MS } from '../shared/util/durations.ts';
@@ -74,6 +74,30 @@ describe('the sole voter has been silent for a week', () => {
     await screen.findByText('Has anybody seen Ben?');
     expect(screen.queryByRole('button', { name: t.fork.stalled.goOn })).toBeNull();
   });
+});
+
+test('a retired voter is mentioned only if the takeover doesn’t come, and is not waited for', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const lost = { ...member(2), person: member(1).key, voter: true, retired: true, excluded: true };
+  const members = [{ ...member(1), admin: true, voter: false }, lost];
+  const succession = { isInformed: true, activeAt: {} };
+  const stalled = { established: false, leader: null, peers: [], voters: [2] };
+  const pending = [waitingMessage('Back again')];
+  show({
+    snapshot: snapshot({ status: status({ ...stalled, mailbox, members, succession }), pending }),
+  });
+  await screen.findByText('Back again');
+  expect(screen.queryByRole('button', { name: t.fork.stalled.goOn })).toBeNull();
+  act(() => void vi.advanceTimersByTime(15_000));
+  screen.getByText(t.fork.stalled.retired);
+});
+
+test('a removed member reads once who has removed her, and is not asked to say hello', async () => {
+  const members = [{ ...member(1), excluded: true, excludedBy: ben }, member(2)];
+  show({ snapshot: snapshot({ status: status({ members }), conversation: conversationOf([]) }) });
+  expect(await screen.findAllByText(t.health.removed.headline(BEN))).toHaveLength(1);
+  expect(screen.queryByRole('heading', { name: t.conversation.empty.title })).toBeNull();
 });
 
 describe('the only admin', () => {

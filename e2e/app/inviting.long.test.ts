@@ -96,7 +96,7 @@ test('an admin removes a member, hides a message, and appoints another admin', a
   await ada.saveScreenshots('person');
   await ada.page.getByRole('button', { name: t.person.remove }).click();
   await button(ada, t.person.removing.remove).click();
-  await eve.page.getByText(t.health.removed.headline('Ada')).first().waitFor();
+  await eve.page.getByText(t.health.removed.headline('Ada')).waitFor();
   await ada.page.getByText(t.rows.removed('Ada', 'Eve')).waitFor();
   await ada.say('Only the two of us now.');
   await expect.poll(() => ben.texts()).toContain('Only the two of us now.');

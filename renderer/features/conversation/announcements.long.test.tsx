@@ -1,6 +1,6 @@
 /** Tests of screen reader announcements for new messages. */
 import { act, cleanup, screen } from '@testing-library/react';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Row } from '../../../shared/view/row.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -76,6 +76,18 @@ test.each<[string, readonly Row[], string]>([
   expect([list.getAttribute('aria-live'), said()]).toEqual(['off', '']);
   act(() => fake.emit('rows-changed', changeTo(...news)));
   expect(said()).toBe(words);
+});
+
+test('what was announced does not stay in the page beside its row', async () => {
+  const fake = createFakeBridge({ snapshot: before });
+  renderApp(fake);
+  await screen.findByRole('log', { name: 'Conversation' });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  act(() => fake.emit('rows-changed', changeTo(textRow(3, { text: 'hello' }))));
+  expect(said()).toBe('Ben Okafor: hello');
+  act(() => void vi.advanceTimersByTime(10_000));
+  expect(said()).toBe('');
 });
 
 test('announces a message when it appears, and not again when it becomes final', async () => {

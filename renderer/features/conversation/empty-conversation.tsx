@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { rowAt, totalRowCount } from '../../store/conversation/rows.ts';
-import { groupTitle } from '../../store/selectors.ts';
+import { groupTitle, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
@@ -25,7 +25,8 @@ export function EmptyConversation({ conversation }: { readonly conversation: Con
   );
   const invited = useInvitationsToSelectedGroup().map(({ to }) => sanitizeLine(to.name));
   const isHealing = useChat(({ status }) => status?.healing === 'fetching');
-  if (isHealing || !isEmpty(conversation)) return null;
+  const isRemoved = useChat(({ status }) => status !== null && removerName(status) !== null);
+  if (isHealing || isRemoved || !isEmpty(conversation)) return null;
   if (partner !== null) {
     return (
       <div className="list-empty">

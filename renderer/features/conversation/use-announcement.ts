@@ -20,6 +20,9 @@ const ANNOUNCED_MAX = 3;
 /** Longest part of a message that is announced, UTF-16 units. */
 const ANNOUNCED_LENGTH = 300;
 
+/** A live region is emptied after this long. Its text repeats a row, so a reader who went through the page would meet it twice. */
+const ANNOUNCED_FOR_MS = 7_000;
+
 interface Announcement {
   readonly text: string;
   /** Tells equal texts apart, as the React key of their node: a live region is read only when its DOM changes. */
@@ -59,6 +62,14 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
       isNews || text !== last.text ? { text, serial: last.serial + 1 } : last,
     );
   }, [blocks, conversation, selfPerson, status]);
+  useEffect(() => {
+    if (announcement.text === '') return undefined;
+    const timer = setTimeout(() => {
+      awaitingNames.current = [];
+      setAnnouncement((last) => (last === announcement ? { ...last, text: '' } : last));
+    }, ANNOUNCED_FOR_MS);
+    return () => clearTimeout(timer);
+  }, [announcement]);
   return announcement;
 }
 

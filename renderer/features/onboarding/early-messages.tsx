@@ -37,10 +37,11 @@ export function EarlyMessageList() {
   const { deleteEarlyMessage, markGreetingsRead } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
-  // True if the join request does not use the mailbox, or was refused. Greetings then show as “sending”, even if they were posted.
-  const isStalled = useChat(
-    ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
-  );
+  const isStopped = useChat(({ phase }) => phase.kind === 'joining' && needsInvitation(phase));
+  const unsent = isStopped ? 'undelivered' : 'sending';
+  // A greeting that was posted has not arrived if the join request was refused, or no longer uses the mailbox.
+  const isPostVoid =
+    useChat(({ phase }) => phase.kind === 'joining' && phase.mail === undefined) || isStopped;
   const own = useEarlyMessages();
   const partnerTexts = chat?.texts ?? [];
   const guestGreetings =
@@ -67,11 +68,11 @@ export function EarlyMessageList() {
     }),
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
-        ? { ...message, profile: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
+        ? { ...message, profile: self, tick: message.isPosted && !isPostVoid ? 'sent' : unsent }
         : {
             ...message,
             profile: self,
-            tick: 'sending',
+            tick: unsent,
             onDelete: () => void deleteEarlyMessage({ index }),
           },
     ),

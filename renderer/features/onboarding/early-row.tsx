@@ -24,7 +24,7 @@ export interface EarlyRowProps {
   /** Absent for a queued message, which gets its timestamp when it is sent. */
   readonly sentAt?: number;
   /** Null for another person's message. */
-  readonly tick: 'sending' | 'sent' | null;
+  readonly tick: 'sending' | 'sent' | 'undelivered' | null;
   readonly onDelete?: () => void;
 }
 
@@ -40,7 +40,8 @@ export function EarlyRow(
   const isOwn = tick !== null;
   const time = sentAt === undefined ? '' : formatTime(sentAt);
   const state = tick === null ? '' : t.delivery[tick];
-  const number = <RowNumber text={isTouch ? time : ''} title={state} tick={tick} />;
+  const icon = tick === 'undelivered' ? null : tick;
+  const number = <RowNumber text={isTouch ? time : ''} title={state} tick={icon} />;
   const head = first && (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
@@ -48,7 +49,9 @@ export function EarlyRow(
       {!isTouch && <span className="row-time">{time}</span>}
     </header>
   );
-  const delivery = tick === 'sending' && props.isLast && <p className="row-delivery">{state}</p>;
+  const delivery = isOwn && tick !== 'sent' && props.isLast && (
+    <p className="row-delivery">{state}</p>
+  );
   const body = (
     <div className="row-body">
       <div className="early-text">

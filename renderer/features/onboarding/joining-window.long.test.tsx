@@ -42,6 +42,23 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
   },
 );
 
+test.each([
+  { approval: 'declined', mail: 'posted' },
+  { approval: 'declined' },
+  { mail: 'refused' },
+])('a guest’s message is not under way once the join has ended with %j', async (end) => {
+  const phase = { kind: 'joining', joinLabel: '', hint: null, ...end };
+  const earlyMessages = [
+    { kind: 'greeting', text: 'Hello', sentAt: 1, isPosted: true },
+    { kind: 'queued', text: 'Anybody?' },
+  ];
+  const app = appView({ groups: [groupCard({ phase: 'joining', earlyMessages })] });
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByText(t.delivery.undelivered);
+  const name = new RegExp(`${t.delivery.undelivered}$`);
+  expect(screen.getAllByRole('article', { name })).toHaveLength(2);
+});
+
 test('a club server that can’t be reached is named, with the cause', async () => {
   const server = { kind: 'server', origin: 'https://club.test', obstacle: 'certificate' };
   const phase = { kind: 'joining', joinLabel: '', hint: null, server };

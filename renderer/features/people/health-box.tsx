@@ -17,13 +17,14 @@ export function HealthBox(props: {
 }) {
   const { children, health, note } = props;
   const { progress } = health;
+  // An alarm's banner has its headline, detail and remedy.
+  const isAlarm = health.tone === 'alarm';
   return (
     <div className="situation" data-tone={health.tone}>
       {children}
       <p role="status">
-        {hasHeadline(health) && <strong>{health.headline}</strong>}{' '}
-        {/* An alarm's detail and remedy are shown above the conversation instead. */}
-        {health.tone !== 'alarm' && health.detail} {note}
+        {hasHeadline(health) && <strong>{isAlarm ? health.label : health.headline}</strong>}{' '}
+        {!isAlarm && health.detail} {note}
       </p>
       {progress !== null && (
         <progress

@@ -6,6 +6,7 @@ export const delivery = {
     sending: 'Wird gesendet …',
     uploading: (percent: number) => `Wird gesendet … ${percent} %`,
     sent: 'Gesendet',
+    undelivered: 'Nicht zugestellt',
     delivered: 'Zugestellt',
     read: 'Gelesen',
     readBy: (readers: number, all: number) => `Gelesen: ${readers} von ${all}`,

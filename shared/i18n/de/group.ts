@@ -116,6 +116,8 @@ export const group = {
     stalled: {
       gone: (names: string) =>
         `Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Die Gruppe wartet noch auf ${names}.`,
+      retired:
+        'Plätze und die Reihenfolge der Nachrichten stehen erst fest, wenn ein anderes Gerät für dein abgemeldetes übernimmt.',
       silent: (names: string) =>
         `Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Die Gruppe wartet seit einer Woche auf ${names}.`,
       apart: (names: string) =>
@@ -254,7 +256,7 @@ export const group = {
     },
     lockedOut: {
       label: 'Dieses Gerät ist gesperrt',
-      headline: (by: string) => `${by} hat dieses Gerät gesperrt. Es bekommt nichts Neues mehr.`,
+      headline: (by: string) => `${by} hat dieses Gerät gesperrt.`,
     },
     retired: {
       label: 'Dieses Gerät ist abgemeldet',

@@ -5,6 +5,8 @@ export const delivery = {
     sending: 'Sending…',
     uploading: (percent: number) => `Sending… ${percent}%`,
     sent: 'Sent',
+    /** For the message of a guest who was not let in. */
+    undelivered: 'Not delivered',
     delivered: 'Delivered',
     read: 'Read',
     readBy: (readers: number, all: number) => `Read by ${readers} of ${all}`,

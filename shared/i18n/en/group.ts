@@ -121,6 +121,8 @@ export const group = {
     stalled: {
       gone: (names: string) =>
         `Seats and the order of messages aren’t final: the group still waits for ${names}.`,
+      retired:
+        'Seats and the order of messages aren’t final until another device takes over from your retired one.',
       silent: (names: string) =>
         `Seats and the order of messages aren’t final: there has been no sign of ${names} for a week.`,
       apart: (names: string) =>
@@ -266,7 +268,7 @@ export const group = {
     },
     lockedOut: {
       label: 'This device is locked out',
-      headline: (by: string) => `${by} has locked this device out. It gets nothing new.`,
+      headline: (by: string) => `${by} has locked this device out.`,
     },
     retired: {
       label: 'This device is retired',
