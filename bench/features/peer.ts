@@ -194,7 +194,7 @@ async function passkeyAndBlock(count: number): Promise<void> {
   await app.costOf(() => until(() => passkey() !== undefined));
   const output = new Uint8Array(randomBytes(32));
   await inApp(app, `set up a passkey for ${count} groups`, async () => {
-    await app.request('setUpPasskey', { output });
+    await app.request('setUpPasskey', { output, isBackupEligible: true });
     await until(() => passkey()?.state === 'on');
   });
   await inApp(app, `read its file`, () => app.request('readPasskeyFile', { output }));

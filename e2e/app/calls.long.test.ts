@@ -94,6 +94,7 @@ async function journey() {
   });
   await ada.joinByLink(link);
   await ada.untilOpen();
+  await ben.declineRecoveryFile();
   await ben.press(english.notifications.accept);
 
   await callInGroup(ada, ben);

@@ -145,6 +145,7 @@ async function joinClub({ ada, cleo, dan }, adminLink) {
   await ada.page.getByLabel(t.invitation.label).waitFor();
   expect(await button(ada, t.start.start.door).count()).toBe(0);
   await join(ada, adminLink, 'Ada');
+  await ada.declineRecoveryFile();
   await ada.page.getByText(t.club.name.question).waitFor();
   await ada.app.saveScreenshots('club-first-admin');
   await ada.press(t.club.name.button);
@@ -159,6 +160,7 @@ async function joinClub({ ada, cleo, dan }, adminLink) {
   await ada.say('Welcome');
   // The phones are connected only to the server, whose copy is no delivery.
   await ada.page.locator('.tick:is([data-tick=delivered], [data-tick=read])').waitFor();
+  await cleo.declineRecoveryFile();
   await cleo.press(english.notifications.accept);
   await cleo.page.getByText(english.notifications.offer).waitFor({ state: 'detached' });
 

@@ -41,14 +41,15 @@ async function openClub() {
   return club;
 }
 
-async function phoneWithKeychain(hasPrf = true) {
+async function phoneWithKeychain({ hasPrf = true, isSynced = true } = {}) {
   const phone = await openPhone(launcher);
   const session = await phone.page.context().newCDPSession(phone.page);
   await session.send('WebAuthn.enable');
   const options = { protocol: 'ctap2', ctap2Version: 'ctap2_1', transport: 'internal' } as const;
   const verifies = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
-  await session.send('WebAuthn.addVirtualAuthenticator', {
-    options: { ...options, ...verifies, hasPrf },
+  const backup = { defaultBackupEligibility: isSynced, defaultBackupState: isSynced };
+  const keychain = await session.send('WebAuthn.addVirtualAuthenticator', {
+    options: { ...options, ...verifies, ...backup, hasPrf },
   });
   const seen = { checks: 0 };
   for (const event of ['WebAuthn.credentialAdded', 'WebAuthn.credentialAsserted'] as const)
@@ -57,7 +58,9 @@ async function phoneWithKeychain(hasPrf = true) {
     await phone.close();
     await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
   }
-  return Object.assign(phone, { erase, seen });
+  const passkeys = async () =>
+    (await session.send('WebAuthn.getCredentials', keychain)).credentials;
+  return Object.assign(phone, { erase, passkeys, seen });
 }
 
 /** The virtual authenticator can't export a PRF secret, so a synced keychain is played by asking the first phone's. */
@@ -68,14 +71,18 @@ async function phoneSyncedWith(first: VisitingPhone) {
       const extensions = { prf: { eval: { first: new Uint8Array(bytes) } } };
       const publicKey = { challenge: new Uint8Array(32), userVerification: 'required', extensions };
       const found = await navigator.credentials.get({ publicKey });
-      return [...new Uint8Array(found.getClientExtensionResults().prf.results.first)];
+      const { first: output } = found.getClientExtensionResults().prf.results;
+      return [output, found.response.authenticatorData].map((part) => [...new Uint8Array(part)]);
     }, input),
   );
   await phone.page.addInitScript(() => {
     if (!isSecureContext) return;
     navigator.credentials.get = async ({ publicKey }) => {
-      const first = await askKeychain([...publicKey.extensions.prf.eval.first]);
-      return { getClientExtensionResults: () => ({ prf: { results: { first } } }) };
+      const [first, authenticatorData] = await askKeychain([
+        ...publicKey.extensions.prf.eval.first,
+      ]);
+      const getClientExtensionResults = () => ({ prf: { results: { first } } });
+      return { getClientExtensionResults, response: { authenticatorData } };
     };
   });
   return phone;
@@ -86,18 +93,11 @@ const reads = ({ page }: VisitingPhone, text: string) => page.getByText(text).fi
 const isOn = (phone: VisitingPhone) =>
   expect.poll(async () => (await appOf(phone)).recovery?.passkey?.state).toBe('on');
 
-/** Joins, and dismisses the offers that come before the card. */
+/** The offer comes before all others. */
 async function joinUntilCard(phone: VisitingPhone, url: string, name: string) {
   await phone.visit(url);
   await phone.join(name);
-  const hints = phone.page.locator('.composer-hint');
-  const dismiss = hints.filter({ hasNotText: texts.offer }).getByRole('button').last();
-  const isCardShown = async () => {
-    // The card may replace an offer before the click. A covered button is never clicked, and then the card never comes.
-    if (await dismiss.isVisible()) await dismiss.click({ timeout: 2_000 }).catch(() => undefined);
-    return hints.filter({ hasText: texts.offer }).isVisible();
-  };
-  await expect.poll(isCardShown).toBe(true);
+  await reads(phone, texts.offer);
 }
 
 async function joinWithPasskey(club, name: string, url?: string) {
@@ -212,19 +212,43 @@ test(
   },
 );
 
+test('a passkey that stays on its phone leads to the file, and a second one replaces none', async () => {
+  const club = await openClub();
+  const phone = await phoneWithKeychain({ isSynced: false });
+  await joinUntilCard(phone, (await club.server.ask({ cmd: 'invite' })).url, 'Dan');
+  await phone.press(texts.turnOn);
+  await reads(phone, texts.states.bound);
+  await phone.page.evaluate(() => lockstep.endPasskey({}));
+  await phone.press(texts.turnOn);
+  await reads(phone, texts.states.bound);
+  expect(await phone.passkeys()).toHaveLength(2);
+  await phone.app.saveScreenshots('passkey-bound');
+  await phone.press(t.recovery.make);
+  await reads(phone, t.recovery.explained);
+
+  // The invitation's link leads back to the chat without the server.
+  const { url } = await club.server.ask({ cmd: 'invite' });
+  await phone.page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await phone.close();
+  await club.server.kill();
+  launcher.console.provokes(/ERR_CONNECTION_REFUSED|ERR_FAILED/);
+  await phone.visit(url);
+  await phone.app.untilOpen();
+});
+
 test(
   'without PRF the card leads to the file, and it returns once if storage may not last',
   JOURNEY,
   async () => {
     const club = await openClub();
-    const phone = await phoneWithKeychain(false);
+    const phone = await phoneWithKeychain({ hasPrf: false });
     await joinUntilCard(phone, (await club.server.ask({ cmd: 'invite' })).url, 'Cleo');
     await phone.press(texts.turnOn);
     await reads(phone, texts.problems.unsupported);
     await phone.press(t.recovery.make);
     await reads(phone, t.recovery.explained);
     await phone.page.keyboard.press('Escape');
-    const hint = phone.page.locator('.composer-hint');
+    const hint = phone.page.locator('.composer-hint', { hasText: 'passkey' });
     await phone.tap(hint.getByRole('button').last());
     await hint.waitFor({ state: 'detached' });
 

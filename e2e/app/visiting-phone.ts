@@ -65,6 +65,11 @@ export async function openPhone(
       await press(menu);
       for (const name of names) await phone.tap(page.getByRole('menuitem', { name, exact: true }));
     },
+    /** On a club's page it comes before all other offers. This phone has no keychain. */
+    declineRecoveryFile: () =>
+      phone.tap(
+        page.locator('.composer-hint', { hasText: t.recovery.offer }).getByRole('button').last(),
+      ),
     hasMessage: (text: string) => expect.poll(() => shownTexts(phone)).toContain(text),
     /** The bodies of its notifications. */
     rings: () => endpoints.flatMap((endpoint) => (push ? ringsAt(push, { endpoint }) : [])),

@@ -228,7 +228,9 @@ test('a passkey: the club server with its file, and the page that keeps it curre
   ada.homeServer = { origin: server.origin, isOwnGroup: (group) => group === sharedId };
   await ada.start();
   const output = new Uint8Array(32).fill(7);
-  await until(async () => valueOf(await ada.request('setUpPasskey', { output })));
+  await until(async () =>
+    valueOf(await ada.request('setUpPasskey', { output, isBackupEligible: true })),
+  );
   await until(() => expect(ada.recovery.view()?.passkey?.state).toBe('on'));
   await ada.quit();
   await server.peer.quit();

@@ -54,6 +54,12 @@ test.each(releasesSince('2a780de3d'))('a passkey of %s', async (release) => {
   await untilOpens(CLUB);
 
   const ada = await openPage(join(home, 'ada'));
+  // 2a780de3d has not stored whether the passkey can be backed up.
+  await until(() => expect(ada.recovery.view()?.passkey?.state).toBe('unchecked'));
+  const another = { output: new Uint8Array(output.length), isBackupEligible: true };
+  expect(await ada.request('checkPasskey', another)).toMatchObject({ ok: false });
+  expect(ada.recovery.view()?.passkey?.state).toBe('unchecked');
+  valueOf(await ada.request('checkPasskey', { output, isBackupEligible: true }));
   await until(() => expect(ada.recovery.view()?.passkey?.state).toBe('on'));
   valueOf(await ada.request('renameGroup', { group: ada.group(CLUB).ref, name: 'Rowers' }));
   await until(() => {
@@ -63,6 +69,12 @@ test.each(releasesSince('2a780de3d'))('a passkey of %s', async (release) => {
   await untilOpens('Rowers');
   await ada.quit();
 
-  valueOf(await empty.request('restoreFromPasskey', { output, retiresOthers: true }));
+  valueOf(
+    await empty.request('restoreFromPasskey', {
+      output,
+      isBackupEligible: true,
+      retiresOthers: true,
+    }),
+  );
   await until(() => expect(empty.texts('Rowers')).toEqual(['Welcome to the club.']));
 });

@@ -4,17 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
+import type { NewRecoveryFile } from '../../shared/ipc/recovery.ts';
 import { Club } from '../year/club.ts';
 import { withCommittee } from '../year/cuts/taps/steps.ts';
 import type { Visit } from '../year/cuts/visit.ts';
 import { Scene } from '../year/cuts/worlds.ts';
 import { blobs, startServices } from '../year/services.ts';
 
-const PASSKEY = { output: new Uint8Array(32).fill(7) };
+const PASSKEY = { output: new Uint8Array(32).fill(7), isBackupEligible: true };
 const ENDED = t.recovery.passkey.problems.missing;
 
-/** Ben has a passkey. */
-async function openScene() {
+/** Ben has a passkey, which he has made after `before`. */
+async function openScene(before?: (scene: Scene) => Promise<unknown>) {
   startServices();
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-passkey-'));
   const scene = new Scene(new Club(folder, false), 'server');
@@ -23,6 +24,7 @@ async function openScene() {
     rmSync(folder, { recursive: true });
   });
   await scene.found();
+  await before?.(scene);
   await scene.visit('Ben', (visit) => visit.ask('setUpPasskey', PASSKEY));
   return scene;
 }
@@ -34,8 +36,9 @@ async function on<Value>(scene: Scene, name: string, ask: (visit: Visit) => Prom
 }
 
 /** What the stored file opens, or why it doesn't. */
-async function opens(scene: Scene) {
-  const read = await on(scene, 'Ben.phone9', ({ app }) => app.ask('readPasskeyFile', PASSKEY));
+async function opens(scene: Scene, { output } = PASSKEY, isCrossPlatform = false) {
+  const form = { output, isCrossPlatform };
+  const read = await on(scene, 'Ben.phone9', ({ app }) => app.ask('readPasskeyFile', form));
   return read.ok ? read.value.opens.toSorted() : read.error.message;
 }
 
@@ -158,4 +161,68 @@ test('another device ends it, and the first one says so', async () => {
   await scene.visit('Ben.phone2', (visit) => visit.ask('endPasskey', {}));
   expect(await opens(scene)).toBe(ENDED);
   expect((await viewOn(scene, 'Ben')).recovery.passkey.state).toBe('off');
+});
+
+test('a second passkey leaves the first valid, and is not “on” if it stays on its device', async () => {
+  const scene = await openScene();
+  const bound = { output: new Uint8Array(32).fill(8), isBackupEligible: false };
+  expect(await opens(scene, bound, true)).toBe(t.recovery.passkey.problems.missingByCode);
+  await scene.visit('Ben.phone2', async (visit) => {
+    const { text, words } = await on(scene, 'Ben', (ben) => ben.ask('makeRecoveryFile', {}));
+    const file = new TextEncoder().encode(text);
+    await visit.ask('restoreFromFile', { file, words: words.join(' '), retiresOthers: false });
+  });
+  await scene.visit('Ben.phone2', (visit) => visit.ask('setUpPasskey', bound));
+  expect([await opens(scene), await opens(scene, bound)]).toEqual([['Club'], ['Club']]);
+  await scene.visit('Ben.phone3', (visit) =>
+    visit.ask('restoreFromPasskey', { ...bound, retiresOthers: false }),
+  );
+  const states = [];
+  for (const name of ['Ben', 'Ben.phone2', 'Ben.phone3'])
+    states.push((await viewOn(scene, name)).recovery.passkey.state);
+  expect(states).toEqual(['on', 'bound', 'bound']);
+});
+
+/** The names of the groups that the window selects, while `tap` and what follows it run. */
+function shownAfter(scene: Scene, name: string, tap: (visit: Visit) => Promise<unknown>) {
+  return on(scene, name, async (visit) => {
+    const shown = new Set<string>();
+    visit.app.onEvent = ({ kind, payload }) => {
+      const card =
+        kind === 'app-changed' && payload.groups.find(({ ref }) => ref === payload.selected);
+      if (card) shown.add(card.name);
+    };
+    await tap(visit);
+    await visit.look();
+    return [...shown];
+  });
+}
+
+test('coming back shows the club, and not a chat that waits for its partner', async () => {
+  let made!: NewRecoveryFile;
+  // Both files have the order of the list, where the chat is first.
+  const scene = await openScene(async (before) => {
+    await chat(before, 'Ben', 'Cleo');
+    await before.settle();
+    await before.visit('Ben', async (visit) =>
+      visit.ask('pinGroup', { group: await visit.group('Cleo'), isOn: true, tap: 'pin' }),
+    );
+    made = await on(before, 'Ben', (visit) => visit.ask('makeRecoveryFile', {}));
+    expect(made.opens).toEqual(['Cleo', 'Club']);
+  });
+  const form = { ...PASSKEY, retiresOthers: false };
+  expect(
+    await shownAfter(scene, 'Ben.phone2', (visit) => visit.ask('restoreFromPasskey', form)),
+  ).toEqual(['Club']);
+
+  // An app knows no club as its own, so it shows the first join until a group is ready.
+  const { text, words } = made;
+  const file = {
+    file: new TextEncoder().encode(text),
+    words: words.join(' '),
+    retiresOthers: false,
+  };
+  expect(
+    await shownAfter(scene, 'Ben.laptop', (visit) => visit.ask('restoreFromFile', file)),
+  ).toEqual(['Cleo', 'Club']);
 });

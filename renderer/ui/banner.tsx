@@ -45,15 +45,16 @@ const PRIORITY = [
   'no-connection',
   'admitting',
   'expired-mail',
-  // Offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
+  // Offers of protection from a loss.
+  'sole-admin',
+  'recovery',
+  // Other offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
   'club-name',
   'iphone-icon',
   'notifications',
   'install',
   'file-servers',
   'always-on',
-  'sole-admin',
-  'recovery',
   // It may last for weeks, and must hide nothing else.
   'leaving',
 ] as const;

@@ -24,12 +24,15 @@ export function restoreFileOf(name: string, start: Uint8Array): RestoreFile {
 export const PRF_BYTES = 32;
 
 export interface PasskeyView {
-  /** `on`: the club server has returned the current file. */
-  readonly state: 'off' | 'saving' | 'on';
-  /** The names of the groups that a passkey that is on doesn't open. */
+  /**
+   * It is `saving` until the club server has returned the current file. Then WebAuthn's flag “backup eligible” decides: it is `on` with
+   * the flag, `bound` without it, and `unchecked` if an earlier version has made the passkey and not stored the flag.
+   */
+  readonly state: 'off' | 'saving' | 'on' | 'bound' | 'unchecked';
+  /** The names of the groups that the stored file doesn't open. */
   readonly misses?: readonly string[];
-  /** The user in the server's group. A new passkey with this id replaces the earlier one in the keychain. */
-  readonly user: { readonly id: string; readonly name: string };
+  /** The user's name in the server's group. */
+  readonly userName: string;
 }
 
 export interface RecoveryView {

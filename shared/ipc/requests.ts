@@ -342,6 +342,7 @@ const prfOutput = v.pipe(
   bytes(PRF_BYTES),
   v.check(({ length }) => length === PRF_BYTES),
 );
+const usedPasskey = { output: prfOutput, isBackupEligible: v.boolean() };
 
 /** The recovery file; handled by main/user/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
@@ -375,15 +376,21 @@ export const RECOVERY_REQUESTS = {
     orError<null>,
   ),
   /** Begins to keep a recovery file for a new passkey on the page's club server. Progress shows in `RecoveryView.passkey`. */
-  setUpPasskey: appRequest('awaited', { output: prfOutput }, orError<null>),
+  setUpPasskey: appRequest('awaited', usedPasskey, orError<null>),
+  /** Stores the flag of this device's passkey. Any other passkey is refused. */
+  checkPasskey: appRequest('awaited', usedPasskey, orError<null>),
   /** Revokes the invites of this device's passkey. */
   endPasskey: appRequest('awaited', {}, orError<null>),
-  /** Fetches a passkey's file from the page's club server, and previews it. */
-  readPasskeyFile: appRequest('transient', { output: prfOutput }, orError<RecoveryPreview>),
+  /** Fetches a passkey's file from the page's club server, and previews it. `isCrossPlatform`: another device has answered. */
+  readPasskeyFile: appRequest(
+    'transient',
+    { output: prfOutput, isCrossPlatform: v.optional(v.boolean()) },
+    orError<RecoveryPreview>,
+  ),
   /** Like `restoreFromFile`. */
   restoreFromPasskey: appRequest(
     'awaited',
-    { output: prfOutput, retiresOthers: v.boolean() },
+    { ...usedPasskey, retiresOthers: v.boolean() },
     orError<null>,
   ),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */

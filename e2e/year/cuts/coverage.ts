@@ -106,6 +106,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   dismissTurnedAway: LOCAL,
   dismissLostWarning: LOCAL,
   dismissRecoveryNotice: LOCAL,
+  checkPasskey: LOCAL,
   markGreetingsRead: LOCAL,
   markPlayed: LOCAL,
   confirmSafetyNumber: LOCAL,

@@ -23,7 +23,13 @@ function problemText(problem: RecoveryProblem): string {
 /** Where a recovery file is, and what opens it. */
 export type RecoverySource =
   | { readonly kind: 'words'; readonly file: Uint8Array; readonly words: string }
-  | { readonly kind: 'passkey'; readonly output: Uint8Array; readonly origin: string | undefined };
+  | {
+      readonly kind: 'passkey';
+      readonly output: Uint8Array;
+      readonly origin: string | undefined;
+      readonly isBackupEligible?: boolean;
+      readonly isCrossPlatform?: boolean | undefined;
+    };
 
 export type UnlockedFile = RecoveryContent & { readonly passkey?: PasskeyState };
 
@@ -38,7 +44,12 @@ export async function unlockRecoveryFile(
   if (source.origin === undefined) return notReady(problems.noClub);
   const { openPasskeyFile } = await import('./passkey-file.ts');
   const content = await openPasskeyFile(source.output, source.origin);
-  return content.ok ? content : notReady(problems[content.error]);
+  const { isBackupEligible, isCrossPlatform = false } = source;
+  if (content.ok)
+    return ok({ ...content.value, passkey: { ...content.value.passkey, isBackupEligible } });
+  // iOS 18.0 to 18.3 gives another PRF output through a QR code, and so another file's id.
+  const mayBeWrongOutput = content.error === 'missing' && isCrossPlatform;
+  return notReady(problems[mayBeWrongOutput ? 'missingByCode' : content.error]);
 }
 
 /** Checks that the file is a complete recovery file. */

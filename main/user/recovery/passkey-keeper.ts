@@ -3,6 +3,7 @@
  * version, so a kill at any moment is made up for at the next start. The server deletes a file once its invite is revoked.
  */
 import { t } from '../../../shared/i18n/texts.ts';
+import type { Args } from '../../../shared/ipc/requests.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import type { PeerError } from '../../../shared/model.ts';
@@ -31,9 +32,9 @@ export class PasskeyKeeper {
     this.#deps = deps;
   }
 
-  /** Stores the intent, and ends this device's earlier passkey, which the new one replaces in the keychain. */
+  /** Stores the intent. A device keeps one passkey's file, so this ends its earlier one. Those of the user's other devices stay. */
   async begin(
-    output: Uint8Array,
+    { isBackupEligible, output }: Args<'setUpPasskey'>,
     all: readonly ActiveMembership[],
   ): Promise<Result<null, PeerError>> {
     const { homeServer, recoveryStore } = this.#deps;
@@ -42,7 +43,23 @@ export class PasskeyKeeper {
     const { passkey, secret } = newPasskey(output, homeServer.origin);
     const box = x25519PublicKeyOf(bytesOfHex(secret));
     if (box === recoveryStore.data.passkeyFile?.box) return ok(null);
-    return recoveryStore.replacePasskey({ madeAt: wallNow(), box, groups: {}, passkey });
+    const file = { madeAt: wallNow(), box, groups: {} };
+    return recoveryStore.replacePasskey({ ...file, passkey: { ...passkey, isBackupEligible } });
+  }
+
+  /** The same output also proves that the keychain still has the passkey: earlier versions let a second one replace it. */
+  async check({
+    isBackupEligible,
+    output,
+  }: Args<'checkPasskey'>): Promise<Result<null, PeerError>> {
+    const { recoveryStore } = this.#deps;
+    const passkey = recoveryStore.data.passkeyFile?.passkey;
+    if (passkey === undefined || newPasskey(output, passkey.origin).passkey.id !== passkey.id)
+      return notReady(t.recovery.passkey.problems.another);
+    return recoveryStore.transactDurably(() => {
+      passkey.isBackupEligible = isBackupEligible;
+      return null;
+    });
   }
 
   async reconcile(all: readonly ActiveMembership[]): Promise<void> {

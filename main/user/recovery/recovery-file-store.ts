@@ -57,6 +57,8 @@ const passkey = v.object({
   readBack: v.optional(v.number()),
   /** A device that was restored later writes the file. This one adds its groups by notes, as to any recovery file. */
   isTakenOver: v.optional(v.boolean()),
+  /** WebAuthn's flag BE, which never changes. Earlier versions did not store it. */
+  isBackupEligible: v.optional(v.boolean()),
 });
 
 const passkeyFile = v.object({ ...file.entries, passkey });

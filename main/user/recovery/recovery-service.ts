@@ -5,7 +5,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PasskeyView, RecoveryView } from '../../../shared/ipc/recovery.ts';
 import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
-import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { mayLackRecords } from '../../../shared/status/peer.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
@@ -119,10 +119,14 @@ export class RecoveryService {
     return null;
   }
 
-  setUpPasskey({ output }: Args<'setUpPasskey'>): Promise<ResponseTo<'setUpPasskey'>> {
+  setUpPasskey(args: Args<'setUpPasskey'>): Promise<ResponseTo<'setUpPasskey'>> {
     return this.reconciler.command(async () =>
-      (await this.#keeper()).begin(output, this.#joinedGroups()),
+      (await this.#keeper()).begin(args, this.#joinedGroups()),
     );
+  }
+
+  checkPasskey(args: Args<'checkPasskey'>): Promise<ResponseTo<'checkPasskey'>> {
+    return this.reconciler.command(async () => (await this.#keeper()).check(args));
   }
 
   endPasskey(): Promise<ResponseTo<'endPasskey'>> {
@@ -156,7 +160,7 @@ export class RecoveryService {
   }
 
   async readPasskeyFile(args: Args<'readPasskeyFile'>): Promise<ResponseTo<'readPasskeyFile'>> {
-    return (await import('./file-preview.ts')).previewRecoveryFile(this.#sourceOf(args.output));
+    return (await import('./file-preview.ts')).previewRecoveryFile(this.#sourceOf(args));
   }
 
   restoreFromFile(args: Args<'restoreFromFile'>): Promise<ResponseTo<'restoreFromFile'>> {
@@ -164,11 +168,11 @@ export class RecoveryService {
   }
 
   restoreFromPasskey(args: Args<'restoreFromPasskey'>): Promise<ResponseTo<'restoreFromPasskey'>> {
-    return this.#restore(this.#sourceOf(args.output), args);
+    return this.#restore(this.#sourceOf(args), args);
   }
 
-  #sourceOf(output: Uint8Array): RecoverySource {
-    return { kind: 'passkey', output, origin: this.#deps.homeServer?.origin };
+  #sourceOf(used: Args<'readPasskeyFile' | 'restoreFromPasskey'>): RecoverySource {
+    return { ...used, kind: 'passkey', origin: this.#deps.homeServer?.origin };
   }
 
   async #restore(
@@ -302,7 +306,7 @@ export class RecoveryService {
     const home = homeGroupIn(all, homeServer);
     if (home === undefined) return undefined;
     const { status } = home;
-    const user = { id: personKeyOf(status), name: selfMemberOf(status)?.name ?? '' };
+    const userName = selfMemberOf(status)?.name ?? '';
     const passkey = recoveryStore.data.passkeyFile?.passkey;
     if (passkey === undefined || passkey.origin !== homeServer?.origin) {
       // A server that was removed from its group hears of no new invite.
@@ -310,13 +314,15 @@ export class RecoveryService {
         (member) =>
           hasFeature(member.features ?? 0, LIMITATION.oneGroup) && isCurrentMember(member),
       );
-      return hasServer ? { user, state: 'off' } : undefined;
+      return hasServer ? { userName, state: 'off' } : undefined;
     }
     const isStored = passkey.readBack === passkey.version || passkey.isTakenOver === true;
-    if (!isStored) return { user, state: 'saving' };
+    if (!isStored) return { userName, state: 'saving' };
     const restorable = this.#restorableIds(recoveryStore.data.passkeyFile ?? null, all);
     const missed = all.filter(({ origin }) => !restorable.has(origin));
-    return { user, state: 'on', misses: missed.map(({ session }) => session.card().name).sort() };
+    const misses = missed.map(({ session }) => session.card().name).sort();
+    if (passkey.isBackupEligible === undefined) return { userName, state: 'unchecked', misses };
+    return { userName, state: passkey.isBackupEligible ? 'on' : 'bound', misses };
   }
 
   #updateView(): void {

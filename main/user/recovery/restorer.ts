@@ -42,7 +42,7 @@ export async function beginRestore(
   choices: Pick<RestoreInProgress, 'beginsLocally' | 'retires'>,
   withheld: GroupRef[],
 ): Promise<boolean> {
-  const { manager, recoveryStore, settingsStore } = deps;
+  const { homeServer, manager, recoveryStore, settingsStore } = deps;
   const { data } = recoveryStore;
   // An earlier attempt that has found nobody in the local network must not stand in the way.
   for (const { inviteLink, ref, stayedOutAt } of settingsStore.joins()) {
@@ -62,7 +62,14 @@ export async function beginRestore(
   }
   data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
   data.refused = [];
-  return joinGroups(deps, groups, []);
+  // The window shows the first join, and the club's server is the one member that admits at once.
+  const isHome = ({ group }: RecoveryEntry): number =>
+    Number(homeServer?.isOwnGroup(group) === true);
+  return joinGroups(
+    deps,
+    groups.toSorted((a, b) => isHome(b) - isHome(a)),
+    [],
+  );
 }
 
 /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */

@@ -7,16 +7,16 @@ export function allowsPasskeys(): boolean {
   return 'PublicKeyCredential' in globalThis && !/^[\d.]+$|^\[/.test(location.hostname);
 }
 
-/** The club's server would keep the file, and this device has a keychain with a screen lock. */
-export function useCanMakePasskey(): boolean {
+/** The club's server would keep the file, and this device has a keychain with a screen lock. Null until the browser has answered. */
+export function useCanMakePasskey(): boolean | null {
   const hasServer = useChat(({ app }) => app.recovery?.passkey !== undefined);
-  const [hasKeychain, setHasKeychain] = useState(false);
+  const isPossible = hasServer && allowsPasskeys();
+  const [hasKeychain, setHasKeychain] = useState<boolean | null>(null);
   useEffect(() => {
-    if (hasServer && allowsPasskeys())
-      PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().then(
-        setHasKeychain,
-        () => undefined,
+    if (isPossible)
+      PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().then(setHasKeychain, () =>
+        setHasKeychain(false),
       );
-  }, [hasServer]);
-  return hasServer && hasKeychain;
+  }, [isPossible]);
+  return isPossible && hasKeychain;
 }

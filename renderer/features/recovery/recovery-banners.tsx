@@ -3,6 +3,7 @@ import { LifeBuoy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { PasskeyView } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -17,9 +18,9 @@ import { tryStorage } from '../../store/site-storage.ts';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { noteDismissal, useOfferDismissals } from './offer-dismissals.ts';
 import { useCanMakePasskey } from './passkey-support.ts';
-import { useMakePasskey } from './use-make-passkey.ts';
+import { usePasskey } from './use-passkey.ts';
 
-/** How long after joining a group the recovery file is offered. A new user has other things to learn, and little to lose. */
+/** How long after joining a group the recovery file is offered, outside a club's page. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * DAY_MS;
 /** An admin on a phone is asked sooner: Safari erases an unused page after seven days, which may leave the group without an admin. */
 const PHONE_ADMIN_AFTER_MS = DAY_MS;
@@ -29,9 +30,18 @@ const SHOWN_FOR_MS = HOUR_MS;
 const REPEAT_AFTER_MS = 90 * DAY_MS;
 const SHOWN_AT_KEY = 'lockstep recovery offered';
 
-function isUnprotected({ app: { devices, recovery } }: ChatState): boolean {
+function passkeyStateOf({ app }: ChatState): PasskeyView['state'] {
+  return app.recovery?.passkey?.state ?? 'off';
+}
+
+function isOnOrSaving(chat: ChatState): boolean {
+  return ['on', 'saving'].includes(passkeyStateOf(chat));
+}
+
+function isUnprotected(chat: ChatState): boolean {
+  const { devices, recovery } = chat.app;
   if (recovery?.file !== null || recovery.coverable.length === 0) return false;
-  return (devices?.list.length ?? 1) === 1 && (recovery.passkey?.state ?? 'off') === 'off';
+  return (devices?.list.length ?? 1) === 1 && !isOnOrSaving(chat);
 }
 
 function isFileDue({ app, status }: ChatState, isTouch: boolean): boolean {
@@ -47,8 +57,8 @@ function isFileDue({ app, status }: ChatState, isTouch: boolean): boolean {
 }
 
 /**
- * Offers a passkey, or else a recovery file, while the user has only this device, and the window has room beside the messages. A passkey
- * takes one tap, so it is offered as soon as no other banner waits.
+ * Offers a passkey, or else a recovery file, while the user has only this device, and the window has room beside the messages. On a
+ * club's page it does so at once, and goes on while the passkey may not outlast the device.
  */
 export function RecoveryPrompt() {
   const { dismissRecoveryNotice } = useActions();
@@ -57,12 +67,17 @@ export function RecoveryPrompt() {
   const canMakePasskey = useCanMakePasskey();
   const { isAtRisk, wasDismissed } = useOfferDismissals();
   const [isTapped, setTapped] = useState(false);
-  const hasPasskey = useChat(({ app }) => (app.recovery?.passkey?.state ?? 'off') !== 'off');
+  const hasPasskey = useChat(isOnOrSaving);
   const isDue = useChat((state) => {
-    const isFirstDue = canMakePasskey ? !wasDismissed : isFileDue(state, isTouch);
+    const isInClub = state.app.recovery?.passkey !== undefined;
+    const isFirstDue = isInClub ? !wasDismissed : isFileDue(state, isTouch);
     return isUnprotected(state) && (isAtRisk || (isFirstDue && !wasIgnoredRecently()));
   });
-  if (!(isDue || (isTapped && hasPasskey)) || !hasRoom) return null;
+  const isLoading = useChat(({ app }) => app.capabilities.relays === 'club' && !app.recovery);
+  const isShown = isDue || (isTapped && hasPasskey);
+  if (!hasRoom || !(isShown || (isLoading && !wasDismissed))) return null;
+  // It keeps its place while it is undecided, or it would replace another offer under the user's finger.
+  if (!isShown || canMakePasskey === null) return <Banner kind="recovery">{null}</Banner>;
   const close = (): void => {
     setTapped(false);
     if (!isDue) return;
@@ -97,34 +112,39 @@ function RecoveryHint(props: {
   readonly onClose: () => void;
 }) {
   const { openDialog } = useActions();
-  const state = useChat(({ app }) => app.recovery?.passkey?.state ?? 'off');
-  const { isUnsupported, make, problem } = useMakePasskey();
+  const state = useChat(passkeyStateOf);
+  const { check, end, isUnsupported, make, problem } = usePasskey();
   const isVisible = useIsVisible();
   useEffect(() => {
     // An accepted offer returns if the passkey is ended elsewhere.
-    if (state !== 'off') tryStorage(() => localStorage.removeItem(SHOWN_AT_KEY));
+    if (state === 'on') tryStorage(() => localStorage.removeItem(SHOWN_AT_KEY));
     else if (isVisible && Math.abs(msSinceShown()) > SHOWN_FOR_MS)
       tryStorage(() => localStorage.setItem(SHOWN_AT_KEY, String(Date.now())));
   }, [isVisible, state]);
   const { passkey } = t.recovery;
   const usesPasskey = props.canMakePasskey && !isUnsupported;
   const offer = usesPasskey ? passkey.offer : t.recovery.offer;
-  const accept = (): void => {
-    if (!usesPasskey) return openDialog({ kind: 'recovery' });
+  const ask = (tap: () => void) => (): void => {
     props.onTap();
-    make();
+    tap();
   };
+  const link = (label: string, onClick: () => void) => (
+    <Button look="link" onClick={onClick}>
+      {label}
+    </Button>
+  );
+  const makeFile = link(t.recovery.make, () => openDialog({ kind: 'recovery' }));
+  const text = props.isAtRisk ? `${passkey.atRisk} ${offer}` : offer;
   return (
     <ComposerHint Icon={LifeBuoy} onClose={props.onClose}>
-      {state === 'off' ? (
-        <>
-          {problem ?? (props.isAtRisk ? `${passkey.atRisk} ${offer}` : offer)}{' '}
-          <Button look="link" onClick={accept}>
-            {usesPasskey ? passkey.turnOn : t.recovery.make}
-          </Button>
-        </>
-      ) : (
-        passkey.states[state]
+      {problem ?? (state === 'off' ? text : passkey.states[state])}{' '}
+      {state === 'off' && (usesPasskey ? link(passkey.turnOn, ask(make)) : makeFile)}
+      {state === 'bound' && makeFile}
+      {state === 'unchecked' && (
+        <span className="recovery-buttons">
+          {link(passkey.check, ask(check))}
+          {problem !== null && link(passkey.turnOff, () => end())}
+        </span>
       )}
     </ComposerHint>
   );

@@ -2,7 +2,6 @@
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { formatDateTime } from '../../text/dates.ts';
@@ -10,7 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { RequestButton } from '../../ui/requests/request-button.tsx';
 import { noteDismissal } from './offer-dismissals.ts';
 import { useCanMakePasskey } from './passkey-support.ts';
-import { useMakePasskey } from './use-make-passkey.ts';
+import { usePasskey } from './use-passkey.ts';
 import './recovery.css';
 
 export function RecoverySection() {
@@ -23,13 +22,11 @@ export function RecoverySection() {
 }
 
 function PasskeySection() {
-  const { endPasskey } = useActions();
   const { misses = [], state } = useChat(({ app }) => app.recovery?.passkey) ?? {};
   const canMake = useCanMakePasskey();
-  const making = useMakePasskey();
-  const ending = useCommand();
+  const { check, end, make, problem } = usePasskey();
   const title = useId();
-  if (state === undefined || (state === 'off' && !canMake)) return null;
+  if (state === undefined || (state === 'off' && canMake !== true)) return null;
   const texts = t.recovery.passkey;
   return (
     <section className="recovery" aria-labelledby={title}>
@@ -39,13 +36,12 @@ function PasskeySection() {
       <p role="status">{texts.states[state]}</p>
       {misses.length > 0 && <p className="field-hint">{texts.misses(misses.map(sanitizeLine))}</p>}
       <div className="recovery-buttons">
-        <Button
-          onClick={state === 'off' ? making.make : () => void ending.run(endPasskey, noteDismissal)}
-        >
+        {state === 'unchecked' && <Button onClick={check}>{texts.check}</Button>}
+        <Button onClick={state === 'off' ? make : () => end(noteDismissal)}>
           {state === 'off' ? texts.turnOn : texts.turnOff}
         </Button>
       </div>
-      <FieldError message={making.problem ?? ending.problem} />
+      <FieldError message={problem} />
     </section>
   );
 }

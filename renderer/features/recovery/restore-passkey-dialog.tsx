@@ -7,11 +7,10 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { readPasskey } from './webauthn.ts';
+import { readPasskey, type UsedPasskey } from './webauthn.ts';
 import './recovery.css';
 
-interface Unlocked {
-  readonly output: Uint8Array;
+interface Unlocked extends UsedPasskey {
   readonly opens: readonly string[];
 }
 
@@ -21,17 +20,18 @@ export function RestorePasskeyDialog({ onClose }: { readonly onClose: () => void
   const { problem, run } = useCommand();
 
   async function unlock() {
-    const output = await readPasskey();
-    if (!output.ok) return output;
-    const preview = await readPasskeyFile({ output: output.value });
-    return preview.ok ? ok({ output: output.value, opens: preview.value.opens }) : preview;
+    const used = await readPasskey();
+    if (!used.ok) return used;
+    const { isCrossPlatform, output } = used.value;
+    const preview = await readPasskeyFile({ isCrossPlatform, output });
+    return preview.ok ? ok({ ...used.value, opens: preview.value.opens }) : preview;
   }
 
   const ask = useEffectEvent(() => void run(unlock, setUnlocked));
   useEffect(() => ask(), []);
 
-  const restore = ({ output }: Unlocked, retiresOthers: boolean): void =>
-    void run(() => restoreFromPasskey({ output, retiresOthers }), onClose);
+  const restore = ({ isBackupEligible, output }: Unlocked, retiresOthers: boolean): void =>
+    void run(() => restoreFromPasskey({ isBackupEligible, output, retiresOthers }), onClose);
   const texts = t.recovery.passkey;
   return (
     <Dialog title={texts.comeBack} onClose={onClose}>

@@ -21,6 +21,13 @@ test.each([
   ['as an ordinary member', false, { key: keyOf(2) }, {}],
   ['with a recovery file', false, {}, { file: { opens: ['Club'] } }],
   ['with a recovery file for other groups', true, {}, { file: { opens: ['Choir'] } }],
+  ['with a passkey', false, {}, { passkey: { state: 'on', misses: [] } }],
+  [
+    'with a passkey that stays on the device',
+    true,
+    {},
+    { passkey: { state: 'bound', misses: [] } },
+  ],
   ['after dismissing it', false, {}, { staysSoleAdmin: ['club'] }],
   ['after dismissing it in another group', true, {}, { staysSoleAdmin: ['choir'] }],
 ])('the user is asked %s, after a day: %s', (_, isAsked, status, recovery) => {

@@ -32,7 +32,8 @@ export function asksSoleAdmin(
     return false;
   // The first day has enough questions.
   if (now < joinedAt + DAY_MS || recovery.file?.opens.includes(name) === true) return false;
-  if (recovery.passkey?.misses?.includes(name) === false) return false;
+  if (recovery.passkey?.state === 'on' && recovery.passkey.misses?.includes(name) !== true)
+    return false;
   const self = personKeyOf(status);
   const people = humansOf(status).filter(isCurrentMember);
   return (

@@ -30,7 +30,7 @@ async function show(status: Partial<PeerStatus> = {}, app: Partial<AppView> = {}
   render(
     <ChatProvider chat={chat}>
       <AlwaysOnForPhonesPrompt />
-      <Banner kind="recovery">{NEXT}</Banner>
+      <Banner kind="leaving">{NEXT}</Banner>
     </ChatProvider>,
   );
   return fake;

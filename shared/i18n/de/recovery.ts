@@ -91,7 +91,11 @@ export const recovery = {
         off: 'Löscht dieser Browser deine Gruppen oder hast du ein neues Handy, bringt dich ein Passkey zurück. Wer deine Passkeys nutzen kann, kann dann du sein.',
         saving: 'Dein Passkey ist noch nicht bereit. Warten auf den Server des Vereins …',
         on: 'Dein Passkey ist an. Um zurückzukommen, öffne diese Adresse und tippe auf „Ich war schon hier“.',
+        bound:
+          'Dein Passkey wird nicht gesichert und bleibt auf dem Gerät, das ihn erstellt hat. Er hilft, wenn dieser Browser alles vergisst, aber nicht, wenn du das Gerät verlierst.',
+        unchecked: 'Prüfe einmal, ob dich dein Passkey auch auf einem neuen Handy zurückbringt.',
       },
+      check: 'Prüfen',
       misses: (groups: readonly string[]) => `Zurzeit öffnet er ${and(groups)} nicht.`,
       door: 'Ich war schon hier',
       comeBack: 'Mit deinem Passkey zurückkommen',
@@ -112,7 +116,11 @@ export const recovery = {
         noClub: 'Ein Passkey geht nur auf der Seite eures Vereinsservers.',
         unreachable: 'Der Server des Vereins antwortet nicht. Versuch es später noch einmal.',
         missing:
-          'Dieser Passkey öffnet hier nichts. Vielleicht wurde er ausgeschaltet, oder du wurdest entfernt oder gesperrt. Ein Admin kann dich zurückholen.',
+          'Dieser Passkey öffnet hier nichts. Hast du mehrere, nimm einen anderen. Vielleicht wurde er ausgeschaltet, oder du wurdest entfernt oder gesperrt. Ein Admin kann dich zurückholen.',
+        missingByCode:
+          'Von einem anderen Gerät aus öffnet dieser Passkey nichts. Mit iOS 18.0 bis 18.3 geht er nicht per QR-Code: Aktualisiere das iPhone, oder öffne diese Adresse dort. Geht es auch dort nicht, kann dich ein Admin zurückholen.',
+        another:
+          'Das ist nicht der Passkey, der hier eingeschaltet wurde. Hast du den nicht mehr, schalte ihn aus und erstelle einen neuen.',
       },
     },
     title: 'Rettungsdatei',

@@ -85,7 +85,11 @@ export const recovery = {
         off: 'If this browser erases your groups, or you get a new phone, a passkey brings you back. Whoever can use your passkeys can then be you.',
         saving: 'Your passkey is not ready yet. Waiting for the club’s server…',
         on: 'Your passkey is on. To come back, open this address and tap “I was here before”.',
+        bound:
+          'Your passkey is not backed up, and stays on the device that made it. It helps if this browser forgets, but not if you lose that device.',
+        unchecked: 'Check once that your passkey would also bring you back on a new phone.',
       },
+      check: 'Check it',
       misses: (groups: readonly string[]) => `At present it does not open ${and(groups)}.`,
       door: 'I was here before',
       comeBack: 'Come back with your passkey',
@@ -105,7 +109,11 @@ export const recovery = {
         noClub: 'A passkey works only on the page of your club’s server.',
         unreachable: 'The club’s server does not answer. Try again later.',
         missing:
-          'This passkey opens nothing here. It may have been turned off, or you were removed or locked out. An admin can bring you back.',
+          'This passkey opens nothing here. If you have several, try another. It may have been turned off, or you were removed or locked out. An admin can bring you back.',
+        missingByCode:
+          'This passkey opens nothing from another device. With iOS 18.0 to 18.3 it doesn’t work by QR code: update the iPhone, or open this address on it. If it fails there too, an admin can bring you back.',
+        another:
+          'That is not the passkey that was turned on here. If you no longer have that one, turn it off and make a new one.',
       },
     },
     title: 'Recovery file',

@@ -8,7 +8,7 @@ import type { Scene } from '../worlds.ts';
 import { restoreForm, saveRecoveryFile } from './steps.ts';
 
 const NEW_PHONE = 'Ben.phone2';
-const PASSKEY = { output: new Uint8Array(PRF_BYTES).fill(7) };
+const PASSKEY = { output: new Uint8Array(PRF_BYTES).fill(7), isBackupEligible: true };
 
 async function devicesAt(visit: Visit): Promise<DevicesView> {
   return must((await visit.ask('getApp', {})).devices, 'the app lists its devices');
