@@ -140,8 +140,11 @@ export class FileServer {
     const { size } = await stat(file);
     if (!tryEnter(this.#downloads, exchange)) return REFUSALS.busy;
     response.writeHead(200, { 'content-type': BLOB_TYPE, 'content-length': size });
-    if (request.method === 'HEAD') response.end();
-    else await pipeline(createReadStream(file, { highWaterMark: CHUNK_BYTES }), response);
+    // Without `end`, the response would stay open for one more read after its last byte. The page server would take the client's next
+    // request for a pipelined one, and drop the connection.
+    const range = { end: size - 1, highWaterMark: CHUNK_BYTES };
+    if (request.method === 'HEAD' || size === 0) response.end();
+    else await pipeline(createReadStream(file, range), response);
     return null;
   }
 
