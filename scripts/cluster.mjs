@@ -1,21 +1,26 @@
 /**
- * `npm run cluster`: several peers of one group on this machine, to try the product with. With a
- * display they are tiled windows; without one they share this terminal: each line is prefixed with the
- * peer's number, and `2 hello` (or `2: hello`) is typed into peer 2.
+ * `npm run cluster`: several peers of one group on this machine. With a display they are tiled windows. Without one they
+ * share this terminal, and each line is prefixed with its peer's number.
  *
- *   --lab        a single inspector window that shows the peers, with buttons to inject faults
- *   --mailbox    starts two local relays and file servers; `2 /start` restarts peer 2 after it has exited
  *   --peers N    number of peers (default: 3)
  *   --data DIR   parent of the peers' data folders; reusing it reopens the same group (default: a temporary folder)
+ *   --mailbox    also starts two local relays and file servers
+ *   --lab        a single inspector window that shows the peers, with buttons to inject faults
+ *
+ * While it runs, type:
+ *
+ *   3 /kill      kills peer 3
+ *   3 /start     starts peer 3 again, with its folder, id and port
+ *   3 hello      without a display: types "hello" into peer 3
  */
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
+import { ClusterPeers, isRunning, whenEnded } from './lib/cluster-peers.mjs';
 import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { readOptions, wholeNumber } from './lib/options.mjs';
 import { cliBundle, isWindows, projectNode, root } from './lib/paths.mjs';
@@ -26,8 +31,6 @@ import { hasDisplay, setUp } from './set-up.mjs';
 const host = '127.0.0.1';
 const firstPort = 6001;
 const peersMax = 9;
-/** A leave takes at most three seconds, so a peer that takes longer has hung. */
-const leaveMs = 5_000;
 const listenMs = 20_000;
 
 /** @typedef {import('node:child_process').ChildProcess} Child */
@@ -46,13 +49,14 @@ runScript(async () => {
   ]);
   say(`${count} peers, data in ${folder}`);
   if (mailbox) say(`File servers: ${fileServers.join(', ')}.`);
-  if (mailbox) say(`Relays: ${relays.join(', ')}. End a peer; "2 /start" starts peer 2 again.`);
+  if (mailbox) say(`Relays: ${relays.join(', ')}.`);
   if (windows) {
     sayIfUnsandboxed();
     say('Close the windows, or press Ctrl-C here, to end.');
   } else {
     say('No display: the peers share this terminal. "2 hello" is typed into peer 2; Ctrl-C ends.');
   }
+  say(`Type "${count} /kill" here to kill peer ${count}, and "${count} /start" to start it again.`);
   await runPeers(plans, mailbox, windows ? (plan) => openWindow(plan, count) : startInTerminal);
 });
 
@@ -198,7 +202,10 @@ function openWindow(plan, count) {
   const first =
     plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
   const tile = ['--tile', `${plan.id}/${count}`];
-  const { command, args, env } = appCommandOf([...plan.args, ...tile, ...first]);
+  // Electron prefers Wayland, where a window can't choose its position.
+  const x11 =
+    process.platform === 'linux' && process.env['DISPLAY'] ? ['--ozone-platform=x11'] : [];
+  const { command, args, env } = appCommandOf([...x11, ...plan.args, ...tile, ...first]);
   return spawn(command, args, {
     cwd: root,
     env,
@@ -212,92 +219,25 @@ function startInTerminal({ args, id }) {
   const child = spawn(projectNode, [cliBundle, ...args], { cwd: root, detached: !isWindows });
   createInterface(child.stdout).on('line', (line) => process.stdout.write(`[${id}] ${line}\n`));
   createInterface(child.stderr).on('line', (line) => say(`[${id}] ${line}`));
-  child.once('exit', (code) => say(`[${id}] ended${code ? ` with code ${code}` : ''}`));
   // A peer that has left stops reading. Its exit is reported separately.
   child.stdin.on('error', () => undefined);
   return child;
 }
 
 /**
- * Starts the first peer, then the others, which join through it. A signal at any point ends all peers started so far.
- * Runs until all peers have ended. With relays it also waits for a signal or the end of input, since all peers may be
- * away for a while.
+ * Starts the first peer, then the others, which join through it, and obeys the typed lines.
  * @param {readonly Plan[]} plans
- * @param {boolean} hasRelays
+ * @param {boolean} hasRelays with relays, all peers may be away for a while
  * @param {(plan: Plan) => Child} startPeer
  */
 async function runPeers(plans, hasRelays, startPeer) {
-  /** @type {Child[]} */
-  const children = [];
-  const ending = endOnSignal(children);
-  for (const plan of plans) {
-    if (ending.aborted) break;
-    const child = startPeer(plan);
-    children.push(child);
-    if (plan.id === 1) await untilListening(plan.port, child, ending);
+  const peers = new ClusterPeers(plans.map((plan) => () => startPeer(plan)));
+  for (const { id, port } of plans) {
+    if (peers.ending.aborted) break;
+    const child = peers.start(id);
+    if (id === 1) await untilListening(port, child, peers.ending);
   }
-  if (!hasRelays && hasDisplay()) return void (await Promise.all(children.map(whenEnded)));
-  // Opened only now, so that lines piped in early stay buffered until their peer runs.
-  const lines = createInterface({ input: process.stdin, terminal: false });
-  lines.on('line', (line) => {
-    const plan = plans[Number(/^\s*(\d+)[: ]\s*\/start\s*$/.exec(line)?.[1]) - 1];
-    const child = plan && children[plan.id - 1];
-    if (!plan || !child || !hasRelays) typeLine(children, line);
-    else if (isRunning(child)) say(`Peer ${plan.id} is running.`);
-    else children[plan.id - 1] = startPeer(plan);
-  });
-  lines.once('close', () => {
-    for (const child of children) child.stdin?.end();
-  });
-  if (hasRelays && !ending.aborted)
-    await Promise.race([once(lines, 'close'), once(ending, 'abort')]);
-  await Promise.all(children.map(whenEnded));
-  lines.close();
+  // Read only now, so that lines piped in early stay buffered until their peer runs.
+  await peers.obey(process.stdin, { outlivesPeers: hasRelays });
   process.stdin.destroy();
-}
-
-/** @param {readonly Child[]} children @param {string} line */
-function typeLine(children, line) {
-  if (line.trim() === '') return;
-  const [, number, text = ''] = /^\s*(\d+)\s*[: ]\s*(.*)$/.exec(line) ?? [];
-  const child = number === undefined ? undefined : children[Number(number) - 1];
-  if (!child) {
-    say(`Begin with a peer's number, 1 to ${children.length}: "2 hello", or "1 /status".`);
-  } else if (!isRunning(child)) {
-    say(`Peer ${number} has ended.`);
-  } else {
-    child.stdin?.write(`${text}\n`);
-  }
-}
-
-/**
- * The first signal asks every peer to leave; peers that do not are killed. Each peer has its own process group, so that
- * Ctrl-C reaches only this script and each peer gets exactly one signal.
- * @param {readonly Child[]} children
- * @returns {AbortSignal} aborted once a signal has come
- */
-function endOnSignal(children) {
-  const ending = new AbortController();
-  const end = () => {
-    if (ending.signal.aborted) return;
-    ending.abort();
-    say('Leaving …');
-    for (const child of children) child.kill('SIGTERM');
-    setTimeout(() => {
-      for (const child of children) child.kill('SIGKILL');
-    }, leaveMs).unref();
-  };
-  process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
-  return ending.signal;
-}
-
-/** @param {Child} child */
-function isRunning(child) {
-  return child.exitCode === null && child.signalCode === null;
-}
-
-/** @param {Child} child @returns {Promise<void>} */
-function whenEnded(child) {
-  if (!isRunning(child)) return Promise.resolve();
-  return new Promise((settle) => void child.once('exit', () => settle()));
 }

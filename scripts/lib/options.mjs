@@ -2,18 +2,23 @@
  * Strict option parsing for the repository's tools. An unknown or out-of-range option prints a line that names it and
  * exits with code 2, before the tool has done anything.
  */
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { say } from './terminal.mjs';
 
 const EXIT_BAD_OPTION = 2;
 
 /**
- * Runs `parseArgs` on the command line, and exits on an error.
+ * Runs `parseArgs` on the command line, and exits on an error. `--help` prints the tool's opening comment, and exits.
  * @template {import('node:util').ParseArgsConfig} T
  * @param {T} config
  * @returns {ReturnType<typeof parseArgs<T>>}
  */
 export function readOptions(config) {
+  if ((config.args ?? process.argv).some((word) => word === '--help' || word === '-h')) {
+    process.stdout.write(helpOf(Object.keys(config.options ?? {})));
+    process.exit(0);
+  }
   try {
     return parseArgs(config);
   } catch (error) {
@@ -21,6 +26,15 @@ export function readOptions(config) {
     if (!code?.startsWith('ERR_PARSE_ARGS')) throw error;
     return refuse(message);
   }
+}
+
+/** The running tool's opening comment, and the options that it does not name. @param {readonly string[]} options */
+function helpOf(options) {
+  const [, comment = ''] =
+    /\/\*\*([^]*?)\*\//.exec(readFileSync(process.argv[1] ?? '', 'utf8')) ?? [];
+  const text = comment.replaceAll(/^ \* ?/gm, '').trim();
+  const unnamed = options.map((name) => `--${name}`).filter((option) => !text.includes(option));
+  return unnamed.length === 0 ? `${text}\n` : `${text}\n\nOptions: ${unnamed.join(', ')}\n`;
 }
 
 /**
