@@ -129,7 +129,7 @@ test('from a pipe it prints messages with numbers, answers commands, leaves by /
   const printed = (): string => peer.garbage.join('\n');
   await peer.until('ready', () => printed().includes('listens at'));
   // The peer writes its features record by itself, as soon as it leads.
-  await peer.until('its record', () => printed().includes('#3 Ada told the group'));
+  await peer.until('its record', () => printed().includes('#3 -- Ada runs protocol'));
   peer.sendRaw('hello there\n');
   await peer.until('final', () => printed().includes('#4 Ada: hello there'));
   peer.sendRaw('/status\n/peers\n/history 2\n/invite\n/help\n/nonsense\n');

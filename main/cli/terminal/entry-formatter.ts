@@ -20,6 +20,7 @@ import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { isHole } from '../../../shared/holes/holes.ts';
+import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
 
 /** Size of the cache of sequence numbers. */
 const SEQ_CACHE_SIZE = 10_000;
@@ -94,6 +95,8 @@ export class EntryFormatter {
 
   /** A member who changes name is identified by peer id, because the new name may already be on display. */
   messageLine({ author, payload }: Pick<DecodedMessage, 'author' | 'payload'>): string {
+    if (payload.kind === 'features')
+      return `-- ${this.#names.ofKey(author)}${this.#payloadText(payload)}`;
     const id = this.#names.idOf(author);
     return payload.kind === 'member-name' && id !== undefined
       ? `-- peer ${id} is called ${printable(payload.name)}`
@@ -213,7 +216,9 @@ export class EntryFormatter {
       case 'checkpoint':
         return ' vouched for a new voter';
       case 'features':
-        return ' told the group which Lockstep they have';
+        return payload.protocol === UNNAMED_PROTOCOL
+          ? ' runs an older protocol'
+          : ` runs protocol ${payload.protocol}`;
       case 'unknown':
         return ' sent something that needs a newer Lockstep';
       case 'opaque':
