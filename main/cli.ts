@@ -32,6 +32,7 @@ import { safeJson } from './export/json-writer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 import { StateWriter } from './util/state-writer.ts';
+import { throwUnhandledRejections } from './platform/rejections.ts';
 
 /** Exit code for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_SOFTWARE = 70;
@@ -77,6 +78,7 @@ async function main(argv: readonly string[]): Promise<number> {
     await club?.host.close();
     return rejectOption(argv, pages.error);
   }
+  throwUnhandledRejections();
   process.on('uncaughtException', (error) => {
     terminal?.restore();
     createLogger({ level: 'error' }).error('bug', { why: error.stack ?? error.message });

@@ -15,6 +15,15 @@ test.each([
   for (const name of ['LICENSE', 'LICENSES.chromium.html'])
     writeFileSync(join(electronDist, name), '');
   const packager = { config: { electronDist }, getResourcesDir: () => resources };
-  await afterPack({ electronPlatformName, packager });
+  await afterPack({ appOutDir: electronDist, electronPlatformName, packager });
   expect(readdirSync(resources).toSorted()).toEqual(names);
+});
+
+test('Windows’s crash helper is named after the program', async () => {
+  const appOutDir = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
+  onTestFinished(() => rmSync(appOutDir, { recursive: true }));
+  writeFileSync(join(appOutDir, 'electron_wer.dll'), '');
+  const packager = { appInfo: { productFilename: 'Lockstep' }, getResourcesDir: () => appOutDir };
+  await afterPack({ appOutDir, electronPlatformName: 'win32', packager });
+  expect(readdirSync(appOutDir)).toEqual(['Lockstep_wer.dll']);
 });

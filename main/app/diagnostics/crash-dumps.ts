@@ -4,9 +4,10 @@
  */
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { app, crashReporter, dialog, shell } from 'electron';
+import { app, crashReporter, dialog } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
+import { openPath } from '../files/open-path.ts';
 
 /** Retention of dumps. A dump can contain message texts, including deleted ones. */
 const DUMP_AGE_MAX_MS = 7 * DAY_MS;
@@ -42,5 +43,5 @@ export async function showBugReportDialog(logs: string): Promise<void> {
     defaultId: 1,
     cancelId: 0,
   });
-  if (response === 1) await shell.openPath(logs);
+  if (response === 1) await openPath(logs);
 }

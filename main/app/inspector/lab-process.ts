@@ -17,8 +17,8 @@ export function startLabProcess(program: string): StartLabProcess {
     const output = child.stdout;
     output?.on('data', onOutput);
     child.once('exit', () => {
-      // Electron removes all listeners on exit, before the process's last output has arrived.
-      setImmediate(() => output?.on('data', onOutput));
+      // Electron 33 removes all listeners on exit, before the process's last output has arrived. Electron 45 keeps them.
+      setImmediate(() => output?.off('data', onOutput).on('data', onOutput));
       onExit();
     });
     await once(child, 'spawn');

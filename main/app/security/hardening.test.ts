@@ -1,4 +1,5 @@
 /** The renderer's restrictions, tested through the handlers registered with a fake Electron. */
+import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { takeActivation } from './user-activation.ts';
@@ -78,21 +79,47 @@ function askFor(permission: string, details: object): Promise<unknown> {
   );
 }
 
-test.each(['notifications', 'clipboard-read', 'anything to come'])(
-  'the renderer is denied %s, both on request and on check',
-  async (permission) => {
-    const answers = [await askFor(permission, {})];
-    answers.push(told.get('permission-check')?.({}, permission));
-    answers.push(told.get('device-permission')?.({ deviceType: 'usb' }));
-    expect(answers).toEqual([false, false, false]);
-  },
-);
+/** The permissions that the pinned Electron's typings name for a handler. */
+function permissionsOf(setter: string): readonly string[] {
+  const typings = new URL('../../../node_modules/electron/electron.d.ts', import.meta.url);
+  const union = new RegExp(`${setter}\\(handler: .*?permission: (.*?),`);
+  return union.exec(readFileSync(typings, 'utf8'))![1]!.match(/[\w-]+/g)!;
+}
+
+test('of all that the pinned Electron can request, a click gives only full screen and the microphone', async () => {
+  const permissions = [...permissionsOf('setPermissionRequestHandler'), 'anything to come'];
+  expect(permissions).toContain('display-capture');
+  confineRenderer(contents, PAGE_URL, logger);
+  const granted: string[] = [];
+  for (const permission of permissions) {
+    click();
+    // A request for the screen's sound has the same `mediaTypes` as one for the microphone.
+    if (await askFor(permission, { mediaTypes: ['audio'] })) granted.push(permission);
+  }
+  expect(granted.toSorted()).toEqual(['fullscreen', 'media']);
+});
+
+test('full screen is only for the top frame of the chat', async () => {
+  const others = [{ isMainFrame: false }, { requestingUrl: INSPECTOR_URL }];
+  for (const details of others) expect(await askFor('fullscreen', details)).toBe(false);
+});
+
+test('every check and every device is denied, also without a page', () => {
+  limitPermissions();
+  const permissions = permissionsOf('setPermissionCheckHandler');
+  expect(permissions).toContain('media');
+  for (const page of [contents, null])
+    for (const permission of permissions)
+      expect(told.get('permission-check')?.(page, permission, '', {}), permission).toBe(false);
+  for (const deviceType of ['hid', 'serial', 'usb'])
+    expect(told.get('device-permission')?.({ deviceType })).toBe(false);
+});
 
 test.each<[string, object, boolean]>([
   ['the microphone', { mediaTypes: ['audio'] }, true],
   ['the camera', { mediaTypes: ['video'] }, false],
   ['both', { mediaTypes: ['audio', 'video'] }, false],
-  ['the screen', { mediaTypes: [] }, false],
+  ['the screen, as Electron 33 asks for it', { mediaTypes: [] }, false],
   ['the microphone for a frame', { mediaTypes: ['audio'], isMainFrame: false }, false],
   [
     'the microphone for another page',

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { writeCheckoutShortcut } from './start-menu.ts';
 
@@ -18,7 +19,7 @@ test('only a checkout on Windows writes a shortcut: one that Electron keeps, and
     expect.objectContaining({
       target: process.execPath,
       args: '"C:\\My code\\lockstep"',
-      cwd: 'C:\\My code\\lockstep',
+      cwd: dirname(process.execPath),
       appUserModelId: 'id',
       toastActivatorClsid: expect.stringMatching(/^[\dA-F-]{36}$/),
     }),

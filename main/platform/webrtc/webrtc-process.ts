@@ -13,6 +13,7 @@ import {
   UNSENT_BYTES_MAX,
 } from '../../peer/network/webrtc/peer-connections.ts';
 import { pickRespondingStunServer } from './stun-choice.ts';
+import { throwUnhandledRejections } from '../rejections.ts';
 
 /** What Electron gives a utility process in place of Node's IPC channel. */
 interface ParentPort {
@@ -105,6 +106,7 @@ function execute(command: WebRtcCommand): void {
   }
 }
 
+throwUnhandledRejections();
 parentPort?.on('message', ({ data }) => execute(data));
 process.on('message', execute);
 // An orderly exit would wait for the addon's threads.
