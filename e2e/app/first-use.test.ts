@@ -35,6 +35,9 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   await expect.poll(() => factsOf(one)).toEqual(follows(3));
   await expect.poll(() => factsOf(three)).toContain(t.protocolPanel.roles.leader);
 
+  const leadLine = one.page.getByRole('banner').locator('.header-role');
+  expect(await leadLine.innerText()).toMatch(like(t.status.leads(`3${ANY}`)));
+
   await three.kill();
   await settled([one, two], { leader: 2, voters: 3 });
   await expect.poll(() => factsOf(one)).toEqual(follows(2));

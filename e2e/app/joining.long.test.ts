@@ -239,14 +239,20 @@ test('catching up on a long history shows its progress', async () => {
   const said = like(t.conversation.earlierLoading(ANY_NUMBER));
   const steps = async () =>
     (await shown.jsonValue()).filter(({ words }) => Number(said.exec(words)?.[1] ?? 0) > 0);
+  // The words alone would not do: they also change when the network is called slow.
   await expect
-    .poll(async () => new Set((await steps()).map(({ words }) => words)).size)
+    .poll(async () => new Set((await steps()).map(({ value }) => value)).size)
     .toBeGreaterThan(1);
   const seen = await steps();
   const counts = seen.map(({ value }) => value);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   expect(counts.at(-1)).toBeGreaterThan(counts[0] ?? Infinity);
   expect(seen.at(-1)?.max).toBeGreaterThanOrEqual(MANY);
+  const gap = await app.page.locator('.own-status progress').evaluate((bar) => {
+    const words = bar.previousElementSibling.getBoundingClientRect();
+    return bar.getBoundingClientRect().top - words.bottom;
+  });
+  expect(gap).toBeGreaterThanOrEqual(0);
   await app.saveScreenshots('catching-up');
 
   proxy.setFaults('back', { delayMs: 0 });

@@ -110,13 +110,12 @@ function withOutdated(
   return `${sentence} ${t.update.awaited(deviceOwnersText(status, keys), people)}`;
 }
 
-/** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
+/** “Follower · Ben leads”, “You lead”, or what there is instead of a leader. */
 export function describeRoleAndLeader(health: GroupHealth): string {
-  const { leader } = health.state;
-  const role = roleTextOf(health);
-  return leader === null || leader === health.status.id
-    ? role
-    : `${role} · ${describeLead(health)}`;
+  const { kind, leader } = health.state;
+  if (kind === 'stopped') return roleTextOf(health);
+  const lead = describeLead(health);
+  return leader === null || leader === health.status.id ? lead : `${roleTextOf(health)} · ${lead}`;
 }
 
 /** “Yes, 2 of 3”. A peer that still loads the history can't tell. */

@@ -37,6 +37,7 @@ import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
+import { LeadLine } from './lead-line.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
@@ -59,7 +60,8 @@ export function ChatWindow(props: {
   const isNarrow = details.isOverlay || sides.isStacked;
   const isOverlaid = details.shown && details.isOverlay;
   const { endSearch } = useActions();
-  const Header = useIsTouch() ? TouchHeader : HeaderBar;
+  const isTouch = useIsTouch();
+  const Header = isTouch ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
   const thread = useChat((state) => state.threadRoot);
   const hasThread = thread !== null;
@@ -77,6 +79,9 @@ export function ChatWindow(props: {
   const health = useHealth();
   useBackGesture(isSearching, endSearch);
   const hint = useComposerHint(health);
+  const detailsPanel = details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
+    <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
+  );
   return (
     <div
       className="window"
@@ -85,6 +90,7 @@ export function ChatWindow(props: {
     >
       <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header health={health} sides={sides} />
+        {sides.isStacked && detailsPanel}
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
         <TopicBar />
@@ -138,13 +144,12 @@ export function ChatWindow(props: {
           conversation={place}
           root={thread}
           selfPerson={personKeyOf(phase)}
+          subtitle={isNarrow && !isTouch && <LeadLine health={health} />}
           isCovering={isNarrow}
           isCovered={sides.isCovering}
         />
       )}
-      {details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
-        <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
-      )}
+      {!sides.isStacked && detailsPanel}
     </div>
   );
 }

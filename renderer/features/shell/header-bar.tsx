@@ -1,9 +1,8 @@
-/** The conversation header: group name, online members and the invite button. */
+/** The conversation header: group name, online members, who leads, and the invite button. */
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
-import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
@@ -14,6 +13,7 @@ import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { HeaderSubtitle } from './header-subtitle.tsx';
+import { LeadLine } from './lead-line.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './header-bar.css';
 
@@ -58,9 +58,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         >
           <Avatars />
         </HeaderSubtitle>
-        {details.isOverlay && health !== null && health.status.direct === undefined && (
-          <p className="header-role">{describeRoleAndLeader(health)}</p>
-        )}
+        <LeadLine health={health} />
       </div>
       <TraceSubscribersButton />
       <CallButton />

@@ -69,16 +69,34 @@ test('one banner shows at a time, and the next one when it is dismissed', async 
   expect(screen.getByRole('alert').parentElement?.className).toBe('banners');
 });
 
-test('a narrow window shows role and leader in the header', async () => {
-  renderApp(createFakeBridge(), 400);
-  const head = await screen.findByRole('banner');
-  expect(await within(head).findByText('Follower · Chiara leads')).toBeDefined();
-});
+/** The lines about the lead in the headers. */
+const leadLines = () =>
+  [...document.querySelectorAll('header .header-role')].map(({ textContent }) => textContent);
+
+test.each([400, 1280])(
+  'at %i px the header says who leads, also beside the search',
+  async (width) => {
+    const fake = createFakeBridge();
+    renderApp(fake, width);
+    await expect.poll(leadLines).toEqual(['Follower · Chiara leads']);
+    await userEvent.keyboard('{Control>}f{/Control}');
+    await screen.findByRole('search');
+    expect(screen.queryByRole('region', { name: 'Status' })).toBeNull();
+    expect(leadLines()).toEqual(['Follower · Chiara leads']);
+    act(() => fake.emit('status-changed', status({ role: 'leader', leader: 1 })));
+    await expect.poll(leadLines).toEqual(['You lead']);
+    act(() => fake.emit('status-changed', status({ leader: null, established: false })));
+    await expect.poll(leadLines).toEqual(['Choosing a leader…']);
+    act(() => fake.emit('status-changed', status({ leader: null, established: false, peers: [] })));
+    await expect.poll(leadLines).toEqual(['Nobody leads']);
+  },
+);
 
 test('a narrow lab tile keeps the panel visible, and its title follows the role', async () => {
   const fake = createFakeBridge({ app: appView({ isTile: true }) });
   renderApp(fake, 500);
-  await panel();
+  const order = (await screen.findByRole('banner')).compareDocumentPosition(await panel());
+  expect(order).toBe(Node.DOCUMENT_POSITION_FOLLOWING);
   await waitFor(() => expect(document.title).toBe('Ann · follower'));
   act(() => fake.emit('status-changed', status({ role: 'leader', leader: 1 })));
   await waitFor(() => expect(document.title).toBe('Ann · leader'));

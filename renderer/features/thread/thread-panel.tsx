@@ -3,7 +3,7 @@
  * the thread.
  */
 import { X } from 'lucide-react';
-import { type KeyboardEvent, lazy, useEffect, useMemo, useRef } from 'react';
+import { type KeyboardEvent, lazy, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Place } from '../../store/composer/place.ts';
@@ -25,6 +25,8 @@ export function ThreadPanel(props: {
   readonly conversation: Place;
   readonly root: MessageId;
   readonly selfPerson: PersonKey;
+  /** Stands below the title: what the covered header must go on saying. */
+  readonly subtitle: ReactNode;
   /** The panel covers the conversation, for lack of room beside it. */
   readonly isCovering: boolean;
   /** Another screen hides the panel. */
@@ -60,7 +62,10 @@ export function ThreadPanel(props: {
       onKeyDown={onKeyDown}
     >
       <header className="thread-head">
-        <h2>{t.thread.title}</h2>
+        <div className="header-group">
+          <h2>{t.thread.title}</h2>
+          {props.subtitle}
+        </div>
         <IconButton Icon={X} label={t.thread.close} onClick={close} />
       </header>
       <PlaceContext value={place}>
