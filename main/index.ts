@@ -55,6 +55,7 @@ import {
   registerPageScheme,
   serveRenderer,
 } from './app/security/hardening.ts';
+import { confirmMissingSandbox } from './app/security/missing-sandbox.ts';
 import { prefillFrom, runStartupAction } from './app/startup-action.ts';
 import { createSystemHandlers } from './app/system-requests.ts';
 import {
@@ -183,6 +184,7 @@ function start(line: AppCommandLine): void {
   app.on('open-url', queueLink);
   void app.whenReady().then(() => {
     app.off('open-url', queueLink);
+    if (!confirmMissingSandbox(releases)) return;
     const link = links.find(isInviteLink) ?? line.link;
     boot({ ...line, link }, root, store, views);
   });

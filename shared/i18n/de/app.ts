@@ -395,6 +395,13 @@ export const app = {
       body: 'In Lockstep ist etwas schiefgegangen, und Weitermachen könnte deiner Gruppe schaden. Was du gesendet hast, ist sicher. Starte es neu, dann geht es weiter.',
       log: (file: string) => `Einzelheiten stehen hier:\n${file}`,
     },
+    sandbox: {
+      title: 'Dieses System gibt dem AppImage keine Sandbox',
+      body: 'Die Sandbox hält eine schädliche Nachricht vom Rest deines Computers fern. Installiere unter Ubuntu und Debian stattdessen das .deb von Lockstep: Es hat die Sandbox und findet deine Gruppen.',
+      getDeb: '.deb holen',
+      start: 'Ohne Sandbox starten',
+      quit: 'Beenden',
+    },
     data: {
       title: 'Lockstep kann seinen Datenordner nicht benutzen',
       newer: 'Die Einstellungen darin hat ein neueres Lockstep geschrieben.',

@@ -402,6 +402,13 @@ export const app = {
       body: 'Something went wrong inside Lockstep, and going on could harm your group. What you have sent is safe. Start it again to go on.',
       log: (file: string) => `The log has the details:\n${file}`,
     },
+    sandbox: {
+      title: 'This system gives the AppImage no sandbox',
+      body: 'The sandbox keeps a harmful message away from the rest of your computer. On Ubuntu and Debian, install Lockstep’s .deb instead: it has the sandbox, and finds your groups.',
+      getDeb: 'Get the .deb',
+      start: 'Start without the sandbox',
+      quit: 'Quit',
+    },
     data: {
       title: 'Lockstep cannot use its data folder',
       newer: 'A newer Lockstep has written the settings in it.',
