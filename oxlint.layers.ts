@@ -12,6 +12,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
       'browsers.ts',
       'page-settings.ts',
       'taps.ts',
+      'terminal-commands.ts',
       'ui-commands.ts',
       'unsaved.ts',
       'webrtc/',

@@ -73,7 +73,7 @@ import { writeCheckoutShortcut } from './app/system/start-menu.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import { UpdateChecker } from './app/updates/updates.ts';
-import { setMenu } from './app/window/menu.ts';
+import { runHostCommand, setMenu } from './app/window/menu.ts';
 import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
@@ -297,6 +297,7 @@ function boot(
     askSavePath: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
+    runHostCommand: (command) => runHostCommand(command, menu),
     hasTray: () => tray.isSupported(),
     hasNotificationFailed: () => services.notifications.hasFailed,
     installUpdate: () =>

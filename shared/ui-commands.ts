@@ -21,6 +21,8 @@ const KEYS = {
   'previous-group': ['Alt+Up'],
   'new-group': ['Mod+N'],
   invite: ['Mod+Shift+N'],
+  call: [],
+  status: [],
   diagnostics: [],
   'select-messages': ['Mod+Shift+A'],
   forward: [],
@@ -32,6 +34,9 @@ const KEYS = {
   'group-info': [],
   'name-group': [],
   'name-self': [],
+  reach: [],
+  'safety-number': [],
+  block: [],
   'leave-group': [],
   import: [],
   export: [],
@@ -41,15 +46,38 @@ const KEYS = {
   recovery: [],
   restore: [],
   settings: ['Mod+,'],
+  profile: [],
   'larger-text': ['Mod+Plus'],
   'smaller-text': ['Mod+-'],
   'normal-text': ['Mod+0'],
   shortcuts: ['Mod+/', '?'],
+  inspector: [],
+  lab: [],
+  'open-recording': [],
+  'show-data': [],
+  'report-fault': [],
+  licences: [],
+  about: [],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
 export type UiCommand = keyof typeof KEYS;
 
 export const UI_COMMANDS = Object.keys(KEYS) as readonly UiCommand[];
+
+/** The commands that the desktop app's main process executes. */
+export const HOST_COMMANDS = [
+  'open-recording',
+  'show-data',
+  'report-fault',
+  'licences',
+  'about',
+] as const satisfies readonly UiCommand[];
+
+export type HostCommand = (typeof HOST_COMMANDS)[number];
+
+export function isHostCommand(command: UiCommand): command is HostCommand {
+  return (HOST_COMMANDS as readonly UiCommand[]).includes(command);
+}
 
 export function shortcutsOf(command: UiCommand): readonly string[] {
   return KEYS[command];

@@ -29,6 +29,7 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { WindowController } from '../user/window/window-controller.ts';
 import type { WebClientHosting } from './web-client-hosting.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
+import type { HostCommand } from '../../shared/ui-commands.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly controller: Pick<WindowController, 'startScreen'>;
@@ -41,6 +42,7 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly openLink: (url: string) => Promise<void>;
   /** Fetches a link preview, if the user has clicked. */
   readonly getLinkPreview: (url: string) => Promise<LinkPreviewData | null>;
+  readonly runHostCommand: (command: HostCommand) => void;
   readonly installUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   readonly hasNotificationFailed: () => boolean;
@@ -85,6 +87,10 @@ export function createSystemHandlers(
     },
     openInspector: ({ group, message }) => {
       inspectors.inspect(group, message);
+      return null;
+    },
+    runHostCommand: ({ command }) => {
+      options.runHostCommand(command);
       return null;
     },
     openLab: () => {

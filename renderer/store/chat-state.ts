@@ -53,7 +53,7 @@ interface ShownList {
 
 /** The open modal dialog. */
 export type DialogState =
-  | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
+  | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' | 'status' }
   | { readonly kind: 'settings'; readonly page?: SettingsPage }
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'reach' }
   /** The form for a new list, optionally with a prefilled question. */

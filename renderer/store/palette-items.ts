@@ -7,6 +7,7 @@ import { UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { nameMatches } from '../../shared/view/search-text.ts';
 import type { ChatState } from './chat-state.ts';
 import { otherGroups, peopleOf, unreadIn } from './selectors.ts';
+import { counterpartOf } from './composer/typed-commands.ts';
 import { isCommandEnabled } from './ui-commands.ts';
 
 export type PaletteItem =
@@ -92,7 +93,8 @@ export function commandsFor(
 
 /** Slash commands such as `/poll` match in every language. */
 function isSlashCommandFor(command: UiCommand, query: string): boolean {
-  return command === query.trim().toLowerCase();
+  const word = query.trim().toLowerCase();
+  return command === word || command === counterpartOf(`/${word}`);
 }
 
 function searchItems(state: ChatState, query: string): readonly PaletteItem[] {

@@ -1,17 +1,23 @@
 /** Runs the commands of menus, shortcuts and the palette (shared/ui-commands.ts). */
+import { createStore } from 'zustand/vanilla';
 import {
   type AppView,
   type GroupRef,
   type Settings,
   TEXT_SIZES,
 } from '../../shared/ipc/contract.ts';
-import type { UiCommand } from '../../shared/ui-commands.ts';
+import type { Args } from '../../shared/ipc/requests.ts';
+import { isCurrentMember } from '../../shared/model.ts';
+import { personsOf, selfMemberOf } from '../../shared/persons.ts';
+import { isHostCommand, type UiCommand } from '../../shared/ui-commands.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { newestMessage } from './conversation/references.ts';
+import { hasReachSetting, isMailboxAvailable } from './reach.ts';
 import {
   canSendToGroup,
   hasReducedNotifications,
+  listedMembersOf,
   otherGroups,
   removerName,
   selectedGroup,
@@ -21,11 +27,30 @@ import { isClosedToUser, shownTopic } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
+/** Carries the command `call` to the calls' feature, which starts it within the same tap, or asks first. */
+export const callRequests = createStore<Args<'startCall'>>(() => ({ group: '', mustExist: false }));
+
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
   // A command that follows a switch at once is meant for the new group.
   const isOpen = phase.kind === 'open' || (phase.kind === 'switching' && app.selected !== null);
+  if (isHostCommand(command)) return app.capabilities.host === 'desktop';
   switch (command) {
+    case 'call':
+      return app.selected !== null && canCall(state);
+    case 'status':
+      return isOpen && state.status !== null;
+    case 'inspector':
+      return isOpen && app.capabilities.inspects;
+    case 'lab':
+      return app.capabilities.inspects;
+    case 'reach':
+    case 'safety-number':
+      return isOpen && isOfferedToMember(state, command);
+    case 'block': {
+      const group = selectedGroup(app);
+      return group?.phase === 'open' && group.isDirect === true && group.closing !== 'blocked';
+    }
     case 'search':
     case 'gallery':
     case 'pins':
@@ -88,6 +113,24 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   }
 }
 
+function canCall({ status }: ChatState): boolean {
+  const self = selfMemberOf(status);
+  if (status === null || self === null || !isCurrentMember(self)) return false;
+  return (
+    status.closed === undefined && personsOf(status.members).filter(isCurrentMember).length > 1
+  );
+}
+
+/** A removed member has no use for the mailbox and the safety check. */
+function isOfferedToMember(state: ChatState, command: 'reach' | 'safety-number'): boolean {
+  const { status } = state;
+  if (status === null || removerName(status) !== null) return false;
+  if (command === 'reach')
+    return status.mailbox !== undefined || isMailboxAvailable(state) || hasReachSetting(state);
+  const { offline, online } = listedMembersOf(status);
+  return online.length + offline.length > 1;
+}
+
 /** Ending a timed mute restores the level that the group had before. */
 function toggledMute({ app }: ChatState): NotificationLevel | null {
   const group = selectedGroup(app);
@@ -113,7 +156,20 @@ export function createCommandRunner(
     const state = store.getState();
     if (!isCommandEnabled(state, command)) return;
     const { selected, settings } = state.app;
+    if (isHostCommand(command)) return void actions.runHostCommand({ command });
     switch (command) {
+      case 'call':
+        if (selected !== null) callRequests.setState({ group: selected, mustExist: false });
+        return;
+      case 'inspector':
+        void actions.openInspector({ message: null });
+        return;
+      case 'lab':
+        void actions.openLab();
+        return;
+      case 'block':
+        openDialog({ kind: 'block', who: null });
+        return;
       case 'new-group':
         show(null);
         return;

@@ -89,6 +89,7 @@ import {
 } from './schemas.ts';
 import * as v from 'valibot';
 import { PENDING_REQUESTS_MAX } from '../invites/invite-request.ts';
+import { HOST_COMMANDS } from '../ui-commands.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -920,6 +921,8 @@ export const SYSTEM_REQUESTS = {
   openInspector: groupRequest('transient', { message: v.nullable(message) }, noResult),
   /** Opens the lab: a window with a few real peers to experiment on. */
   openLab: appRequest('transient', {}, noResult),
+  /** Runs a command of the native menu that the user has chosen in the command palette. */
+  runHostCommand: appRequest('transient', { command: v.picklist(HOST_COMMANDS) }, noResult),
   /**
    * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
    * handled in the app: it selects its group or prefills the start screen.

@@ -232,6 +232,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
       new WeeklyBackups({ root, runner, settingsStore, notify: () => undefined, logger }),
     ),
     startDrag: () => undefined,
+    runHostCommand: () => undefined,
     installUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
     hasNotificationFailed: () => false,

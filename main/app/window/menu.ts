@@ -2,11 +2,17 @@
  * The native menu: every command with its shortcut, where each platform expects it. UI commands (shared/ui-commands.ts)
  * run in the renderer, which also sees their shortcuts first, so that none runs twice.
  */
-import { app, Menu, shell, type MenuItemConstructorOptions } from 'electron';
-import { type UiCommand, shortcutsOf } from '../../../shared/ui-commands.ts';
+import { app, Menu, type MenuItemConstructorOptions } from 'electron';
+import {
+  type HostCommand,
+  isHostCommand,
+  type UiCommand,
+  shortcutsOf,
+} from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { roleMenuItem } from './context-menu.ts';
 import { showBugReportDialog } from '../diagnostics/crash-dumps.ts';
+import { openPath } from '../files/open-path.ts';
 import type { InspectorWindows } from '../inspector/inspector-windows.ts';
 
 export interface MenuOptions {
@@ -32,14 +38,27 @@ export function setMenu(options: MenuOptions): void {
   Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)));
 }
 
-function menuTemplate({ data, developer, licences, logs, run, inspectors }: MenuOptions): Item[] {
+/** These need no renderer, so they also work after it has crashed. */
+export function runHostCommand(command: HostCommand, options: MenuOptions): void {
+  const actions: Readonly<Record<HostCommand, () => unknown>> = {
+    'open-recording': () => options.inspectors.openRecording(),
+    'show-data': () => openPath(options.data),
+    'report-fault': () => showBugReportDialog(options.logs),
+    licences: () => openPath(options.licences),
+    about: () => app.showAboutPanel(),
+  };
+  actions[command]();
+}
+
+/** Apart from Electron's roles, every item is a UI command, so the command palette finds it too. */
+function menuTemplate(options: MenuOptions): Item[] {
+  const { developer, run } = options;
   const items = (...commands: readonly UiCommand[]): Item[] =>
-    commands.map((command) => commandItem(command, () => run(command)));
-  const openData = item(t.menu.showData, () => shell.openPath(data));
-  const report = item(t.menu.reportFault, () => showBugReportDialog(logs));
-  const openLicences = item(t.menu.licences, () => shell.openPath(licences));
-  const about = item(t.menu.about, () => app.showAboutPanel());
-  const recording = item(t.menu.openRecording, () => inspectors.openRecording());
+    commands.map((command) =>
+      commandItem(command, () =>
+        isHostCommand(command) ? runHostCommand(command, options) : run(command),
+      ),
+    );
   const closingItems: Item[] = isMac
     ? [roleMenuItem('close')]
     : [...items('settings'), SEPARATOR, roleMenuItem('quit')];
@@ -50,8 +69,7 @@ function menuTemplate({ data, developer, licences, logs, run, inspectors }: Menu
       submenu: [
         ...items('new-group', 'invite'),
         SEPARATOR,
-        ...items('import', 'export', 'backup', 'restore-backup'),
-        openData,
+        ...items('import', 'export', 'backup', 'restore-backup', 'show-data'),
         SEPARATOR,
         ...closingItems,
       ],
@@ -82,7 +100,14 @@ function menuTemplate({ data, developer, licences, logs, run, inspectors }: Menu
     {
       role: 'help',
       label: t.menu.help,
-      submenu: [...items('diagnostics', 'shortcuts'), recording, report, openLicences, about],
+      submenu: items(
+        'diagnostics',
+        'shortcuts',
+        'open-recording',
+        'report-fault',
+        'licences',
+        'about',
+      ),
     },
   ];
 }
@@ -113,15 +138,11 @@ function windowItems(): Item[] {
 /** The macOS application menu. */
 function macMenu(settings: readonly Item[]): Item {
   const roles = ['services', 'hide', 'hideOthers', 'unhide', 'quit'] as const;
-  const about: Item = { role: 'about', label: t.menu.about };
+  const about: Item = { role: 'about', label: t.commands.about };
   return {
     label: 'Lockstep',
     submenu: [about, SEPARATOR, ...settings, SEPARATOR, ...roles.map(roleMenuItem)],
   };
-}
-
-function item(label: string, action: () => unknown): Item {
-  return { label, click: () => void action() };
 }
 
 function commandItem(command: UiCommand, click: () => void): Item {

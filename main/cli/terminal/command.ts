@@ -1,6 +1,7 @@
 /** Building blocks of the terminal's command table. */
 import type { PeerError, SendOutcome } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import type { TerminalCommand } from '../../../shared/terminal-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { printable } from './status-lines.ts';
 
@@ -14,7 +15,7 @@ export interface Screen {
 }
 
 export type SlashCommand = (peer: Peer, argument: string, name: string) => Lines | Promise<Lines>;
-export type SlashCommandTable = Readonly<Record<string, SlashCommand>>;
+export type SlashCommandTable = Readonly<Partial<Record<TerminalCommand, SlashCommand>>>;
 
 export function errorLine({ code, message }: Pick<PeerError, 'code' | 'message'>): string {
   return `!! ${printable(message)} [${code}]`;

@@ -11,6 +11,7 @@ import {
 import type { Rule, Schedule } from '../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
+import type { TerminalCommand } from '../../../shared/terminal-commands.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseIsoSchedule } from '../../export/iso-schedule.ts';
 import { NO_LIST, targetIn } from '../../peer/commands/list-commands.ts';
@@ -36,7 +37,7 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /announce-topic    only admins write in that topic, and it notifies like a mention; /reopen-topic ends that
 `;
 
-const MESSAGE_COMMANDS = [
+const MESSAGE_COMMANDS: readonly TerminalCommand[] = [
   '/pick',
   '/unpick',
   '/result',
@@ -47,13 +48,13 @@ const MESSAGE_COMMANDS = [
   '/cancel-event',
   '/end-series',
 ];
-const EVENT_COMMANDS: ReadonlyMap<string, Rule['every'] | undefined> = new Map([
+const EVENT_COMMANDS: ReadonlyMap<TerminalCommand, Rule['every'] | undefined> = new Map([
   ['/event', undefined],
   ['/weekly', 'week'],
   ['/fortnightly', 'fortnight'],
   ['/monthly', 'month'],
 ]);
-const TOPIC_COMMANDS = [
+const TOPIC_COMMANDS: readonly TerminalCommand[] = [
   '/topic',
   '/topics',
   '/rename-topic',
@@ -78,7 +79,7 @@ export class TerminalListsAndTopics {
   }
 
   /** Runs a list or topic command; null for any other command. */
-  runCommand(peer: Peer, name: string, argument: string): Promise<Lines> | null {
+  runCommand(peer: Peer, name: TerminalCommand, argument: string): Promise<Lines> | null {
     const style = name.slice(1);
     if (Object.hasOwn(LIST_PRESETS, style))
       return report(this.#sendList(peer, style as ListStyle, argument));

@@ -3,6 +3,7 @@ import { english } from '../../../shared/i18n/en.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personOf, personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
+import { isTerminalCommand } from '../../../shared/terminal-commands.ts';
 import type { Peer, StopMode } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { HeadlessActions } from '../user-interface.ts';
@@ -169,10 +170,11 @@ export class SlashCommands {
     }
     const [name = ''] = line.split(/\s+/, 1);
     const argument = line.slice(name.length).trim();
-    const result =
-      this.#commands[name]?.(peer, argument, name) ??
-      this.#lists.runCommand(peer, name, argument) ??
-      usageError(`${name} is no command; /help lists them`);
+    const known = isTerminalCommand(name)
+      ? (this.#commands[name]?.(peer, argument, name) ??
+        this.#lists.runCommand(peer, name, argument))
+      : null;
+    const result = known ?? usageError(`${name} is no command; /help lists them`);
     if (result instanceof Promise)
       this.#running.add(
         name,

@@ -35,6 +35,8 @@ import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { type DecodedMessage, payloadOf } from '../../../shared/record/payload.ts';
+import { HELP } from './slash-commands.ts';
+import { TERMINAL_COMMANDS } from '../../../shared/terminal-commands.ts';
 
 const status: PeerStatus = {
   id: 1,
@@ -343,8 +345,8 @@ describe('a line', () => {
 
   test('of /help names every command, and /quit ends', () => {
     terminal.handleLine('/help');
-    for (const name of ['status', 'peers', 'history', 'invite', 'help', 'quit'])
-      expect(printed.join()).toContain(`/${name}`);
+    expect(printed.join()).toContain('/status');
+    expect(new Set(HELP.match(/(?<=\s)\/[a-z-]+/g))).toEqual(new Set(TERMINAL_COMMANDS));
     terminal.handleLine('/quit');
     expect(quits).toBe(1);
   });

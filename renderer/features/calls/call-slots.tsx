@@ -1,13 +1,11 @@
 /** What every window has of calls: the button, and the place where the rest loads. */
 import { Phone } from 'lucide-react';
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import { isCurrentMember } from '../../../shared/model.ts';
-import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
-import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { callRequests, isCommandEnabled } from '../../store/ui-commands.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 
@@ -28,7 +26,7 @@ export function useStartCall(): (args: Args<'startCall'>) => void {
 
 export function CallButton() {
   const start = useStartCall();
-  const group = useChat((state) => (canCall(state) ? state.app.selected : null));
+  const group = useChat((state) => (isCommandEnabled(state, 'call') ? state.app.selected : null));
   if (group === null) return null;
   return (
     <IconButton
@@ -39,15 +37,9 @@ export function CallButton() {
   );
 }
 
-function canCall({ status }: ChatState): boolean {
-  const self = selfMemberOf(status);
-  if (status === null || self === null || !isCurrentMember(self)) return false;
-  return (
-    status.closed === undefined && personsOf(status.members).filter(isCurrentMember).length > 1
-  );
-}
-
 export function CallSlot() {
+  const start = useStartCall();
+  useEffect(() => callRequests.subscribe(start));
   // A cached screen has the calls of an earlier visit.
   const hasCalls = useChat(({ app, isCached }) => app.calls !== undefined && !isCached);
   const isAsking = useFirstCall(({ asked }) => asked !== null);

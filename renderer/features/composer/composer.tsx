@@ -152,6 +152,7 @@ export function Composer(props: {
         <VoiceButton hidden={!offersVoice} start={setRecording} />
         <SendButton hidden={offersVoice} isReady={text.trim() !== '' || hasFiles} />
       </div>
+      {compose.question}
       <FormatBar field={field} text={text} />
       <div className="composer-line" id={`${id}-line`}>
         <StatusLine error={compose.error} hint={hint} bytes={compose.bytes} text={text} />

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import { type Completion, completionQueryIn, completionsFor } from './completions.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { counterpartOf, terminalCommandIn } from '../../store/composer/typed-commands.ts';
 import type { NamedEmoji } from '../emoji/best-match.ts';
 import { loadEmojis } from '../emoji/emoji-data.ts';
 import { replaceInputText } from '../../ui/text-area.tsx';
@@ -27,7 +28,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   const state = useChat((chat) => (isOpen ? chat : null));
   const suggestions = isOpen && state !== null ? completionsFor(state, query, emojis) : [];
   const [first] = suggestions;
-  const isPreselected = first?.kind !== 'emoji' || first.isPreselected;
+  const isPreselected = first === undefined || isAcceptedByEnter(first, text);
   const selectedIndex = Math.min(arrowIndex ?? (isPreselected ? 0 : NONE), suggestions.length - 1);
 
   function choose(completion: Completion): void {
@@ -79,6 +80,12 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
       if (position <= (closedAt ?? -1)) setClosedAt(null);
     },
   };
+}
+
+/** Enter never turns a terminal's command into a window's that only has a similar label, like `/pin` into pinning the group. */
+function isAcceptedByEnter(completion: Completion, text: string): boolean {
+  if (completion.kind !== 'command') return completion.kind === 'name' || completion.isPreselected;
+  return terminalCommandIn(text) === null || counterpartOf(text) === completion.command;
 }
 
 function useEmojis(areWanted: boolean): readonly NamedEmoji[] {

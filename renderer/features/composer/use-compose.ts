@@ -2,9 +2,12 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { Place } from '../../store/composer/place.ts';
-import { useActions, useDraft } from '../../store/store-context.tsx';
+import { useActions, useChat, useDraft } from '../../store/store-context.tsx';
+import { counterpartOf } from '../../store/composer/typed-commands.ts';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
+import { useCommandQuestion } from './use-command-question.tsx';
 import { useStoredText } from './use-stored-text.ts';
 
 /** Threshold above which the composer shows the text's size and the limit, in bytes. */
@@ -21,6 +24,14 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
   const link = useLinkPreview(text, hasGroup && !hasFiles && edit === null);
   const bytes = text.length * 3 > LENGTH_WARNING_BYTES ? new TextEncoder().encode(text).length : 0;
   const change = (next: string): void => actions.changeDraft(place, next);
+  const command = useChat((state) => {
+    const counterpart = counterpartOf(text);
+    return counterpart !== null && isCommandEnabled(state, counterpart) ? counterpart : null;
+  });
+  const { question, sendOrAsk } = useCommandQuestion(text, () => {
+    onSend?.();
+    void actions.sendDraft(place, storedText(text), previewIn(link));
+  });
 
   function send(): void {
     if (text.trim() === '' && (edit !== null || !hasFiles)) {
@@ -28,18 +39,20 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
       return;
     }
     actions.setDiscardedRecording(null);
-    const form = hasGroup && edit === null && !hasFiles ? parseListCommand(text) : null;
-    if (form !== null) {
+    const takesCommands = hasGroup && edit === null && !hasFiles;
+    const form = takesCommands ? parseListCommand(text) : null;
+    if (takesCommands && command !== null) {
+      change('');
+      actions.run(command);
+    } else if (form !== null) {
       change('');
       actions.openDialog(form);
     } else if (bytes > TEXT_BYTES_MAX) {
       actions.showDraftError(place, t.errors.tooLong(bytes, TEXT_BYTES_MAX));
-    } else if (edit === null) {
-      onSend?.();
-      void actions.sendDraft(place, storedText(text), previewIn(link));
-    } else void actions.saveEdit(place, storedText(text, edit.text));
+    } else if (edit === null) sendOrAsk();
+    else void actions.saveEdit(place, storedText(text, edit.text));
   }
 
   const { error, submitted, target: draftTarget } = draft;
-  return { draftTarget, text, bytes, error, change, submitted, link, send };
+  return { draftTarget, text, bytes, error, change, submitted, link, question, send };
 }

@@ -23,17 +23,14 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState } from '../../store/chat-state.ts';
-import { listedMembersOf, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { Submenu } from '../../ui/menu/submenu.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { isMailboxAvailable } from '../mailbox/use-mailbox.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { OwnNameDialog } from '../people/own-name-dialog.tsx';
-import { hasReachSetting } from '../reach/use-reach.ts';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
 import '../../ui/menu/menu.css';
@@ -110,6 +107,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const open = (kind: GroupDialogKind | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
   const canImport = useChat((state) => isCommandEnabled(state, 'import'));
+  const canBlock = useChat((state) => isCommandEnabled(state, 'block'));
   const isOpen = group.phase === 'open';
   const askToLeave = (): void => {
     // The dialog's warnings need the members, which the window knows for the selected group only.
@@ -135,7 +133,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
       {(isOpen || group.phase === 'ended') && (
         <MenuItem Icon={Download} label={t.group.export} onClick={() => open('export')} />
       )}
-      {isOpen && isSelected && group.isDirect === true && group.closing !== 'blocked' && (
+      {isSelected && canBlock && (
         <MenuItem
           Icon={Ban}
           label={t.direct.blocking.ask}
@@ -152,23 +150,19 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   );
 }
 
-/** The selected group's mailbox and safety check, which a removed member has no use for. */
+/** The selected group's mailbox and safety check. */
 function MemberItems() {
-  const { openDialog } = useActions();
-  const status = useChat((state) => state.status);
-  const offersMailbox = useChat((state) => isMailboxAvailable(state) || hasReachSetting(state));
-  if (status === null || removerName(status) !== null) return null;
-  const { offline, online } = listedMembersOf(status);
+  const { run } = useActions();
+  const offersReach = useChat((state) => isCommandEnabled(state, 'reach'));
+  const offersCheck = useChat((state) => isCommandEnabled(state, 'safety-number'));
   return (
     <>
-      {(offersMailbox || status.mailbox !== undefined) && (
-        <MenuItem Icon={Globe} label={t.reach.menu} onClick={() => openDialog({ kind: 'reach' })} />
-      )}
-      {online.length + offline.length > 1 && (
+      {offersReach && <MenuItem Icon={Globe} label={t.reach.menu} onClick={() => run('reach')} />}
+      {offersCheck && (
         <MenuItem
           Icon={ShieldCheck}
           label={t.people.compare}
-          onClick={() => openDialog({ kind: 'safety-number' })}
+          onClick={() => run('safety-number')}
         />
       )}
     </>

@@ -19,7 +19,7 @@ import { ClubServerChoices } from '../mailbox/club-server-choices.tsx';
 import { StillSendingHint } from '../mailbox/still-sending.tsx';
 import { canSwitchMailboxOn, isOnClubServer } from '../mailbox/use-mailbox.ts';
 import { ReachLine } from '../reach/reach-line.tsx';
-import { reachOf, useReachCommand } from '../reach/use-reach.ts';
+import { useReachCommand } from '../reach/use-reach.ts';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { FullGroupHint } from './full-group-hint.tsx';
 import { OfflineJoinOptions } from './offline-join-options.tsx';
@@ -31,6 +31,7 @@ import { OpenInvites } from './open-invites.tsx';
 import { PhoneInvite } from './phone-invite.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
 import { defaultInviteTerms, type InviteWithLink, useInvites } from './use-invites.ts';
+import { reachOf } from '../../store/reach.ts';
 import './invite-dialog.css';
 
 export function InviteDialog(props: {

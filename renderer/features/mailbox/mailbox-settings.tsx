@@ -15,12 +15,8 @@ import { Field } from '../../ui/field.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { ClubServerChoices } from './club-server-choices.tsx';
 import { MailboxSummary } from './mailbox-summary.tsx';
-import {
-  explainMailbox,
-  isMailboxAvailable,
-  isOnClubServer,
-  mayChooseServers,
-} from './use-mailbox.ts';
+import { explainMailbox, isOnClubServer, mayChooseServers } from './use-mailbox.ts';
+import { isMailboxAvailable } from '../../store/reach.ts';
 import './mailbox.css';
 
 export function MailboxSettings({ status }: { readonly status: PeerStatus }) {

@@ -7,13 +7,9 @@ import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 import { relayName } from '../../../shared/mailbox/relay-text.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions } from '../../store/store-context.tsx';
-
-/** False if the app was started without the mailbox. */
-export function isMailboxAvailable({ app }: ChatState): boolean {
-  return selectedGroup(app)?.mailbox !== undefined;
-}
+import { isMailboxAvailable } from '../../store/reach.ts';
 
 /** Whether the mailbox is off, and this user can switch it on. */
 export function canSwitchMailboxOn(state: ChatState): boolean {

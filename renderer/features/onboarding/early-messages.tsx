@@ -17,6 +17,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { TextArea } from '../../ui/text-area.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
+import { useCommandQuestion } from '../composer/use-command-question.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
 import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
@@ -144,11 +145,14 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
     else changeDraft(place, next);
   }
 
-  function send(event: { readonly preventDefault: () => void }): void {
-    event.preventDefault();
-    if (!isReady) return;
+  const { question, sendOrAsk } = useCommandQuestion(text, () => {
     void queueEarlyMessage({ ...place, text: storedText(text) });
     changeDraft(place, '');
+  });
+
+  function send(event: { readonly preventDefault: () => void }): void {
+    event.preventDefault();
+    if (isReady) sendOrAsk();
   }
 
   return (
@@ -176,6 +180,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
         />
         <SendButton isReady={isReady} />
       </div>
+      {question}
       <div className="composer-line" id={statusLineId}>
         {isTooLong ? (
           <p className="composer-error" role="alert">

@@ -8,11 +8,12 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { MailboxSettings } from '../mailbox/mailbox-settings.tsx';
-import { explainMailbox, isMailboxAvailable, isOnClubServer } from '../mailbox/use-mailbox.ts';
+import { explainMailbox, isOnClubServer } from '../mailbox/use-mailbox.ts';
 import { DhtToggle } from './dht-toggle.tsx';
 import { ReachLine } from './reach-line.tsx';
 import { Uninformed } from './uninformed.tsx';
-import { mayChooseReach, reachOf, useReachCommand } from './use-reach.ts';
+import { mayChooseReach, useReachCommand } from './use-reach.ts';
+import { isMailboxAvailable, reachOf } from '../../store/reach.ts';
 
 export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
   const status = useChat((state) => state.status);

@@ -4,7 +4,8 @@ import { adminNames } from '../../store/alone.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import './reach.css';
-import { mayChooseReach, reachOf, type useReachCommand } from './use-reach.ts';
+import { mayChooseReach, type useReachCommand } from './use-reach.ts';
+import { reachOf } from '../../store/reach.ts';
 
 export function ReachLine({ command }: { readonly command: ReturnType<typeof useReachCommand> }) {
   const status = useChat((state) => state.status);

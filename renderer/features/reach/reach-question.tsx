@@ -7,7 +7,8 @@ import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
-import { hasReachSetting, mayChooseReach, useReachCommand } from './use-reach.ts';
+import { mayChooseReach, useReachCommand } from './use-reach.ts';
+import { hasReachSetting } from '../../store/reach.ts';
 
 export function isReachAsked(state: ChatState): boolean {
   const { app, dialog, status } = state;

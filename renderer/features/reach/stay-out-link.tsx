@@ -4,8 +4,8 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { reachOf } from '../../store/reach.ts';
 import './reach.css';
-import { reachOf } from './use-reach.ts';
 
 export function StayOutLink() {
   const { openDialog, setStaysOut } = useActions();

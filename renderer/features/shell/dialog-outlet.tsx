@@ -1,5 +1,6 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { lazy, useCallback } from 'react';
+import type { UiCommand } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -21,8 +22,7 @@ import { ReachDialog } from '../reach/reach-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
-import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
-import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
+import { StatusDialog } from '../status/status-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { CommandPalette } from '../palette/command-palette.tsx';
 
@@ -54,16 +54,24 @@ const OnlyAdminDialog = lazy(async () => ({
   default: (await import('../lost-devices/only-admin-dialog.tsx')).OnlyAdminDialog,
 }));
 
-/** The dialogs that take no prop but `onClose`. */
+/** Dialogs that continue another dialog or a notice, and so are no commands. */
+type Step = 'always-on' | 'fork' | 'restore-passkey';
+
+/** The dialogs that take no prop but `onClose`. Each must be a command, which the palette finds, or a {@link Step}. */
 const SIMPLE_DIALOGS = {
-  'always-on': AlwaysOnDialog,
   'safety-number': SafetyNumberDialog,
-  diagnostics: DiagnosticsDialog,
+  status: StatusDialog,
   fork: ForkDialog,
   reach: ReachDialog,
   palette: CommandPalette,
   shortcuts: ShortcutsDialog,
   topic: NewTopicDialog,
+  'always-on': lazy(async () => ({
+    default: (await import('../status/always-on-dialog.tsx')).AlwaysOnDialog,
+  })),
+  diagnostics: lazy(async () => ({
+    default: (await import('../status/diagnostics-dialog.tsx')).DiagnosticsDialog,
+  })),
   bookmarks: lazy(async () => ({
     default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
   })),
@@ -82,7 +90,7 @@ const SIMPLE_DIALOGS = {
   'restore-passkey': lazy(async () => ({
     default: (await import('../recovery/restore-passkey-dialog.tsx')).RestorePasskeyDialog,
   })),
-};
+} satisfies Partial<Record<UiCommand | Step, unknown>>;
 
 export function DialogOutlet() {
   const { openDialog } = useActions();

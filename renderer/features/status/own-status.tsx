@@ -20,8 +20,8 @@ import { Button } from '../../ui/button.tsx';
 import { CopyAddressButton } from '../invite/copy-address-button.tsx';
 import { OtherAddresses } from '../invite/other-addresses.tsx';
 import { HealthBox } from '../people/health-box.tsx';
-import { hasReachSetting, reachOf } from '../reach/use-reach.ts';
 import { StatusRow } from './status-row.tsx';
+import { hasReachSetting, reachOf } from '../../store/reach.ts';
 
 export function OwnStatus({ health }: { readonly health: GroupHealth }) {
   const { state, status } = health;

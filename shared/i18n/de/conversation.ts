@@ -227,6 +227,13 @@ export const conversation = {
     keepText: 'So lassen, wie sie war',
     emptyEdit:
       'Der Text darf nicht leer sein. Um die ganze Nachricht zu entfernen, wähl in ihrem Menü „Löschen“.',
+    command: {
+      title: (name: string) => `„${name}“ als Nachricht senden?`,
+      words:
+        'Das ist ein Befehl für Lockstep im Terminal. Hier bewirkt er nichts, und alle in diesem Chat würden ihn lesen.',
+      send: 'Als Nachricht senden',
+      keep: 'Nicht senden',
+    },
     discardEdit: {
       title: 'Änderungen verwerfen?',
       words: 'Du bearbeitest gerade eine Nachricht und hast die Änderungen noch nicht gesendet.',

@@ -62,6 +62,19 @@ export const app = {
     'smaller-text': 'Smaller text',
     'normal-text': 'Normal text size',
     shortcuts: 'Keyboard shortcuts',
+    call: 'Call',
+    status: 'Who leads?',
+    reach: 'Where it works…',
+    'safety-number': 'Safety check…',
+    block: 'Block…',
+    profile: 'Your profile…',
+    inspector: 'Watch the protocol',
+    lab: 'The lab: try the protocol',
+    'open-recording': 'Open a recording…',
+    'show-data': 'Show data folder',
+    'report-fault': 'Report a fault…',
+    licences: 'Licences',
+    about: 'About Lockstep',
   },
 
   /** Shortcuts that belong to a part of the window rather than to a command. */
@@ -355,11 +368,6 @@ export const app = {
     /** Converts a command's label to title case for menus. */
     command: (words: string) =>
       words.replace(/\b[a-z](?=[a-z]{3})/g, (letter) => letter.toUpperCase()),
-    showData: 'Show Data Folder',
-    openRecording: 'Open a Recording…',
-    reportFault: 'Report a Fault…',
-    licences: 'Licences',
-    about: 'About Lockstep',
     open: 'Open Lockstep',
     /** The description in the autostart entry. */
     atLogin: 'Keeps you in your groups',

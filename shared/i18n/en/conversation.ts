@@ -232,6 +232,14 @@ export const conversation = {
     editing: 'Edit your message',
     keepText: 'Leave it as it was',
     emptyEdit: 'An edit can’t be empty. To remove the whole message, choose Delete in its menu.',
+    /** The text begins with a command of the terminal program. */
+    command: {
+      title: (name: string) => `Send “${name}” as a message?`,
+      words:
+        'This is a command of Lockstep’s terminal program. Here it does nothing, and everybody in this chat would read it.',
+      send: 'Send as a message',
+      keep: 'Don’t send',
+    },
     discardEdit: {
       title: 'Discard your changes?',
       words: 'You are editing a message, and have not sent the changes yet.',

@@ -1,0 +1,37 @@
+/** What a window makes of a line that the terminal would take for a command. Pure. */
+import { isTerminalCommand, type TerminalCommand } from '../../../shared/terminal-commands.ts';
+import type { UiCommand } from '../../../shared/ui-commands.ts';
+
+/** The command that does in a window what the terminal's does without an argument, or that asks for the argument. */
+const COUNTERPARTS: Readonly<Partial<Record<TerminalCommand, UiCommand>>> = {
+  '/check': 'diagnostics',
+  '/compare': 'safety-number',
+  '/devices': 'devices',
+  '/event': 'event',
+  '/group': 'name-group',
+  '/help': 'palette',
+  '/invite': 'invite',
+  '/leave': 'leave-group',
+  '/list': 'list',
+  '/mailbox': 'reach',
+  '/name': 'name-self',
+  '/peers': 'status',
+  '/pins': 'pins',
+  '/poll': 'poll',
+  '/queue': 'queue',
+  '/status': 'status',
+  '/task': 'task',
+  '/topic': 'topic',
+};
+
+/** The terminal's command with which a text of one line begins; null for any other text. */
+export function terminalCommandIn(text: string): TerminalCommand | null {
+  const [, name = ''] = /^(\S+)[^\n]*$/.exec(text.trim().toLowerCase()) ?? [];
+  return isTerminalCommand(name) ? name : null;
+}
+
+/** Null unless the text is a terminal's command and nothing else, and a window has one that does the same. */
+export function counterpartOf(text: string): UiCommand | null {
+  const name = text.trim().toLowerCase();
+  return (isTerminalCommand(name) && COUNTERPARTS[name]) || null;
+}
