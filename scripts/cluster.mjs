@@ -206,12 +206,17 @@ function openWindow(plan, count) {
   const x11 =
     process.platform === 'linux' && process.env['DISPLAY'] ? ['--ozone-platform=x11'] : [];
   const { command, args, env } = appCommandOf([...x11, ...plan.args, ...tile, ...first]);
-  return spawn(command, args, {
+  const child = spawn(command, args, {
     cwd: root,
     env,
-    stdio: ['ignore', 'ignore', 'inherit'],
+    stdio: ['ignore', 'ignore', 'pipe'],
     detached: !isWindows,
   });
+  // The app's log file has its routine lines. Here they would bury what the user can type.
+  createInterface(child.stderr).on('line', (line) => {
+    if (!/^$|"level":"(?:info|warn)"/.test(line)) say(`[${plan.id}] ${line}`);
+  });
+  return child;
 }
 
 /** Starts a headless peer, and prefixes its lines with its number. @param {Plan} plan */
