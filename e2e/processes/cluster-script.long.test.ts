@@ -43,6 +43,8 @@ test('3 leads, 2 when 3 is killed, and 3 takes the lead back, by the steps that 
 
   await prints(/^\[1\] #\d+ -- Peer 3 leads, epoch/m);
   await prints(/^\[1\] #\d+ -- Peer 3 runs protocol \d+$/m);
+  // Until peer 2 has joined, there is no second peer to take over.
+  await prints(/^\[2\] #\d+ -- voters: Peer 1, Peer 2, Peer 3$/m);
   type(quoted(/Type "(.+?)" here to kill peer 3/));
   await prints(/^\[1\] #\d+ -- Peer 2 leads, epoch/m);
   type(quoted(/Type "(.+?)" here to start peer 3 again/));

@@ -1,17 +1,17 @@
 import { EventEmitter } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
-import { utilityProcess } from 'electron';
 import { expect, test, vi } from 'vitest';
 import { startLabProcess } from './lab-process.ts';
 
-vi.mock('electron', () => ({ utilityProcess: { fork: vi.fn() } }));
+const fork = vi.hoisted(() => vi.fn());
+vi.mock('electron', () => ({ utilityProcess: { fork } }));
 
 test.each([
   [33, true],
   [45, false],
 ])('with Electron %i, output after the exit arrives once', async (_version, removesListeners) => {
   const child = Object.assign(new EventEmitter(), { stdout: new EventEmitter() });
-  vi.mocked(utilityProcess.fork).mockReturnValue(child as never);
+  fork.mockReturnValue(child);
   const onOutput = vi.fn();
   const starting = startLabProcess('cli.js')({ args: [], env: {}, onOutput, onExit: vi.fn() });
   child.emit('spawn');

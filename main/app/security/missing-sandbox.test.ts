@@ -1,4 +1,3 @@
-import { app, dialog, shell } from 'electron';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { confirmMissingSandbox } from './missing-sandbox.ts';
@@ -7,17 +6,19 @@ const FORBIDDEN = { hasSwitch: true, isAppImage: true, probe: 1 as number | null
 const RELEASES = 'https://releases.example/latest';
 const system = vi.hoisted(() => ({}) as typeof FORBIDDEN);
 
+const { ask, exit, openExternal } = vi.hoisted(() => ({
+  ask: vi.fn<(options: Electron.MessageBoxSyncOptions) => number>(),
+  exit: vi.fn(),
+  openExternal: vi.fn(() => Promise.resolve()),
+}));
+
 vi.mock('electron', () => ({
-  app: { commandLine: { hasSwitch: () => system.hasSwitch }, exit: vi.fn() },
-  dialog: { showMessageBoxSync: vi.fn() },
-  shell: { openExternal: vi.fn(() => Promise.resolve()) },
+  app: { commandLine: { hasSwitch: () => system.hasSwitch }, exit },
+  dialog: { showMessageBoxSync: ask },
+  shell: { openExternal },
 }));
 vi.mock('node:child_process', () => ({ spawnSync: () => ({ status: system.probe }) }));
 vi.mock('node:fs', () => ({ existsSync: () => system.isAppImage }));
-
-const ask = vi.mocked<(options: Electron.MessageBoxSyncOptions) => number>(
-  dialog.showMessageBoxSync,
-);
 
 beforeEach(() => {
   vi.clearAllMocks();
@@ -35,8 +36,8 @@ test.each([{ hasSwitch: false }, { isAppImage: false }, { probe: 0 }])(
 test('Enter leads to the .deb in place of starting', async () => {
   ask.mockImplementation(({ defaultId }) => defaultId!);
   expect(confirmMissingSandbox(RELEASES)).toBe(false);
-  expect(shell.openExternal).toHaveBeenCalledWith(RELEASES);
-  await vi.waitFor(() => expect(app.exit).toHaveBeenCalledWith(1));
+  expect(openExternal).toHaveBeenCalledWith(RELEASES);
+  await vi.waitFor(() => expect(exit).toHaveBeenCalledWith(1));
 });
 
 test.each([
@@ -47,12 +48,12 @@ test.each([
   system.probe = null;
   ask.mockImplementation((options) => options[button]!);
   expect(confirmMissingSandbox(releases)).toBe(false);
-  expect(app.exit).toHaveBeenCalledWith(1);
-  expect(shell.openExternal).not.toHaveBeenCalled();
+  expect(exit).toHaveBeenCalledWith(1);
+  expect(openExternal).not.toHaveBeenCalled();
 });
 
 test('only the button that says so starts without the sandbox', () => {
   ask.mockImplementation(({ buttons }) => buttons!.indexOf(t.failures.sandbox.start));
   expect(confirmMissingSandbox(RELEASES)).toBe(true);
-  expect(app.exit).not.toHaveBeenCalled();
+  expect(exit).not.toHaveBeenCalled();
 });

@@ -216,9 +216,7 @@ export class EntryFormatter {
       case 'checkpoint':
         return ' vouched for a new voter';
       case 'features':
-        return payload.protocol === UNNAMED_PROTOCOL
-          ? ' runs an older protocol'
-          : ` runs protocol ${payload.protocol}`;
+        return describeProtocol(payload.protocol);
       case 'unknown':
         return ' sent something that needs a newer Lockstep';
       case 'opaque':
@@ -227,6 +225,10 @@ export class EntryFormatter {
         return assertNever(payload, 'record');
     }
   }
+}
+
+function describeProtocol(protocol: number): string {
+  return protocol === UNNAMED_PROTOCOL ? ' runs an older protocol' : ` runs protocol ${protocol}`;
 }
 
 function describeMailboxRecord(

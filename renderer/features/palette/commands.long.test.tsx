@@ -8,12 +8,14 @@ import { HOST_COMMANDS } from '../../../shared/ui-commands.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { conversationOf, snapshot, textRow } from '../../testing/samples.ts';
+import { appView, conversationOf, snapshot, textRow } from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
 async function open() {
+  const idle = { leftOut: [], withheld: [], initiator: null, responder: null, retiringFrom: null };
   const fake = createFakeBridge({
+    app: appView({ devices: { list: [], media: ['computer'], ...idle } }),
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
   });
   renderApp(fake);
@@ -58,8 +60,9 @@ test('no command of the terminal is sent, or changes anything, by Enter', async 
     await userEvent.clear(field);
     await userEvent.paste(command);
     await userEvent.keyboard('{Enter}');
-    const dialog = await screen.findByRole<HTMLDialogElement>('dialog');
-    act(() => dialog.close());
+    const shown = () => document.querySelector<HTMLDialogElement>('dialog[open]');
+    await expect.poll(shown, { message: command }).not.toBeNull();
+    act(() => shown()?.close());
   }
   for (const request of ['sendText', 'pinGroup', 'archiveGroup'])
     expect(asked(request)).toEqual([]);

@@ -7,6 +7,7 @@ import { personKeyOf } from '../../../shared/persons.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { shownPlace } from '../../store/composer/place.ts';
@@ -68,11 +69,7 @@ export function ChatWindow(props: {
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
-  const isWritable = useChat((state) => {
-    const { closing, replacement } = selectedGroup(state.app) ?? {};
-    if (state.status === null) return (closing ?? replacement) === undefined;
-    return removerName(state.status) === null && state.status.closed === undefined;
-  });
+  const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();
   const hostHint = use(HostHint);
@@ -152,6 +149,12 @@ export function ChatWindow(props: {
       {!sides.isStacked && detailsPanel}
     </div>
   );
+}
+
+function isSelectedGroupWritable({ app, status }: ChatState): boolean {
+  const { closing, replacement } = selectedGroup(app) ?? {};
+  if (status === null) return (closing ?? replacement) === undefined;
+  return removerName(status) === null && status.closed === undefined;
 }
 
 /** The group's health, without the states that pass too quickly to be read. */
