@@ -836,7 +836,7 @@ describe('the details panel', () => {
     await waitFor(() => expect(offer()).not.toBeNull());
     await userEvent.click(screen.getByRole('button', { name: 'How?' }));
     const keep = 'Keep Lockstep running on this computer';
-    await userEvent.click(screen.getByRole('checkbox', { name: keep }));
+    await userEvent.click(await screen.findByRole('checkbox', { name: keep }));
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
     expect(offer()).toBeNull();
     // The settings can turn always-on off again.
