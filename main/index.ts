@@ -55,6 +55,7 @@ import {
   registerPageScheme,
   serveRenderer,
 } from './app/security/hardening.ts';
+import { confirmMissingSandbox } from './app/security/missing-sandbox.ts';
 import { prefillFrom, runStartupAction } from './app/startup-action.ts';
 import { createSystemHandlers } from './app/system-requests.ts';
 import {
@@ -72,7 +73,7 @@ import { writeCheckoutShortcut } from './app/system/start-menu.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import { UpdateChecker } from './app/updates/updates.ts';
-import { setMenu } from './app/window/menu.ts';
+import { runHostCommand, setMenu } from './app/window/menu.ts';
 import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
@@ -183,6 +184,7 @@ function start(line: AppCommandLine): void {
   app.on('open-url', queueLink);
   void app.whenReady().then(() => {
     app.off('open-url', queueLink);
+    if (!confirmMissingSandbox(releases)) return;
     const link = links.find(isInviteLink) ?? line.link;
     boot({ ...line, link }, root, store, views);
   });
@@ -295,6 +297,7 @@ function boot(
     askSavePath: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
+    runHostCommand: (command) => runHostCommand(command, menu),
     hasTray: () => tray.isSupported(),
     hasNotificationFailed: () => services.notifications.hasFailed,
     installUpdate: () =>

@@ -7,6 +7,7 @@ import { personKeyOf } from '../../../shared/persons.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { shownPlace } from '../../store/composer/place.ts';
@@ -37,6 +38,7 @@ import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
+import { LeadLine } from './lead-line.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
@@ -59,24 +61,24 @@ export function ChatWindow(props: {
   const isNarrow = details.isOverlay || sides.isStacked;
   const isOverlaid = details.shown && details.isOverlay;
   const { endSearch } = useActions();
-  const Header = useIsTouch() ? TouchHeader : HeaderBar;
+  const isTouch = useIsTouch();
+  const Header = isTouch ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
   const thread = useChat((state) => state.threadRoot);
   const hasThread = thread !== null;
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
-  const isWritable = useChat((state) => {
-    const { closing, replacement } = selectedGroup(state.app) ?? {};
-    if (state.status === null) return (closing ?? replacement) === undefined;
-    return removerName(state.status) === null && state.status.closed === undefined;
-  });
+  const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();
   const hostHint = use(HostHint);
   const health = useHealth();
   useBackGesture(isSearching, endSearch);
   const hint = useComposerHint(health);
+  const detailsPanel = details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
+    <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
+  );
   return (
     <div
       className="window"
@@ -85,6 +87,7 @@ export function ChatWindow(props: {
     >
       <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header health={health} sides={sides} />
+        {sides.isStacked && detailsPanel}
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
         <TopicBar />
@@ -138,15 +141,20 @@ export function ChatWindow(props: {
           conversation={place}
           root={thread}
           selfPerson={personKeyOf(phase)}
+          subtitle={isNarrow && !isTouch && <LeadLine health={health} />}
           isCovering={isNarrow}
           isCovered={sides.isCovering}
         />
       )}
-      {details.shown && (details.isOverlay || (!isSearching && !hasThread)) && (
-        <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
-      )}
+      {!sides.isStacked && detailsPanel}
     </div>
   );
+}
+
+function isSelectedGroupWritable({ app, status }: ChatState): boolean {
+  const { closing, replacement } = selectedGroup(app) ?? {};
+  if (status === null) return (closing ?? replacement) === undefined;
+  return removerName(status) === null && status.closed === undefined;
 }
 
 /** The group's health, without the states that pass too quickly to be read. */

@@ -62,6 +62,19 @@ export const app = {
     'smaller-text': 'Smaller text',
     'normal-text': 'Normal text size',
     shortcuts: 'Keyboard shortcuts',
+    call: 'Call',
+    status: 'Who leads?',
+    reach: 'Where it works…',
+    'safety-number': 'Safety check…',
+    block: 'Block…',
+    profile: 'Your profile…',
+    inspector: 'Watch the protocol',
+    lab: 'The lab: try the protocol',
+    'open-recording': 'Open a recording…',
+    'show-data': 'Show data folder',
+    'report-fault': 'Report a fault…',
+    licences: 'Licences',
+    about: 'About Lockstep',
   },
 
   /** Shortcuts that belong to a part of the window rather than to a command. */
@@ -355,11 +368,6 @@ export const app = {
     /** Converts a command's label to title case for menus. */
     command: (words: string) =>
       words.replace(/\b[a-z](?=[a-z]{3})/g, (letter) => letter.toUpperCase()),
-    showData: 'Show Data Folder',
-    openRecording: 'Open a Recording…',
-    reportFault: 'Report a Fault…',
-    licences: 'Licences',
-    about: 'About Lockstep',
     open: 'Open Lockstep',
     /** The description in the autostart entry. */
     atLogin: 'Keeps you in your groups',
@@ -401,6 +409,13 @@ export const app = {
       title: 'Lockstep has to close',
       body: 'Something went wrong inside Lockstep, and going on could harm your group. What you have sent is safe. Start it again to go on.',
       log: (file: string) => `The log has the details:\n${file}`,
+    },
+    sandbox: {
+      title: 'This system gives the AppImage no sandbox',
+      body: 'The sandbox keeps a harmful message away from the rest of your computer. On Ubuntu and Debian, install Lockstep’s .deb instead: it has the sandbox, and finds your groups.',
+      getDeb: 'Get the .deb',
+      start: 'Start without the sandbox',
+      quit: 'Quit',
     },
     data: {
       title: 'Lockstep cannot use its data folder',
