@@ -112,15 +112,17 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return this.#deviceStore.data.groups[ref]?.offeredBy ?? [];
   }
 
-  /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
-  joinGroups(offers: readonly GroupOffer[]): boolean {
+  /** Joins groups as a further device of the user, in the background. Call it within a transaction or a batch, which it becomes part of. */
+  joinGroups(offers: readonly GroupOffer[]): void {
+    if (offers.length === 0) return;
     const offered = offers.map(({ invite }) => inviteKeyOf(invite));
-    // Invites that were used here before are accepted too: a recovery file can be restored twice.
     const { data } = this.#deviceStore;
-    data.spent = data.spent.filter((key) => !offered.includes(key));
-    addOffers(this.#deps, offers);
-    this.sync.scheduleReconcile(0);
-    return this.#deviceStore.save();
+    this.#deviceStore.transact(() => {
+      // Invites that were used here before are accepted too: a recovery file can be restored twice.
+      data.spent = data.spent.filter((key) => !offered.includes(key));
+      addOffers(this.#deps, offers);
+    });
+    this.#deps.settingsStore.store.afterwards(() => this.sync.scheduleReconcile(0));
   }
 
   /** Takes over the values that a group holds for the recovery file. */

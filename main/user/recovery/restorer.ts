@@ -17,7 +17,7 @@ import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
+import { type GroupOffer, inviteKeyOf, withProvenance } from '../devices/device-note.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { UNKNOWN_CHOICE_AT } from '../common/staying-out.ts';
 import { holdsInvite, recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
@@ -54,22 +54,23 @@ export async function beginRestore(
       await manager.removeAndStop(session);
   }
   const file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
-  if (passkey === undefined) data.file = file;
-  else {
+  if (passkey !== undefined) {
     const { putEntry } = await import('./passkey-file.ts');
     for (const entry of groups) putEntry(passkey, file.box, entry);
-    recoveryStore.setPasskey({ ...file, passkey });
   }
-  data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
-  data.refused = [];
   // The window shows the first join, and the club's server is the one member that admits at once.
   const isHome = ({ group }: RecoveryEntry): number =>
     Number(homeServer?.isOwnGroup(group) === true);
-  return joinGroups(
-    deps,
-    groups.toSorted((a, b) => isHome(b) - isHome(a)),
-    [],
-  );
+  const homeFirst = groups.toSorted((a, b) => isHome(b) - isHome(a));
+  const devices = await deps.devices.load();
+  const stored = await recoveryStore.transactDurably(() => {
+    if (passkey === undefined) data.file = file;
+    else recoveryStore.setPasskey({ ...file, passkey });
+    data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
+    data.refused = [];
+    devices.joinGroups(trackOffers(deps, homeFirst, []));
+  });
+  return stored.ok;
 }
 
 /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
@@ -125,13 +126,14 @@ function invitesOf({ earlierInvites = [], invite }: GroupProgress): string[] {
   return [...earlierInvites, invite];
 }
 
-async function joinGroups(
-  { devices, manager, recoveryStore }: RecoveryContext,
+/** Adds these groups to the restore's progress, and returns the offers of those that are new. Call it in the transaction that queues them. */
+function trackOffers(
+  { manager, recoveryStore }: RecoveryContext,
   entries: readonly RecoveryEntry[],
   carriers: readonly string[],
-): Promise<boolean> {
+): readonly GroupOffer[] {
   const { restoring } = recoveryStore.data;
-  if (restoring === null) return false;
+  if (restoring === null) return [];
   // The user may have made another file meanwhile.
   const box = x25519PublicKeyOf(bytesOfHex(restoring.secret));
   const file = recoveryStore.files.find((known) => known.box === box);
@@ -159,9 +161,7 @@ async function joinGroups(
     const stayedOutAt = entry.stayedOutAt ?? (mayGoOut ? undefined : UNKNOWN_CHOICE_AT);
     offers.push({ group, invite: titledLinkOf(entry), name, offeredBy, stayedOutAt });
   }
-  // A restore is stored before its first join, which would otherwise retire nobody. A later group is marked only once it is offered.
-  if (carriers.length === 0 && !recoveryStore.save()) return false;
-  return offers.length === 0 || ((await devices.load()).joinGroups(offers) && recoveryStore.save());
+  return offers;
 }
 
 /** A waiting join shows its link's group name, which a chat of two lacks. */
@@ -195,7 +195,9 @@ async function tryFinishIn(
     ({ key }) => key !== self.key,
   );
   const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
-  await joinGroups(deps, await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
+  const newer = await newerGroupsIn(group, bytesOfHex(restoring.secret));
+  const devices = await deps.devices.load();
+  deps.recoveryStore.batch(() => devices.joinGroups(trackOffers(deps, newer, [origin])));
   if (isRestored && haveAllLeft) {
     // The member who has admitted this device had not heard yet that the user has left.
     await deps.leaving.leave(session);
