@@ -14,7 +14,7 @@ const TOLERATED = [
   /Navigator\.(canShare|share) in .*\/offer-file\.ts/,
   /setAppBadge in .*\/app-badge\.ts/,
   /webkitGetAsEntry in .*\/dropped-files\.ts/,
-  /(wakeLock|getDisplayMedia|[sS]inkId|setCodecPreferences) in .*\/calls\//,
+  /(wakeLock|getDisplayMedia|[sS]inkId|setCodecPreferences|contentHint) in .*\/calls\//,
   // The failure is reported to the user.
   /ClipboardItem in .*\/(bridge\.ts|icon-hints\.tsx)/,
   /^\.results in .*\/webauthn\.ts/,

@@ -4,11 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
+import { expect } from 'vitest';
+import { callPanel } from '../../shared/i18n/en/call-panel.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import { SimulatedInternet } from '../processes/internet.ts';
 import { PeerProcess } from '../processes/peer-process.ts';
-import type { AppDriver, AppLauncher } from './electron-app.ts';
+import { type AppDriver, type AppLauncher, screenshots } from './electron-app.ts';
 
 /** A microphone that beeps, and a camera with a test picture. */
 export const FALSE_DEVICES = '--use-fake-device-for-media-stream';
@@ -62,7 +64,7 @@ export async function openCall(app: AppDriver, ...names: readonly string[]): Pro
 
 /** The buttons that lead into a member's first call. */
 export function firstCall(button: string): readonly string[] {
-  return [button, t.calls.first.agree];
+  return [button, callPanel.first.agree];
 }
 
 /** A person's tile in a call's panel, in the state that the selector names. */
@@ -73,4 +75,43 @@ export function tileOf(page: Page, name: string, selector = '[data-state=connect
 /** Waits for the sound of this person's microphone, which the panel measures in the decoded sound. */
 export function hears(page: Page, name: string): Promise<void> {
   return tileOf(page, name, '[data-speaking=true]').waitFor();
+}
+
+export async function showsPicture(page: Page, name: string): Promise<void> {
+  const video = tileOf(page, name).locator('video');
+  await expect
+    .poll(() => video.evaluate((element: HTMLVideoElement) => element.videoWidth))
+    .toBeGreaterThan(0);
+}
+
+/** Shows the first source that the app's call window offers, which is the whole screen. */
+export async function showScreen(window: Page): Promise<void> {
+  await press(window, t.calls.screen);
+  const picker = window.getByRole('dialog', { name: callPanel.whichScreen });
+  await picker.locator('img').first().waitFor();
+  await look(window, 'picker');
+  expect(await window.getByText(callPanel.showsScreen).count()).toBe(0);
+  await picker.getByRole('listitem').first().getByRole('button').click();
+}
+
+/** Each tile, with all that it holds, lies within the panel, which needs no scrolling. */
+export async function expectTilesWhole(page: Page): Promise<void> {
+  const cutOff = await page
+    .locator('.call, .call-tiles, .call-tile')
+    .evaluateAll((all) =>
+      all.filter((one) => one.scrollHeight > one.clientHeight + 1).map((one) => one.className),
+    );
+  expect(cutOff).toEqual([]);
+}
+
+/** An invite for one person, made by the admin whose page this is. */
+export function inviteBy(page: Page): Promise<{ readonly link: string }> {
+  return page.evaluate(`(async () => {
+    const { selected: group } = await lockstep.getApp({});
+    return (await lockstep.makeInvite({ group, uses: 1, until: 0 })).value;
+  })()`);
+}
+
+export async function look(page: Page, step: string): Promise<void> {
+  if (screenshots !== null) await page.screenshot({ path: join(screenshots, `call-${step}.png`) });
 }

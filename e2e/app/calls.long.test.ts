@@ -1,8 +1,8 @@
 /** Calls between the app and a phone's page, and all that can go wrong at one device. The file runs itself once more inside a simulated home. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
+import { callPanel as panel } from '../../shared/i18n/en/call-panel.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import {
@@ -10,14 +10,17 @@ import {
   FALSE_DEVICES,
   firstCall,
   hears,
+  inviteBy,
   isInHome,
+  look,
   openCall,
   openChoir,
   press,
   runInHome,
+  showScreen,
+  showsPicture,
   tileOf,
 } from './call-steps.ts';
-import { screenshots } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { openPhone } from './visiting-phone.ts';
 
@@ -64,18 +67,6 @@ test.runIf(has('root on Linux'))(
 const reads = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 const liveTracks = (page) =>
   page.evaluate(() => tracks.filter((one) => one.readyState === 'live').map(({ kind }) => kind));
-const showsPicture = (page, name) =>
-  expect
-    .poll(() =>
-      tileOf(page, name)
-        .locator('video')
-        .evaluate((video) => video.videoWidth),
-    )
-    .toBeGreaterThan(0);
-
-async function look(page, step) {
-  if (screenshots !== null) await page.screenshot({ path: join(screenshots, `call-${step}.png`) });
-}
 
 async function journey() {
   const push = await MockPushService.start();
@@ -88,11 +79,7 @@ async function journey() {
   await ben.page.addInitScript(WATCH_MEDIA);
   await ben.visit(adminLink);
   await ben.join('Ben');
-  const { link } = await ben.page.evaluate(async () => {
-    const { selected: group } = await lockstep.getApp({});
-    return (await lockstep.makeInvite({ group, uses: 1, until: 0 })).value;
-  });
-  await ada.joinByLink(link);
+  await ada.joinByLink((await inviteBy(ben.page)).link);
   await ada.untilOpen();
   await ben.press(english.notifications.accept);
 
@@ -105,20 +92,26 @@ async function journey() {
 async function callInGroup(ada, ben) {
   await ben.page.evaluate("refusal = 'NotAllowedError'");
   await ben.press(calls.start);
-  await reads(ben.page, calls.first.address);
+  await reads(ben.page, panel.first.address);
   await look(ben.page, 'first');
-  await ben.press(calls.first.agree);
-  await reads(ben.page, calls.problems.refused);
+  await ben.press(panel.first.agree);
+  await reads(ben.page, panel.problems.refused);
   await look(ben.page, 'refused');
-  await ben.page.evaluate('refusal = null');
+  await ben.page.evaluate("refusal = 'NotFoundError'");
 
   const window = await openCall(ada, ...firstCall(calls.start));
-  await reads(window, calls.alone);
+  await reads(window, panel.alone);
   await reads(ben.page, calls.ongoing(['Ada']));
   await look(ben.page, 'join');
   expect(await liveTracks(ben.page)).toEqual([]);
   await ben.press(calls.join);
-  await Promise.all([hears(window, 'Ben'), hears(ben.page, 'Ada')]);
+  await hears(ben.page, 'Ada');
+  await reads(ben.page, panel.notices['no-microphone']);
+  await tileOf(window, 'Ben').getByText(panel.states.listening).waitFor();
+  await look(ben.page, 'listener');
+  await ben.page.evaluate('refusal = null');
+  await ben.press(panel.useMicrophone);
+  await hears(window, 'Ben');
   await ben.say('Can you hear me?');
   await reads(ada.page, 'Can you hear me?');
   await look(ben.page, 'voice');
@@ -138,21 +131,21 @@ async function callInGroup(ada, ben) {
   expect(await isRefused(ada.page, 'watchCall', { after: null })).toBe(true);
 
   await ben.press(calls.mute);
-  await tileOf(window, 'Ben').getByRole('img', { name: calls.states.muted }).waitFor();
+  await tileOf(window, 'Ben').getByRole('img', { name: panel.states.muted }).waitFor();
   await ben.page.evaluate("tracks.at(-1).dispatchEvent(new Event('ended'))");
-  await reads(ben.page, calls.notices['microphone-changed']);
+  await reads(ben.page, panel.notices['microphone-changed']);
   expect(await ben.page.evaluate('tracks.at(-1).enabled')).toBe(false);
-  await ben.press(calls.devices.title);
+  await ben.press(panel.devices.title);
   await look(ben.page, 'headset');
-  await ben.press(calls.devices.title, calls.mute);
+  await ben.press(panel.devices.title, calls.mute);
   await hears(window, 'Ben');
 
   await setBackground(ben.page, true);
-  await reads(ben.page, calls.paused);
-  await tileOf(window, 'Ben').getByText(calls.states.paused).waitFor();
+  await reads(ben.page, panel.paused);
+  await tileOf(window, 'Ben').getByText(panel.states.paused).waitFor();
   await look(ben.page, 'paused');
   await setBackground(ben.page, false);
-  await reads(ben.page, calls.notices['was-paused']);
+  await reads(ben.page, panel.notices['was-paused']);
 
   await ben.press(calls.camera);
   await showsPicture(window, 'Ben');
@@ -160,8 +153,8 @@ async function callInGroup(ada, ben) {
   await showsPicture(ben.page, 'Ada');
   await look(ben.page, 'camera');
   await look(window, 'app-camera');
-  await press(window, calls.screen);
-  await reads(window, calls.showsScreen);
+  await showScreen(window);
+  await reads(window, panel.showsScreen);
   await tileOf(ben.page, 'Ada', '[data-picture=screen]').waitFor();
   await expect
     .poll(() =>
@@ -180,7 +173,7 @@ async function callInGroup(ada, ben) {
   await hears(window, 'Ben');
 
   await ben.press(calls.leave);
-  await reads(window, calls.alone);
+  await reads(window, panel.alone);
   await expect.poll(() => liveTracks(ben.page)).toEqual([]);
   await press(ada.page, calls.leave);
   await expect.poll(() => window.isClosed()).toBe(true);
@@ -198,7 +191,9 @@ function setBackground(page, isHidden) {
 }
 
 function callRows(app) {
-  return app.conversation.locator('[data-kind=call] .row-system-text').allInnerTexts();
+  return app.conversation
+    .locator('[data-kind=call] .row-system-text:has(time)')
+    .evaluateAll((lines) => lines.map(({ firstChild }) => firstChild.textContent));
 }
 
 async function select({ page }, title) {
@@ -223,44 +218,57 @@ async function callInTwos(ada, ben, push) {
   await reads(ben.page, calls.rings('Ada'));
   await look(ben.page, 'ring');
   await ben.press(calls.decline);
-  await reads(ada.page, calls.problems.declined('Ben'));
+  await reads(ada.page, panel.problems.declined('Ben'));
 
   await ben.press(calls.start);
-  await reads(ben.page, calls.calling);
+  await reads(ben.page, panel.calling);
   await look(ben.page, 'calling');
   const window = await openCall(ada, calls.answer);
   await Promise.all([hears(window, 'Ben'), hears(ben.page, 'Ada')]);
   await select(ben, 'Choir');
   await ben.press(calls.start);
-  await reads(ben.page, calls.problems['other-call']);
+  await reads(ben.page, panel.problems['other-call']);
   await look(ben.page, 'second');
   await select(ben, 'Ada');
+  await ben.page.getByText(panel.problems['other-call']).waitFor({ state: 'detached' });
   await window.close();
   await ben.page.locator('.call').waitFor({ state: 'detached' });
 
   await ben.page.evaluate('hasNoPath = true');
   await ben.press(calls.start);
   await openCall(ada, calls.answer);
-  await reads(ben.page, calls.noPath.to('Ada'));
+  await reads(ben.page, panel.noPath.to('Ada'));
   await look(ben.page, 'no-path');
   await ben.press(calls.leave);
   await ada.page.getByRole('button', { name: calls.show }).waitFor({ state: 'detached' });
 
+  await ben.press(calls.start);
+  await reads(ada.page, calls.rings('Ben'));
+  await ben.page.reload();
+  await expect.poll(async () => (await callRows(ada)).at(-1)).toBe(calls.row.missed('Ben'));
+
   await ben.close();
   const rung = ben.rings().length;
-  await reads(await openCall(ada, calls.start), calls.calling);
+  await reads(await openCall(ada, calls.start), panel.calling);
   await expect.poll(() => ben.rings().slice(rung)).toContain(calls.incoming);
   expect(Number(push.received.at(-1).headers.ttl)).toBeLessThanOrEqual(60);
   await press(ada.page, calls.leave);
   const missed = calls.row.missed('Ada');
   // Ben's page numbers this chat, so the line is pending.
-  await expect.poll(async () => (await callRows(ada)).at(-1)).toBe(missed);
+  await expect.poll(async () => (await callRows(ada)).at(-1)).toBe(calls.row.own.cancelled('Ben'));
   await ben.visit(CLUB_ORIGIN);
   await expect
     .poll(() => callRows(ben.app))
-    .toEqual([missed, expect.stringMatching(/^Call · \d+ /), calls.row.failed, missed]);
+    .toEqual([
+      calls.row.youDeclined('Ada'),
+      expect.stringMatching(/^Call · \d+ /),
+      calls.row.failed,
+      calls.row.own.cancelled('Ada'),
+      missed,
+    ]);
   await ben.page.getByText(calls.rings('Ada')).waitFor({ state: 'detached' });
   await look(ben.page, 'rows');
+  await look(ada.page, 'app-rows');
 }
 
 async function blockDuringCall(ada, ben, server) {
@@ -279,6 +287,6 @@ async function blockDuringCall(ada, ben, server) {
     const { members } = (await lockstep.getSnapshot({ group })).status;
     await lockstep.block({ group, who: members.find(({ name }) => name === 'Ben').key });
   });
-  await reads(window, calls.alone);
+  await reads(window, panel.alone);
   await tileOf(ben.page, 'Ada').waitFor({ state: 'detached' });
 }

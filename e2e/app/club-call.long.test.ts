@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
+import { callPanel } from '../../shared/i18n/en/call-panel.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { startCaddy } from '../processes/fixtures/caddy.ts';
 import { hasCoturn, startCoturn } from '../processes/fixtures/coturn.ts';
@@ -29,10 +30,10 @@ test.runIf(has('root on Linux') && hasCoturn())(
     const { ada, cleo, dan, internet, server, setUpCoturn } = await openClub();
 
     await press(ada, t.calls.start);
-    await press(ada, t.calls.first.agree);
+    await press(ada, callPanel.first.agree);
     await press(cleo, t.calls.join);
-    await press(cleo, t.calls.first.agree);
-    await cleo.getByText(`${t.calls.noPath.to(ADA.name)} ${t.calls.noPath.direct}`).waitFor();
+    await press(cleo, callPanel.first.agree);
+    await cleo.getByText(`${callPanel.noPath.to(ADA.name)} ${callPanel.noPath.direct}`).waitFor();
     for (const phone of [cleo, ada]) await press(phone, t.calls.leave);
 
     await setUpCoturn();

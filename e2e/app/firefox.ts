@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { must } from '../../shared/util/assert.ts';
@@ -43,9 +43,13 @@ export class Firefox {
   }
 
   /** With a new profile in `folder`, at a phone's size. It ends with the test. */
-  static async open(folder: string, url: string): Promise<Firefox> {
+  static async open(folder: string, url: string, preferences: object = {}): Promise<Firefox> {
     const profile = join(folder, 'firefox');
     mkdirSync(profile);
+    const lines = Object.entries(preferences).map(
+      ([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`,
+    );
+    writeFileSync(join(profile, 'user.js'), lines.join(''));
     const args = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0'];
     const program = spawn(must(FIREFOX, 'Firefox is installed'), args, {
       env: { ...process.env, HOME: profile },
@@ -79,11 +83,14 @@ export class Firefox {
 
   /** Waits until the page shows this text. */
   async read(text: string): Promise<void> {
-    const expression = 'document.body.innerText';
+    await expect.poll(() => this.evaluate('document.body.innerText')).toContain(text);
+  }
+
+  /** The value of an expression, which must be a string, a number or a boolean. */
+  async evaluate(expression: string): Promise<unknown> {
     const evaluation = { expression, awaitPromise: false, target: { context: this.#context } };
-    await expect
-      .poll(async () => JSON.stringify(await this.#ask('script.evaluate', evaluation)))
-      .toContain(text);
+    const reply = await this.#ask('script.evaluate', evaluation);
+    return (reply as { result?: { value: unknown } }).result?.value;
   }
 
   async click(role: string, name: string): Promise<void> {

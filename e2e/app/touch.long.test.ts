@@ -90,7 +90,14 @@ test('a call’s switch shows that it is on while the tap leaves it hovered', as
     navigator.mediaDevices.getUserMedia = () => new Promise(() => undefined);
     const { answers, change } = window.fake;
     const { app } = answers;
-    answers.call = { version: 1, group: app.selected, title: '', isCalling: true, partners: [] };
+    answers.call = {
+      version: 1,
+      group: app.selected,
+      title: '',
+      isCalling: true,
+      partners: [],
+      devices: [],
+    };
     change({ ...app, calls: { ...app.calls, rings: [], own: app.selected } });
   });
   await tap(t.calls.mute);

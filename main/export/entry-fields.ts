@@ -126,8 +126,10 @@ export function payloadFields(payload: Payload): {
       const { asAdmin, isCancelled: cancelled, message, occurrence, schedule } = payload;
       return { schedules: { message, occurrence, ...isoScheduleOf(schedule), cancelled, asAdmin } };
     }
-    case 'call':
-      return { call: { outcome: payload.outcome, seconds: payload.seconds } };
+    case 'call': {
+      const { outcome, reason, seconds } = payload;
+      return { call: { outcome, seconds, ...(reason && { reason }) } };
+    }
     case 'seat-notice':
       return {
         movedUp: { message: payload.message, occurrence: payload.occurrence, who: payload.who },

@@ -47,7 +47,7 @@ const HAS_VALID_SIGNATURE =
 export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic, moved_at`;
 
 /**
- * Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages.
+ * Indexed by the stored `kind` code. Messages that can be unread come first, then the other messages.
  * The index is stored: append new kinds, or raise `VERSION` in view-file.ts.
  */
 const KINDS = [
@@ -73,10 +73,18 @@ const KINDS = [
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');
-/** Only kinds with a smaller number can be unread. A hidden row keeps its body, since it may be unhidden. */
+/** Only messages whose kind has a smaller number can be unread. A hidden row keeps its body, since it may be unhidden. */
 export const HIDDEN_ROW = KINDS.indexOf('hidden');
 /** Only rows whose kind has a smaller number can be deleted. */
 export const ERASED_ROW = KINDS.indexOf('erased');
+
+export const CALL_ROW = KINDS.indexOf('call');
+
+/** SQL for `isMissedCall`. */
+const IS_MISSED_CALL = `kind = ${CALL_ROW} AND more ->> 'outcome' = 'missed' AND more ->> 'reason' IS NOT 'declined'`;
+
+/** SQL that is true for a row that can be unread. */
+export const CAN_BE_UNREAD = `(kind < ${HIDDEN_ROW} OR ${IS_MISSED_CALL})`;
 
 /** Fields common to all rows. Each has a column, or goes into `more` only where it adds information. */
 const IN_COLUMNS: ReadonlySet<string> = new Set([

@@ -51,6 +51,8 @@ import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
 import {
+  CALL_ROW,
+  CAN_BE_UNREAD,
   COLUMNS,
   HIDDEN_ROW,
   idBytes,
@@ -272,7 +274,7 @@ export class ViewDatabase {
     return low;
   }
 
-  /** The newest chat message; null if there is none. */
+  /** The newest chat message or call; null if there is none. */
   newest(): Row | null {
     const stored = this.#sql.newest.get() as StoredRow | undefined;
     return stored === undefined ? null : this.#read(stored);
@@ -519,12 +521,12 @@ function prepare(db: SqlDatabase) {
     readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND ${hasType(LIST)}`),
-    newest: rowsWhere(`kind = ${TEXT_ROW} ORDER BY place DESC LIMIT 1`),
+    newest: rowsWhere(`kind IN (${TEXT_ROW}, ${CALL_ROW}) ORDER BY place DESC LIMIT 1`),
     seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND kind < ${HIDDEN_ROW} AND NOT ${isBy('?')}`,
+         WHERE place > ? AND place < ? AND ${CAN_BE_UNREAD} AND NOT ${isBy('?')}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

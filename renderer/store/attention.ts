@@ -1,9 +1,10 @@
 /** What the user has seen of the open conversation: the unread count, the divider, and whether messages were missed. Part of the reducer. */
+import { isMissedCall } from '../../shared/calls/call-summary.ts';
 import type { GroupPhase, GroupSnapshot, RowsUpdate } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import { isLive, type MessageId, type PersonKey, type Seq } from '../../shared/model.ts';
 import { selfMemberOf, personKeyOf } from '../../shared/persons.ts';
-import type { PendingMessageRow } from '../../shared/view/fold-pending.ts';
+import { pendingCallsIn, type PendingMessageRow } from '../../shared/view/fold-pending.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { AttentionState, ChatState, LocalPhase } from './chat-state.ts';
@@ -36,13 +37,14 @@ export function attentionAt(
   const pending = foldedPending.rows.filter(
     (row) => ids.has(row.id) && !predatesAdmission({ attention: opening, status }, row),
   );
+  const calls = pendingCallsIn(foldedPending).filter(({ id }) => ids.has(id));
   const attention = {
     ...opening,
     lastSeenRow: first === null ? rowCount : first - 1,
     dividerIndex: first,
     dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
     hasMissedMessages: first !== null || pending.length > 0,
-    unreadCount: count + pending.length,
+    unreadCount: count + pending.length + calls.length,
   };
   return withDividerPlaced(attention, conversation);
 }
@@ -87,14 +89,17 @@ export function attentionAfterPending(
   const selfPerson = selfPersonIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
   const seenIds = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
-  const arrived = conversation.foldedPending.rows.filter(
-    (row) =>
-      row.author !== selfPerson &&
-      !seenIds.has(row.id) &&
-      !wasReadAsGuest(state, row) &&
-      !(row.isDetached === true && predatesAdmission(state, row)),
-  );
-  const next = withArrivals(state, arrived);
+  const isNew = (row: Omit<PendingMessage, 'payload'>): boolean =>
+    row.author !== selfPerson &&
+    !seenIds.has(row.id) &&
+    !wasReadAsGuest(state, row) &&
+    !(row.isDetached === true && predatesAdmission(state, row));
+  const arrived = conversation.foldedPending.rows.filter(isNew);
+  const calls = pendingCallsIn(conversation.foldedPending).filter(isMissedCall).filter(isNew);
+  let next = withArrivals(state, arrived);
+  // A pending call has no row that the divider could be anchored to.
+  if (calls.length > 0 && !next.isViewingEnd)
+    next = { ...next, unreadCount: next.unreadCount + calls.length };
   return withDividerPlaced(next, conversation, { before: state, selfPerson, arrived });
 }
 
@@ -171,7 +176,8 @@ function incomingIn(
   { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
   const incoming = rows
-    .filter(({ author, kind }) => (kind === 'text' || kind === 'unknown') && author !== selfPerson)
+    .filter((row) => row.kind === 'text' || row.kind === 'unknown' || isMissedCall(row))
+    .filter(({ author }) => author !== selfPerson)
     .map(({ id, rowIndex, writtenAt, seq }): Incoming => ({
       id,
       rowIndex,
@@ -223,7 +229,7 @@ function wasReadAsGuest(
 /** Whether a pending message that arrives during the user's first visit was written before the user's admission. */
 function predatesAdmission(
   { attention, status }: Pick<ChatState, 'attention' | 'status'>,
-  { isDetached, writtenAt }: PendingMessageRow,
+  { isDetached, writtenAt }: Pick<PendingMessage, 'isDetached' | 'writtenAt'>,
 ): boolean {
   if (!attention.isFirstVisit) return false;
   const self = selfMemberOf(status);

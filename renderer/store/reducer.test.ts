@@ -103,6 +103,7 @@ test('older rows loaded while scrolling replace their placeholders', () => {
 });
 
 describe('the unread divider', () => {
+  const missedCall = { kind: 'call', call: 1, outcome: 'missed', seconds: 0 };
   const cases: readonly (readonly [
     what: string,
     events: readonly ChatEvent[],
@@ -114,6 +115,19 @@ describe('the unread divider', () => {
       'own messages are not unread',
       [final(3, { author: keyOf(1) }), final(4)],
       { dividerIndex: 4, unreadCount: 1 },
+    ],
+    [
+      'a missed call counts once, and a declined one not at all',
+      [
+        {
+          kind: 'message-pending',
+          payload: [{ ...waitingMessage('', { author: keyOf(2), id: 'c' }), payload: missedCall }],
+        },
+        final(3, { ...missedCall, id: 'c' }),
+        final(4, { ...missedCall, call: 2, reason: 'declined' }),
+        final(5, { ...missedCall, call: 3 }),
+      ],
+      { dividerIndex: 3, unreadCount: 2 },
     ],
     ['looking clears the count alone', [final(3), lookAt], { dividerIndex: 3, unreadCount: 0 }],
     [

@@ -117,6 +117,35 @@ describe('in a group', () => {
     expect(world.statesAt('a')).toEqual({ b: 'connected' });
   });
 
+  test.for([4_000, 7_000, 9_000, 14_000])(
+    'notes that take %i ms are not blamed on the routers',
+    (delayMs) => {
+      const world = new CallWorld(['a', 'b']);
+      world.join('a');
+      world.run(1_000);
+      Object.assign(world, { delayMsMin: delayMs, delayMsMax: delayMs });
+      world.join('b');
+      const states = new Set();
+      world.run(120_000, () => states.add(world.statesAt('a').b).add(world.statesAt('b').a));
+      expect([states.has('no-path'), world.statesAt('a')]).toEqual([false, { b: 'connected' }]);
+    },
+  );
+
+  test('both sides are told that one has refused a description, until a link is up', () => {
+    const world = new CallWorld(['a', 'b']);
+    world.hasPath = () => false;
+    world.join('a', 'b');
+    world.run(1_000);
+    const [{ id }] = world.machine('a').partnersAt(world.now)[0].links;
+    world.machine('a').handleLinkState(id, 'error', world.now);
+    world.run(15_000);
+    expect([world.statesAt('a'), world.statesAt('b')]).toEqual([{ b: 'error' }, { a: 'error' }]);
+    expect(kindsIn(world, 'fault')).toHaveLength(1);
+    world.hasPath = () => true;
+    world.run(1_000);
+    expect(world.statesAt('b')).toEqual({ a: 'connected' });
+  });
+
   test('of two who take the last place at once, one is told that the call is full', () => {
     const world = talking(['c', 'd', 'e', 'f', 'g'], ['a', 'b', 'h']);
     world.join('a', 'b');
@@ -160,7 +189,7 @@ describe('in a chat of two', () => {
       ['unanswered'],
       ['over'],
     ]);
-    expect(world.summaries).toMatchObject([{ outcome: 'missed' }]);
+    expect(world.summaries).toEqual([{ call: expect.any(Number), outcome: 'missed', seconds: 0 }]);
   });
 
   test('an answer stops all rings for good, and leaving ends the call for both', () => {

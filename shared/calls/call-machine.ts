@@ -7,7 +7,7 @@ import type { CallSummary } from './call-summary.ts';
 import { HOUR_MS } from '../util/durations.ts';
 import type { CallNote, NoteOfKind } from './call-note.ts';
 import { CALL_DEVICES_MAX, PRESENCE_MS, RENEWAL_MS, RING_MS } from './limits.ts';
-import { type Link, Partner, type PartnerState } from './partner.ts';
+import { type Link, type LinkFault, Partner, type PartnerState } from './partner.ts';
 
 /** A group's call ends for a device that has been alone in it for this long. */
 const ALONE_MS = 600_000;
@@ -20,10 +20,11 @@ export type CallEnding =
   | 'declined'
   | 'full'
   | 'lost'
-  | 'no-path'
   | 'not-member'
   | 'over'
-  | 'unanswered';
+  | 'slow'
+  | 'unanswered'
+  | LinkFault;
 
 export type CallEffect =
   /** A note for all permitted devices. */
@@ -66,7 +67,7 @@ interface Stay {
   wasAccompanied: boolean;
   connectedAt: number | null;
   /** What has last gone wrong with a partner. */
-  trouble: 'lost' | 'no-path' | null;
+  trouble: 'lost' | LinkFault | null;
 }
 
 export class CallMachine {
@@ -143,7 +144,9 @@ export class CallMachine {
 
   /** The call's line, while this device is the only one in it, so that no other would write the line. */
   summaryIfLast(now: number): CallSummary | null {
-    return this.#stay === null || this.present.length > 0 ? null : this.#summaryOf(this.#stay, now);
+    return this.#stay === null || this.present.length > 0
+      ? null
+      : this.#summaryOf(this.#stay, null, now);
   }
 
   takeEffects(): readonly CallEffect[] {
@@ -213,9 +216,10 @@ export class CallMachine {
     const isPermitted = this.#permitted.has(from) && this.#permitted.has(this.#self);
     if (!isPermitted || now - sentAt >= PRESENCE_MS) return;
     const at = Math.min(sentAt, now);
-    if (note.kind !== 'lost' && this.#isOwn(from)) this.#settled.set(note.call, now);
+    if ('call' in note && this.#isOwn(from)) this.#settled.set(note.call, now);
     if (from === this.#self) return;
     if (note.kind === 'lost') this.#handleLost(note, now);
+    else if (note.kind === 'fault') this.#handleFault(from, note);
     else if (note.kind !== 'decline') this.#handleStay(from, note, at, now);
     else if (this.isCalling && !this.#isOwn(from) && note.call === this.#stay?.call)
       this.#end('declined', now);
@@ -223,7 +227,7 @@ export class CallMachine {
   }
 
   /** The media layer has this side's description of a link. */
-  handleDescription(link: string, sdp: string, now: number): void {
+  handleDescription(link: string, sdp: string): void {
     const partner = this.#partnerWith(link);
     const attempt = partner?.attempt;
     if (!this.#stay || !partner || attempt?.id !== link || this.#described.has(link)) return;
@@ -232,16 +236,16 @@ export class CallMachine {
     this.#described.add(link);
     const note = { kind: attempt.role, ...terms };
     this.#effects.push({ kind: 'send', note, to: partner.device, link });
-    partner.handleDescribed(now);
   }
 
-  /** `goodbye`: the other side has said over the link that it leaves. */
-  handleLinkState(link: string, state: 'up' | 'down' | 'goodbye', now: number): void {
+  /** `goodbye`: the other side has said over the link that it leaves. `error`: its negotiation has failed. */
+  handleLinkState(link: string, state: 'up' | 'down' | 'goodbye' | 'error', now: number): void {
     const partner = this.#partnerWith(link);
     const presence = partner && this.#presences.get(partner.device);
     if (partner === undefined || presence === undefined) return;
-    presence.at = now;
+    if (state !== 'error') presence.at = now;
     if (state === 'goodbye') presence.state = 'left';
+    else if (state === 'error') partner.handleFault(state, 'here');
     else partner.handleLinkState(link, state === 'up', now);
     this.tick(now);
   }
@@ -306,6 +310,11 @@ export class CallMachine {
       presence.state = 'lost';
   }
 
+  #handleFault(from: PeerKey, { device, fault, session }: NoteOfKind<'fault'>): void {
+    if (device === this.#self && session === this.#stay?.session)
+      this.#stay.partners.get(from)?.handleFault(fault, 'there');
+  }
+
   #advance(stay: Stay, now: number): void {
     for (const partner of stay.partners.values()) {
       const { device, session } = partner;
@@ -327,21 +336,31 @@ export class CallMachine {
     stay.call = this.call ?? stay.call;
     this.#settled.set(stay.call, now);
     const partners = [...stay.partners.values()];
-    for (const partner of partners) partner.advance(now, () => ++stay.offers);
+    for (const partner of partners) {
+      partner.advance(now, () => ++stay.offers);
+      const [{ device, session }, fault] = [partner, partner.takeFault()];
+      if (fault !== null)
+        this.#effects.push({ kind: 'announce', note: { kind: 'fault', device, session, fault } });
+    }
     const others = partners.filter(({ device }) => !this.#isOwn(device));
     if (others.length > 0) [stay.accompaniedAt, stay.wasAccompanied] = [now, true];
     if (others.some(({ isUp }) => isUp)) {
       stay.connectedAt ??= now;
       stay.trouble = null;
-    } else if (others.some((partner) => partner.stateAt(now) === 'no-path'))
-      stay.trouble = 'no-path';
+    } else {
+      const states = others.map((partner) => partner.stateAt(now));
+      stay.trouble =
+        states.find((state) => state === 'no-path' || state === 'error') ?? stay.trouble;
+    }
     const aloneMs = now - stay.accompaniedAt;
     if (!this.isDirect) {
       if (aloneMs >= ALONE_MS) return this.#end('alone', now);
     } else if (!stay.wasAccompanied) {
       if (aloneMs >= RING_MS) return this.#end('unanswered', now);
-    } else if (others.every(({ isPausing }) => isPausing))
-      return this.#end(stay.trouble ?? (stay.connectedAt === null ? 'over' : null), now);
+    } else if (others.every(({ isPausing }) => isPausing)) {
+      const ifLeft = stay.connectedAt === null ? 'over' : null;
+      return this.#end(stay.trouble ?? (others.length > 0 ? 'slow' : ifLeft), now);
+    }
     if (now - stay.renewedAt >= RENEWAL_MS) this.#renew(stay, now);
   }
 
@@ -380,12 +399,17 @@ export class CallMachine {
     const { call, session } = stay;
     if (ending !== 'not-member') {
       this.#effects.push({ kind: 'announce', note: { kind: 'leave', call, session } });
-      this.#unwritten = { summary: this.#summaryOf(stay, now), until: now + CROSSING_MS };
+      this.#unwritten = { summary: this.#summaryOf(stay, ending, now), until: now + CROSSING_MS };
     }
     this.#effects.push({ kind: 'ended', ending });
   }
 
-  #summaryOf({ accompaniedAt, call, connectedAt, wasAccompanied }: Stay, now: number): CallSummary {
+  #summaryOf(stay: Stay, ending: CallEnding | null, now: number): CallSummary {
+    const { accompaniedAt, call, connectedAt, wasAccompanied } = stay;
+    if (this.isDirect && !wasAccompanied && ending !== 'unanswered') {
+      const reason = ending === 'declined' ? ending : 'cancelled';
+      return { call, outcome: 'missed', seconds: 0, reason };
+    }
     if (connectedAt === null)
       return { call, outcome: wasAccompanied ? 'failed' : 'missed', seconds: 0 };
     // A member of a group may have joined late.

@@ -27,6 +27,13 @@ export const callNoteSchema = v.variant('kind', [
     session: count,
     renewal: count,
   }),
+  /** Why the author gets no link to this stay of `device`, which can't tell that from slow notes. */
+  v.object({
+    kind: v.literal('fault'),
+    device: v.pipe(v.string(), v.maxLength(64)),
+    session: count,
+    fault: v.picklist(['no-path', 'error']),
+  }),
   v.object({ kind: v.literal('decline'), call: count }),
 ]);
 

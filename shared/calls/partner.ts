@@ -6,7 +6,7 @@ const ATTEMPT_MS = 10_000;
 /** After this many failures in a row, each attempt waits for a pause: it leaves four records in the log. */
 const FAILURES_MAX = 3;
 const PAUSE_MS = 120_000;
-/** A link that is not up this long after the exchange of descriptions is reported as having no path. */
+/** A link that is not up this long after its answer has arrived has no path. Only the offerer knows when that was. */
 const NO_PATH_MS = 6_000;
 /** A device that has answered no offer for this long is dropped. */
 const LOST_MS = 30_000;
@@ -19,14 +19,17 @@ export interface Link {
   readonly remote: string | null;
 }
 
-export type PartnerState = 'connecting' | 'connected' | 'reconnecting' | 'no-path' | 'silent';
+/** `error`: a browser has refused a description. */
+export type LinkFault = 'no-path' | 'error';
+
+export type PartnerState = 'connecting' | 'connected' | 'reconnecting' | 'silent' | LinkFault;
 
 interface Attempt extends Link {
   readonly number: number;
   readonly deadline: number;
   remote: string | null;
-  /** When this side had both descriptions. */
-  exchangedAt: number | null;
+  /** When the answer to this side's offer arrived. */
+  answeredAt: number | null;
 }
 
 export class Partner {
@@ -38,7 +41,9 @@ export class Partner {
   #failures = 0;
   #offerAt: number;
   #unansweredSince: number | null = null;
-  #hasNoPath = false;
+  #fault: LinkFault | null = null;
+  /** The other side knows of the fault. */
+  #isFaultShared = false;
 
   /** The device that has joined later offers at once. The other does so only if no offer comes. */
   constructor(device: PeerKey, session: number, offersFirst: boolean, now: number) {
@@ -67,8 +72,9 @@ export class Partner {
 
   stateAt(now: number): PartnerState {
     if (this.#isUp) return 'connected';
+    if (this.#fault === 'error') return 'error';
     if (now - (this.#unansweredSince ?? now) >= ATTEMPT_MS) return 'silent';
-    if (this.#hasNoPath) return 'no-path';
+    if (this.#fault !== null) return this.#fault;
     return this.#current === null ? 'connecting' : 'reconnecting';
   }
 
@@ -78,8 +84,7 @@ export class Partner {
 
   /** Ends an overdue attempt, and offers if that is due. `nextNumber` numbers the offer. */
   advance(now: number, nextNumber: () => number): void {
-    if (!this.#isUp && now - (this.#attempt?.exchangedAt ?? now) >= NO_PATH_MS)
-      this.#hasNoPath = true;
+    if (now - (this.#attempt?.answeredAt ?? now) >= NO_PATH_MS) this.handleFault('no-path', 'here');
     if (this.#attempt !== null && now >= this.#attempt.deadline) {
       // The offerer's turn comes first, so that the next offers don't cross.
       this.#offerAt = this.#attempt.role === 'offer' ? now : now + ATTEMPT_MS / 2;
@@ -105,11 +110,21 @@ export class Partner {
     const attempt = this.#attempt;
     if (attempt?.role !== 'offer' || attempt.number !== number || attempt.remote !== null) return;
     attempt.remote = sdp;
-    attempt.exchangedAt = now;
+    attempt.answeredAt = now;
   }
 
-  handleDescribed(now: number): void {
-    if (this.#attempt?.role === 'answer') this.#attempt.exchangedAt = now;
+  /** An error explains a missing path too, so it stays until a link is up. */
+  handleFault(fault: LinkFault, foundAt: 'here' | 'there'): void {
+    if (this.#isUp || fault === this.#fault || this.#fault === 'error') return;
+    this.#fault = fault;
+    this.#isFaultShared = foundAt === 'there';
+  }
+
+  /** The fault that the other side has yet to be told. */
+  takeFault(): LinkFault | null {
+    if (this.#isFaultShared) return null;
+    this.#isFaultShared = true;
+    return this.#fault;
   }
 
   handleLinkState(id: string, isUp: boolean, now: number): void {
@@ -119,12 +134,12 @@ export class Partner {
     this.#offerAt = now;
     this.#failures = 0;
     this.#unansweredSince = null;
-    this.#hasNoPath = false;
+    this.#fault = null;
   }
 
   #begin(role: Link['role'], number: number, remote: string | null, now: number): void {
     const id = `${this.device} ${this.session} ${role} ${number}`;
     const deadline = now + ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX - 1);
-    this.#attempt = { id, role, number, remote, deadline, exchangedAt: null };
+    this.#attempt = { id, role, number, remote, deadline, answeredAt: null };
   }
 }

@@ -1,4 +1,5 @@
 /** Style rules that every German text must follow and that a translator easily overlooks. */
+import { callPanel } from './de/call-panel.ts';
 import { german } from './de.ts';
 import { expect, test } from 'vitest';
 
@@ -19,5 +20,5 @@ test.each([
     /\b(?:Ihnen|Ihrem|Ihres)\b|\b(?:[Kk]önnen|[Mm]öchten|[Hh]aben) Sie\b/,
   ],
 ])('%s', (_, fault) => {
-  expect(textsIn(german).filter((text) => fault.test(text))).toEqual([]);
+  expect(textsIn([german, callPanel]).filter((text) => fault.test(text))).toEqual([]);
 });

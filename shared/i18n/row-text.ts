@@ -5,9 +5,12 @@ import { isVoice } from '../files/attachment.ts';
 import { plainText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import type { PersonKey } from '../model.ts';
+import { windowNamesOf } from '../names.ts';
+import { personKeyOf } from '../persons.ts';
 import type { Text } from '../record/contents.ts';
 import type { InfoChange } from '../record/group-info.ts';
 import type { List, ListOption } from '../record/list.ts';
+import type { PeerStatus } from '../status/peer.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
@@ -136,11 +139,29 @@ export function rowAsText(
   }
 }
 
-/** “Call · 12 min”. */
-export function describeCall({ outcome, seconds }: CallSummary, author: string): string {
-  const { failed, held, missed } = t.calls.row;
-  if (outcome === 'held') return held(seconds);
-  return outcome === 'missed' ? missed(author) : failed;
+/** “Call · 12 min”, for any reader, as in an export. */
+function describeCall({ outcome, reason, seconds }: CallSummary, author: string): string {
+  const { declined, failed, held, missed } = t.calls.row;
+  if (outcome === 'missed') return (reason === 'declined' ? declined : missed)(author);
+  return outcome === 'held' ? held(seconds) : failed;
+}
+
+/** A call's line as the user of this device reads it: “Ben declined your call”. */
+export function describeCallFor(
+  status: Pick<PeerStatus, 'direct' | 'key' | 'members'> | null,
+  call: CallSummary & Pick<Row, 'author'>,
+): string {
+  const { members = [], direct } = status ?? {};
+  const self = status && personKeyOf(status);
+  const nameOf = (who: string): string =>
+    windowNamesOf(members).get(who as PersonKey) ?? t.common.somebody;
+  const { own, youDeclined } = t.calls.row;
+  if (call.outcome === 'missed' && call.author === self) {
+    const called = direct && members.map(personKeyOf).findLast((person) => person !== self);
+    return called === undefined ? own.alone : own[call.reason ?? 'unanswered'](nameOf(called));
+  }
+  const caller = nameOf(call.author);
+  return call.reason === 'declined' ? youDeclined(caller) : describeCall(call, caller);
 }
 
 /** “Ann pinned a message”. */

@@ -208,6 +208,8 @@ export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
   readonly text: string;
+  /** `text` is the line of a call, and not what the author has written. */
+  readonly isCall?: true;
   /** When the message was written, milliseconds since 1970: see `Row.writtenAt`. */
   readonly writtenAt: number;
 }

@@ -29,7 +29,7 @@ import type { ListVersion } from '../view/query-results.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
-import { callReport, type CallSession } from './calls.ts';
+import { callReport, type CallSession, type ScreenSource } from './calls.ts';
 import type {
   AppView,
   FileUsage,
@@ -419,6 +419,10 @@ export const CALL_MEDIA_REQUESTS = {
   /** The call that this device is in, as soon as its version differs from `after`. Null if there is none. */
   watchCall: appRequest('transient', { after: v.nullable(positiveInteger) }, orNull<CallSession>),
   reportCall: appRequest('transient', { report: callReport }, noResult),
+  /** What the user can show. Null if `getDisplayMedia` opens the system's own picker. */
+  listScreens: appRequest('transient', {}, orNull<readonly ScreenSource[]>),
+  /** Lets the next `getDisplayMedia` capture this source of the last list. */
+  pickScreen: appRequest('transient', { id: shortString }, noResult),
 };
 
 /** Calls; handled by main/user/calls/call-service.ts. Their state and their problems show in `AppView.calls`. */

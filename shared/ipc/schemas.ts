@@ -137,6 +137,15 @@ export const draftTarget = v.variant('kind', [
 export const notificationLevel = v.picklist(['off', 'calls', 'all']);
 
 /** A field has a default if older versions did not write it. */
+export const MEDIA_DEVICE_KINDS = ['audioinput', 'audiooutput', 'videoinput'] as const;
+
+/** The app's call window gets new ids at each start, so a device is also known by its label. */
+export const mediaDevice = v.strictObject({
+  kind: v.picklist(MEDIA_DEVICE_KINDS),
+  deviceId: shortString,
+  label: shortString,
+});
+
 export const settings = v.strictObject({
   language: v.picklist(LANGUAGE_CHOICES),
   theme: v.picklist(['system', 'light', 'dark']),
@@ -163,6 +172,8 @@ export const settings = v.strictObject({
   inviteRequests: v.optional(v.boolean(), true),
   /** The user has been told, before the first call, who learns their address. */
   knowsCalls: v.optional(v.boolean()),
+  /** The microphone, speaker and camera that the user has last chosen in a call on this device. */
+  callDevices: v.optional(listOf(mediaDevice, MEDIA_DEVICE_KINDS.length)),
   /** Spell checking in the composer. */
   spelling: v.boolean(),
   /** Offers a link preview when the user types a link. The site is contacted only after a click. */

@@ -2,7 +2,7 @@
  * The declaration of every record type: its number, who may write it, how peers treat it, and the layout of its content. The type of its
  * value, its encoder, its decoder, its payload and its fuzz input follow from that. A peer stores and forwards types that it does not know.
  */
-import { CALL_OUTCOMES } from '../calls/call-summary.ts';
+import { CALL_OUTCOMES, type CallSummary, RING_CUTS } from '../calls/call-summary.ts';
 import { isValidReducedPicture } from '../files/attachment.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
 import type { SignedTerms } from '../invites/terms.ts';
@@ -597,6 +597,14 @@ export const CALL = define(118, 'member', {
   traits: ['bookkeeping'],
   layout: struct({ call: u53, outcome: oneOf(CALL_OUTCOMES), seconds: duration }),
   kind: 'call',
+  fields: (summary): CallSummary => summary,
+});
+/** The caller writes it in place of a CALL if a chat of two has stopped ringing early. */
+export const CUT_RING = define(126, 'member', {
+  traits: ['bookkeeping'],
+  layout: struct({ call: u53, reason: oneOf(RING_CUTS) }),
+  kind: 'call',
+  fields: (cut): CallSummary => ({ ...cut, outcome: 'missed', seconds: 0 }),
 });
 /** A phone is reminded of an event (../reminders.ts). */
 export const REMINDER = define(119, 'member', {

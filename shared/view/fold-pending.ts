@@ -38,7 +38,7 @@ export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowCont
 
 type PendingReply = PendingMessageRow & { readonly replyTo: MessageId };
 
-export type PendingCall = PayloadOfKind<'call'> & Pick<PendingMessage, 'author'>;
+export type PendingCall = PayloadOfKind<'call'> & Omit<PendingMessage, 'payload'>;
 
 /** Pending messages, folded for display. */
 export interface FoldedPending {
@@ -78,8 +78,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         if (callsSinceLastRow.length > 0) pendingCalls.set(message.id, callsSinceLastRow.splice(0));
         break;
       case 'call':
-        if (!calls.has(payload.call))
-          callsSinceLastRow.push({ ...payload, author: message.author });
+        if (!calls.has(payload.call)) callsSinceLastRow.push({ ...message, ...payload });
         calls.add(payload.call);
         break;
       case 'admission':
@@ -104,6 +103,11 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
     (row): row is PendingReply => row.kind === 'text' && row.replyTo !== undefined,
   );
   return { rows, replies, changes, pendingJoins, pendingCalls };
+}
+
+/** The pending calls, in their order. */
+export function pendingCallsIn({ pendingCalls }: FoldedPending): readonly PendingCall[] {
+  return [...pendingCalls.values()].flat();
 }
 
 /** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */

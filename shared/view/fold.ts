@@ -48,6 +48,8 @@ export interface FoldState {
   readonly holes?: readonly SeqRange[];
   /** The last call that has a row. */
   readonly lastCall?: number;
+  /** The last {@link RECENT_CALLS} calls that have a row. */
+  readonly recentCalls?: readonly number[];
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
   /** Only admins may change the group info. Absent until an admin first sets this. */
@@ -73,6 +75,8 @@ export interface KnownPerson {
   /** The admission has produced a join row, so the member's first voter set produces none. */
   readonly isAdmitted?: true;
 }
+
+const RECENT_CALLS = 20;
 
 const TRUST_NONE: SignatureCheck = () => false;
 
@@ -341,13 +345,17 @@ function foldReach(
   return addRow(state, entry, { kind: 'reach', isAnywhere });
 }
 
+/** A caller that was closed while it rang writes its CUT_RING at its next start, and so maybe after other calls. */
 function foldCall(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'call'>,
 ): FoldUpdate | null {
-  if (payload.call === state.lastCall) return null;
-  state.lastCall = payload.call;
+  const { call, reason } = payload;
+  const { lastCall, recentCalls = [] } = state;
+  if (call === lastCall || (reason !== undefined && recentCalls.includes(call))) return null;
+  state.lastCall = call;
+  state.recentCalls = [...recentCalls, call].slice(-RECENT_CALLS);
   return addRow(state, entry, payload);
 }
 

@@ -3,20 +3,10 @@
  * exists only during a call: closing the IP policy again would not end a connection.
  */
 import { join } from 'node:path';
-import {
-  BrowserWindow,
-  desktopCapturer,
-  type DesktopCapturerSource,
-  dialog,
-  type MediaAccessPermissionRequest,
-  nativeTheme,
-  powerSaveBlocker,
-  type Session,
-  session,
-  systemPreferences,
-  type WebContents,
-} from 'electron';
+import { BrowserWindow, nativeTheme, powerSaveBlocker, type Session, session } from 'electron';
+import { callTexts } from '../../../shared/i18n/call-texts.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
+import type { ScreenSource } from '../../../shared/ipc/calls.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import type { CallWindow } from '../../user/calls/call-service.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -31,6 +21,7 @@ import {
 } from '../security/hardening.ts';
 import { takeActivation } from '../security/user-activation.ts';
 import { background, focusWindow } from '../window/window.ts';
+import { CallPermissions } from './call-permissions.ts';
 
 export interface CallWindowOptions {
   /** The window in which the user asks for a call. */
@@ -43,10 +34,12 @@ export interface CallWindowOptions {
   readonly logger: Logger;
 }
 
-export class CallWindowHost implements CallWindow {
+export class CallWindowHost implements Omit<CallWindow, 'asksAsTerminal'> {
   readonly #options: CallWindowOptions;
   readonly #session: Session;
+  readonly #permissions: CallPermissions;
   #window: BrowserWindow | null = null;
+  #onGone: (hasCrashed: boolean) => void = () => undefined;
   /** Counts the ended calls, so that one that ends while the user is asked opens no window. */
   #closed = 0;
 
@@ -59,24 +52,16 @@ export class CallWindowHost implements CallWindow {
     serveRenderer(join(dist, 'renderer'), () => null, logger, own);
     denyNetwork(logger, own);
     denyDownloads(logger, own);
-    own.setDevicePermissionHandler(() => false);
-    // The check reveals the names of the devices, and opens none.
-    own.setPermissionCheckHandler((_page, permission) => permission === 'media');
-    own.setPermissionRequestHandler((page, permission, answer, details) => {
-      if (permission === 'media') void isGranted(page, details).then(answer);
-      else answer(false);
-    });
-    own.setDisplayMediaRequestHandler((_request, answer) => {
-      // Electron's types lack the null that refuses.
-      void this.#chooseScreen().then((video) => answer(video ? { video } : (null as never)));
-    });
+    this.#permissions = new CallPermissions(own, () => this.#onGone(true));
   }
 
   async open(onGone: (hasCrashed: boolean) => void): Promise<boolean> {
     const { chat, icon, logger, preload, settingsStore } = this.#options;
     const closed = this.#closed;
-    const isWanted = takeActivation(chat.webContents) || (await confirm(t.calls.asking.microphone));
+    const isWanted =
+      takeActivation(chat.webContents) || (await confirm(callTexts().asking.microphone));
     if (!isWanted || closed !== this.#closed) return false;
+    this.#onGone = onGone;
     const zoomFactor = settingsStore.settings().textSize / 100;
     const window = (this.#window = new BrowserWindow({
       width: Math.round(560 * zoomFactor),
@@ -115,38 +100,17 @@ export class CallWindowHost implements CallWindow {
     const window = this.#window;
     this.#window = null;
     this.#closed++;
+    this.#permissions.reset();
     if (window?.isDestroyed() === false) window.destroy();
   }
 
-  /** On Wayland the system asks, and lists only the chosen screen. */
-  async #chooseScreen(): Promise<DesktopCapturerSource | undefined> {
-    const thumbnailSize = { width: 0, height: 0 };
-    const screens = await desktopCapturer
-      .getSources({ types: ['screen'], thumbnailSize })
-      .catch(() => []);
-    if (screens.length < 2 || this.#window === null) return screens[0];
-    const { response } = await dialog.showMessageBox(this.#window, {
-      type: 'question',
-      message: t.calls.whichScreen,
-      buttons: [t.common.cancel, ...screens.map(({ name }) => name)],
-      cancelId: 0,
-    });
-    return screens[response - 1];
+  async listScreens(): Promise<readonly ScreenSource[] | null> {
+    const window = this.#window;
+    if (window === null) return [];
+    return this.#permissions.listScreens(window.webContents, window.getMediaSourceId());
   }
-}
 
-/** The tap that has opened the window covers the microphone. The camera and the screen, which has no media type, each take another. */
-async function isGranted(
-  page: WebContents,
-  { isMainFrame, mediaTypes = [] }: MediaAccessPermissionRequest,
-): Promise<boolean> {
-  if (!isMainFrame) return false;
-  const wanted = ({ audio: 'microphone', video: 'camera', '': 'screen' } as const)[
-    mediaTypes.join()
-  ];
-  if (wanted === undefined) return false;
-  if (wanted !== 'microphone' && !takeActivation(page) && !(await confirm(t.calls.asking[wanted])))
-    return false;
-  if (wanted === 'screen' || process.platform !== 'darwin') return true;
-  return systemPreferences.askForMediaAccess(wanted);
+  async pickScreen(id: string): Promise<void> {
+    if (this.#window !== null) await this.#permissions.pickScreen(this.#window.webContents, id);
+  }
 }

@@ -1,4 +1,5 @@
 /** Loads the call's window with the first call. */
+import { app } from 'electron';
 import type { CallWindow } from '../../user/calls/call-service.ts';
 import type { CallWindowHost, CallWindowOptions } from './call-window.ts';
 
@@ -11,5 +12,8 @@ export function lazyCallWindow(options: CallWindowOptions): CallWindow {
     },
     focus: () => void host?.then((loaded) => loaded.focus()),
     close: () => void host?.then((loaded) => loaded.close()),
+    listScreens: async () => (host === null ? [] : (await host).listScreens()),
+    pickScreen: async (id) => (await host)?.pickScreen(id),
+    asksAsTerminal: process.platform === 'darwin' && !app.isPackaged,
   };
 }

@@ -161,7 +161,7 @@ export class EntryFormatter {
       case 'seat-notice':
         return this.#listRecordText(payload);
       case 'call':
-        return ` ended a call: ${payload.outcome}, ${payload.seconds} s`;
+        return ` ended a call: ${payload.reason ?? payload.outcome}, ${payload.seconds} s`;
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':

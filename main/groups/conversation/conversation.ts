@@ -18,7 +18,9 @@ import {
   type DecodedMessage,
   decodedMessageOf,
   type Payload,
+  type PayloadOfKind,
 } from '../../../shared/record/payload.ts';
+import { pendingCallsIn } from '../../../shared/view/fold-pending.ts';
 import { pendingJudge, type PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import type { TopicState } from '../../../shared/topic-rights.ts';
@@ -49,6 +51,8 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
   readonly text: string;
   readonly mentions?: readonly Mention[];
+  /** Set for the line of a call, whose text depends on its reader. */
+  readonly call?: PayloadOfKind<'call'> | undefined;
 };
 
 export interface ConversationDeps extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps {
@@ -282,12 +286,15 @@ export class Conversation {
     return this.#pending.folded.messages;
   }
 
-  /** The newest text message with its edits applied; null if there is none. */
+  /** The newest text message with its edits applied, or call; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = this.#pending.folded;
-    const last = rows.findLast(({ kind }) => kind === 'text');
-    if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
-    const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
+    const { folded } = this.#pending;
+    const text = folded.rows.findLast(({ kind }) => kind === 'text');
+    const call = pendingCallsIn(folded).at(-1);
+    const row =
+      (call && call.writtenAt >= (text?.writtenAt ?? 0) ? call : text) ??
+      (this.#newest && rowAfter(this.#newest, folded.changes.get(this.#newest.id) ?? []));
+    if (row?.kind === 'call') return { ...row, text: '', call: row };
     return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
   }
 

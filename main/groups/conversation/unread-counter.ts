@@ -1,5 +1,6 @@
 /** Counts the unread messages of one conversation, final and pending ones. `ReadState` persists the marks. */
 import type { AnnouncementScope } from '../../../shared/announcements.ts';
+import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { UnreadMessages } from '../../../shared/notifications.ts';
@@ -7,7 +8,11 @@ import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.t
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
+import {
+  type PendingCall,
+  pendingCallsIn,
+  type PendingMessageRow,
+} from '../../../shared/view/fold-pending.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
 import { UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
@@ -184,7 +189,7 @@ export class UnreadCounter {
 
   /** The unread messages in the current view; null if there are none, and the user has never viewed the group here. */
   get inView(): Unread | null {
-    const pending = this.#unreadPending.map(({ id }) => id);
+    const pending = [...this.#unreadPending, ...this.#unreadCalls].map(({ id }) => id);
     const unread = {
       ...(this.#unreadInTopic ?? this.#unread),
       ...(pending.length > 0 && { pending }),
@@ -196,7 +201,7 @@ export class UnreadCounter {
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get total(): Pick<Unread, 'count' | 'mentions'> {
     const { muted } = this.#deps.readState.topics();
-    const pending = this.#unreadPending.filter(
+    const pending = [...this.#unreadPending, ...this.#unreadCalls].filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
     const mentions = pending.filter(({ id }) => this.#mentions.has(id));
@@ -213,15 +218,25 @@ export class UnreadCounter {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
+    return this.#unreadAmong(this.#source.pending.folded.rows);
+  }
+
+  get #unreadCalls(): readonly PendingCall[] {
+    return this.#unreadAmong(pendingCallsIn(this.#source.pending.folded).filter(isMissedCall));
+  }
+
+  #unreadAmong<Pending extends PendingMessageRow | PendingCall>(
+    rows: readonly Pending[],
+  ): readonly Pending[] {
     const { selfPerson } = this.#deps;
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     const readBeforeCut = this.#deps.readState.readBeforeCut?.();
     const blocked = this.#deps.readState.blocked?.() ?? [];
-    return this.#source.pending.folded.rows.filter(
+    return rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
-        isShown(row, { blocked }) &&
+        (row.kind === 'call' ? !blocked.includes(row.author) : isShown(row, { blocked })) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
         !this.#readIds.has(row.id) &&

@@ -1,5 +1,6 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
 import { fatalErrorTextOf } from '../../../shared/i18n/fatal-error-text.ts';
+import { describeCallFor } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
@@ -154,11 +155,14 @@ function groupProblemOf(
 /** The last message as its card shows it. */
 export function newestMessageOf(
   message: MessageSummary | null,
-  status: Pick<PeerStatus, 'key' | 'members'> | null,
+  status: Pick<PeerStatus, 'direct' | 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
-  const { author, writtenAt } = message;
+  const { author, call, writtenAt } = message;
   const name = windowNamesOf(status.members).get(author) ?? t.people.newcomer;
-  const text = withLabels(message, status.members);
-  return { author: name, isSelf: author === personKeyOf(status), text, writtenAt };
+  const text = call
+    ? describeCallFor(status, { ...call, author })
+    : withLabels(message, status.members);
+  const isSelf = author === personKeyOf(status);
+  return { author: name, isSelf, text, writtenAt, ...(call && { isCall: true }) };
 }

@@ -1,4 +1,7 @@
 /** A group's place in the user's list: pinned, archived, marked as unread, and last active. No other member learns of it. */
+import { isMissedCall } from '../../../shared/calls/call-summary.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import type { MessageSummary } from '../conversation/conversation.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
@@ -43,10 +46,15 @@ export class GroupListPreferences {
       this.#context.updateSettingsNow({ isMarkedUnread: false });
   }
 
-  /** Moves the group up in the list to the time of its newest text, if there is a new one. */
-  onActivity(newest: { readonly writtenAt: number } | null): void {
+  /** Moves the group up in the list to the time of its newest text or call, if there is a new one. */
+  onActivity(newest: Omit<MessageSummary, 'text'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.writtenAt ?? 0, wallNow());
+    const { groupSettings: stored, lastStatus: status } = this.#context;
+    const isNew = activeAt > (stored?.activeAt ?? 0);
+    const isByOther = status !== null && newest?.author !== personKeyOf(status);
+    if (isNew && isByOther && newest?.call !== undefined && isMissedCall(newest.call))
+      this.onReceived({ isMention: false });
     if (newest !== null) this.#context.updateSettingsLater({ activeAt });
     this.#context.onCardChanged();
   }

@@ -201,8 +201,9 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isText = message.payload.kind === 'text';
     if (event.kind === 'durable' && isText) groupListPreferences.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = isText && message.writtenAt > (this.#context.groupSettings?.activeAt ?? 0);
-    groupListPreferences.onActivity(isNewest ? message : null);
+    const isNewest = message.writtenAt > (this.#context.groupSettings?.activeAt ?? 0);
+    const call = message.payload.kind === 'call' ? message.payload : undefined;
+    groupListPreferences.onActivity(isNewest && (isText || call) ? { ...message, call } : null);
   }
 }
 

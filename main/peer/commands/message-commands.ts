@@ -29,6 +29,7 @@ import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/lin
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
   CALL,
+  CUT_RING,
   EDIT,
   FILE,
   hasTrait,
@@ -274,8 +275,11 @@ export class MessageCommands {
   }
 
   /** Writes the line that the conversation keeps of a call. */
-  summariseCall(summary: CallSummary): Promise<SendOutcome> {
-    return this.#deps.outbox.send(CALL, summary);
+  summariseCall({ call, outcome, reason, seconds }: CallSummary): Promise<SendOutcome> {
+    const { outbox } = this.#deps;
+    return reason === undefined
+      ? outbox.send(CALL, { call, outcome, seconds })
+      : outbox.send(CUT_RING, { call, reason });
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until it is deleted. */

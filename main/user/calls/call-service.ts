@@ -1,6 +1,12 @@
 /** The calls of all groups. This device is in at most one, whose media layer follows {@link CallService.watchCall}. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { CallProblem, CallSession, CallsView } from '../../../shared/ipc/calls.ts';
+import type {
+  CallProblem,
+  CallReport,
+  CallSession,
+  CallsView,
+  ScreenSource,
+} from '../../../shared/ipc/calls.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args, CALL_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import type { PeerKey } from '../../../shared/model.ts';
@@ -25,6 +31,10 @@ export interface CallWindow {
   readonly open: (onGone: (hasCrashed: boolean) => void) => Promise<boolean>;
   readonly focus: () => void;
   readonly close: () => void;
+  readonly listScreens: () => Promise<readonly ScreenSource[] | null>;
+  readonly pickScreen: (id: string) => Promise<void>;
+  /** See `CallSession.asksAsTerminal`. */
+  readonly asksAsTerminal: boolean;
 }
 
 export interface CallServiceDeps extends Pick<
@@ -45,7 +55,12 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     readonly mustExist: boolean;
     readonly isConfined: boolean;
   } | null = null;
-  #problem: CallsView['problem'] = null;
+  /** `during` is the group's call at that time. */
+  #problem: {
+    readonly call: GroupCall;
+    readonly kind: CallProblem;
+    readonly during: number | null;
+  } | null = null;
   #session: CallSession | null = null;
   #version = 0;
   readonly #watchers: (() => void)[] = [];
@@ -71,9 +86,16 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
         group: session.ref,
         names: [...new Set(listed.map((device) => nameOf(session, device)))],
       }));
-    const [own, problem] = [this.#own?.call.session.ref ?? null, this.#problem];
+    const own = this.#own?.call.session.ref ?? null;
+    const problem = this.#problem && {
+      group: this.#problem.call.session.ref,
+      kind: this.#problem.kind,
+    };
+    const asksAsTerminal = this.#deps.callWindow?.asksAsTerminal === true;
     const isEmpty = own === null && problem === null && rings.length + ongoing.length === 0;
-    return isEmpty ? null : { own, rings, ongoing, problem };
+    return isEmpty
+      ? null
+      : { own, rings, ongoing, problem, ...(asksAsTerminal && { asksAsTerminal }) };
   }
 
   async startCall({ group, mustExist }: Args<'startCall'>): Promise<null> {
@@ -86,7 +108,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     }
     call.machine.tick(wallNow());
     const kind = this.#own === null ? call.machine.obstacleAt(wallNow(), mustExist) : 'other-call';
-    this.#problem = kind && { group, kind };
+    this.#setProblem(call, kind);
     const own =
       kind === null
         ? (this.#own = { call, mustExist, isConfined: isConfined(call.session) })
@@ -127,10 +149,20 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     const { call, mustExist } = this.#own;
     if (report.kind === 'ready') call.join(mustExist);
     else if (report.kind === 'failed') this.#leave(report.failure);
-    else if (report.kind === 'described')
-      call.machine.handleDescription(report.link, report.sdp, wallNow());
+    else if (report.kind === 'described') call.machine.handleDescription(report.link, report.sdp);
+    else if (report.kind === 'chosen') this.#rememberDevice(report);
     else call.machine.handleLinkState(report.link, report.kind, wallNow());
+    if (report.kind === 'error') this.#deps.logger.warn('call-link-failed', { why: report.why });
     this.#settle();
+    return null;
+  }
+
+  async listScreens(): Promise<readonly ScreenSource[] | null> {
+    return (await this.#deps.callWindow?.listScreens()) ?? null;
+  }
+
+  async pickScreen({ id }: Args<'pickScreen'>): Promise<null> {
+    await this.#deps.callWindow?.pickScreen(id);
     return null;
   }
 
@@ -150,7 +182,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     if (this.#own?.isConfined === false && isConfined(this.#own.call.session))
       this.#leave('confined');
     for (const [ref, call] of this.#calls)
-      if (!call.machine.isIdle || call === this.#own?.call)
+      if (!call.machine.isIdle || call === this.#own?.call || call === this.#problem?.call)
         call.updatePermitted(this.#deps.manager.get(ref) === call.session);
     this.#settle();
   }
@@ -187,8 +219,31 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
   #onEnded(call: GroupCall, kind: CallProblem | null): void {
     if (call !== this.#own?.call) return;
     this.#own = null;
-    this.#problem = kind && { group: call.session.ref, kind };
+    this.#setProblem(call, kind);
     this.#deps.callWindow?.close();
+  }
+
+  #setProblem(call: GroupCall, kind: CallProblem | null): void {
+    this.#problem = kind && { call, kind, during: call.machine.call };
+  }
+
+  /** Whether the group has another call by now, or the obstacle that the problem names is gone. */
+  #isProblemOutdated(): boolean {
+    if (this.#problem === null) return false;
+    const { call, during, kind } = this.#problem;
+    const { machine } = this.#calls.get(call.session.ref) ?? call;
+    if (kind === 'full' || kind === 'not-member' || kind === 'over')
+      return machine.obstacleAt(wallNow(), true) !== kind;
+    return machine.call !== null && machine.call !== during;
+  }
+
+  #rememberDevice({ device }: Extract<CallReport, { kind: 'chosen' }>): void {
+    const { manager, settingsStore } = this.#deps;
+    const settings = settingsStore.settings();
+    const others = settings.callDevices?.filter(({ kind }) => kind !== device.kind) ?? [];
+    const callDevices = device.deviceId === '' ? others : [...others, device];
+    settingsStore.saveSettings({ ...settings, callDevices });
+    manager.notifyChanged();
   }
 
   #tick(): void {
@@ -211,7 +266,14 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
       if (!call.machine.isIdle || this.#notified.get(call.session.ref)?.isShown === true)
         this.#ticker.within(TICK_MS);
     }
-    const session = this.#own && sessionOf(this.#own.call, this.#version);
+    if (this.#isProblemOutdated()) this.#problem = null;
+    const session = this.#own && {
+      ...sessionOf(this.#own.call),
+      version: this.#version,
+      isJoining: this.#own.mustExist,
+      devices: this.#deps.settingsStore.settings().callDevices ?? [],
+      asksAsTerminal: this.#deps.callWindow?.asksAsTerminal === true,
+    };
     if (JSON.stringify(session) !== JSON.stringify(this.#session)) {
       this.#session = session && { ...session, version: ++this.#version };
       for (const wake of this.#watchers.splice(0)) wake();
@@ -229,6 +291,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     const [caller, notified] = [machine.callerAt(wallNow()), this.#notified.get(ref)];
     const title = sanitizeLine(session.card().name);
     if (caller !== null && notified?.call !== machine.call) {
+      if (isDirect(session)) this.#problem = null;
       const isShown = !this.#isMuted(session);
       this.#notified.set(ref, { call: machine.call, isShown });
       const { notificationPreviews } = settingsStore.settings();
@@ -262,10 +325,12 @@ function nameOf({ lastStatus }: GroupSession, device: PeerKey): string {
   return windowNamesOf(lastStatus?.members ?? []).get(device) ?? t.common.somebody;
 }
 
-function sessionOf({ machine, session }: GroupCall, version: number): CallSession {
+function sessionOf({
+  machine,
+  session,
+}: GroupCall): Pick<CallSession, 'group' | 'isCalling' | 'partners' | 'title'> {
   const members = session.lastStatus?.members ?? [];
   return {
-    version,
     group: session.ref,
     title: session.card().name,
     isCalling: machine.isCalling,

@@ -1,6 +1,8 @@
 /** Calls between whole apps. The media layer is a stand-in whose links come up once they have both descriptions. */
 import { expect, test } from 'vitest';
+import { describeCallFor } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { storedText } from '../../groups/settings/testing/stored.ts';
 import { until } from '../../peer/testing/peers.ts';
@@ -58,6 +60,15 @@ const linesOf = (app, title) =>
     .group(title)
     .snapshot()
     .conversation.rows.flatMap((row) => (row.kind === 'call' ? row.outcome : []));
+
+/** The conversation's lines about calls as the user reads them, the last line in the list of chats, and its unread count. */
+function shownAt(app, title) {
+  const { rows } = app.group(title).snapshot().conversation;
+  const calls = rows.filter(({ kind }) => kind === 'call');
+  const { newest, unread } = app.card(title);
+  const lines = calls.map((row) => describeCallFor(app.status(title), row));
+  return { lines, listed: newest?.text, unread };
+}
 
 async function openChoir(...names) {
   const apps = [];
@@ -195,4 +206,112 @@ test('a block ends the call at once, and nothing of that person rings', async ()
   await until(() => expect(ben.status('Choir').commit).toBe(ada.status('Choir').commit));
   await ben.user.calls.requests.startCall({ group: ben.group('Choir').ref, mustExist: true });
   expect(callsOf(ben)).toMatchObject({ rings: [], ongoing: [], problem: { kind: 'over' } });
+});
+
+const decline = (app, title) =>
+  app.user.calls.requests.declineCall({ group: app.group(title).ref });
+
+test.for([
+  ['rings out', () => sleep(61_000), 'Ben did not answer your call', 'Missed call from Ada', 1],
+  [
+    'is cancelled',
+    (ada) => ada.user.calls.requests.leaveCall({}),
+    'You cancelled your call, and Ben missed it',
+    'Missed call from Ada',
+    1,
+  ],
+  [
+    'is declined',
+    (_ada, ben) => decline(ben, 'Ada'),
+    'Ben declined your call',
+    'You declined a call from Ada',
+    0,
+  ],
+  [
+    'loses its caller',
+    (ada) => ada.kill().then(() => ada.start()),
+    'You cancelled your call, and Ben missed it',
+    'Missed call from Ada',
+    1,
+  ],
+])('a call that %s leaves one line, which is true for each reader', async (story) => {
+  const [, end, atAda, atBen, unread] = story;
+  const [ada, ben] = await openChat();
+  // What precedes Ben's join is history, and never unread.
+  await until(() => expect(selfMemberOf(ben.status('Ada')).joinSeq).toBeDefined());
+  await call(ada, 'Ben');
+  await until(() => expect(callsOf(ben).rings).toHaveLength(1));
+  await end(ada, ben);
+  await until(() => expect(linesOf(ben, 'Ada')).toHaveLength(1));
+  await sleep(20_000);
+  expect([shownAt(ada, 'Ben'), shownAt(ben, 'Ada')]).toEqual([
+    { lines: [atAda], listed: atAda, unread: 0 },
+    { lines: [atBen], listed: atBen, unread },
+  ]);
+});
+
+test('a missed call is unread before it is final too, until it is read, and ends archiving', async () => {
+  const [ada, ben, ...others] = await openChoir('Ada', 'Ben', 'Cleo', 'Dan', 'Eve');
+  await until(() => expect(ada.status('Choir').voters).toHaveLength(5));
+  await Promise.all(others.map((app) => app.kill()));
+  const choir = ben.group('Choir');
+  choir.groupListPreferences.archiveGroup({ isOn: true });
+  await call(ada, 'Choir');
+  await ada.user.calls.requests.leaveCall({});
+  const listed = 'Missed call from Ada';
+  await until(() => expect(shownAt(ben, 'Choir')).toEqual({ lines: [], listed, unread: 1 }));
+  expect(ben.card('Choir').isArchived).toBeUndefined();
+  expect(shownAt(ada, 'Choir')).toMatchObject({ listed: 'Nobody joined your call', unread: 0 });
+  choir.readTracker.state.markRead({ seq: ben.status('Choir').commit });
+  await Promise.all(others.map((app) => app.start()));
+  await until(() => expect(shownAt(others[0], 'Choir')).toMatchObject({ listed, unread: 1 }));
+  await until(() => expect(shownAt(ben, 'Choir')).toEqual({ lines: [listed], listed, unread: 0 }));
+});
+
+test('a closed caller’s late line does not repeat a call that has one', async () => {
+  const [ada, ben] = await openChat();
+  await call(ada, 'Ben');
+  await until(() => expect(callsOf(ben).rings).toHaveLength(1));
+  await ada.kill();
+  // Ben answers in vain, and then calls back.
+  for (let calls = 0; calls < 2; calls++) {
+    await call(ben, 'Ada');
+    await sleep(90_000);
+  }
+  await ada.start();
+  await until(() => expect(storedText(ada.root, 'jobs')).toBe(''));
+  await ada.untilSettled('Ben');
+  await until(() => expect(linesOf(ben, 'Ada')).toHaveLength(2));
+  await sleep(20_000);
+  expect(linesOf(ben, 'Ada').toSorted()).toEqual(['failed', 'missed']);
+});
+
+test('the notice about an ended call goes when the next call begins', async () => {
+  const [ada, ben] = await openChat();
+  await call(ada, 'Ben');
+  await until(() => expect(callsOf(ben).rings).toHaveLength(1));
+  await decline(ben, 'Ada');
+  await until(() => expect(callsOf(ada).problem.kind).toBe('declined'));
+  await call(ben, 'Ada');
+  await until(() => expect(callsOf(ada)).toMatchObject({ rings: { length: 1 }, problem: null }));
+  await ben.user.calls.requests.leaveCall({});
+  await ada.user.calls.requests.startCall({ group: ada.group('Choir').ref, mustExist: true });
+  expect(callsOf(ada).problem.kind).toBe('over');
+  await call(ben, 'Choir');
+  await until(() => expect(callsOf(ada)).toMatchObject({ ongoing: { length: 1 }, problem: null }));
+});
+
+test('the chosen devices outlast a restart, until the user goes back to the default', async () => {
+  const [ada] = await openChoir('Ada', 'Ben');
+  const choose = (device) =>
+    ada.user.calls.requests.reportCall({ report: { kind: 'chosen', device } });
+  const headset = { kind: 'audioinput', deviceId: '1', label: 'Headset' };
+  await call(ada, 'Choir');
+  await choose(headset);
+  for (const deviceId of ['2', '']) await choose({ ...headset, kind: 'audiooutput', deviceId });
+  await ada.quit();
+  await ada.start();
+  await call(ada, 'Choir');
+  const { devices } = await ada.user.calls.requests.watchCall({ after: null });
+  expect(devices).toEqual([headset]);
 });

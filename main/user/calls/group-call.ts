@@ -151,13 +151,25 @@ export class GroupCall {
     const owesLine =
       summary && summary.call !== this.#summarised && summary.call !== this.machine.call;
     const outcomes = await Promise.all([
-      ...(owesLine === true ? [this.#summarise(peer, summary)] : []),
+      ...(owesLine === true ? [this.#summarise(peer, this.#withDecline(summary, stored))] : []),
       ...notes
         .filter(({ note }) => note !== null && 'sdp' in note)
         .map(({ id }) => peer.messages.deleteMessage({ message: id })),
     ]);
     if (this.machine.isJoined) return WAITING;
     return outcomes.some((outcome) => !outcome.ok && !isForGood(outcome.error)) ? LATER : DONE;
+  }
+
+  /** The other person may have declined a ring that went on after this device was closed. */
+  #withDecline(summary: CallSummary, stored: readonly Note[]): CallSummary {
+    const isDeclined = stored.some(({ author, content }) => {
+      const note = decodeNote(callNoteSchema, content);
+      const isOwn = this.#permitted.get(author) === this.#permitted.get(this.#self);
+      return !isOwn && note?.kind === 'decline' && note.call === summary.call;
+    });
+    return summary.reason !== undefined && isDeclined
+      ? { ...summary, reason: 'declined' }
+      : summary;
   }
 
   async #summarise(

@@ -83,6 +83,7 @@ export const jobSchema = v.variant('kind', [
         call: v.number(),
         outcome: v.picklist(['held', 'missed', 'failed']),
         seconds: v.number(),
+        reason: v.optional(v.picklist(['cancelled', 'declined'])),
       }),
     ),
   }),

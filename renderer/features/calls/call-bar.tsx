@@ -1,7 +1,8 @@
 /** The strip above the whole chat: rings, the user's call, a call to join, and why a call has ended. */
 import { Phone, PhoneIncoming, PhoneOff } from 'lucide-react';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import { callTexts } from '../../../shared/i18n/call-texts.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { CallProblem } from '../../../shared/ipc/calls.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -22,6 +23,12 @@ export function CallBar() {
   const nameOf = (group: GroupRef): string => groups.find(({ ref }) => ref === group)?.name ?? '';
   const isRinging = own === null && rings.some(({ isSilent }) => !isSilent);
   useEffect(() => (isRinging ? playRingtone() : undefined), [isRinging]);
+  // A problem is shown where the user is when it arises, and does not follow them.
+  const shownIn = useRef(selected);
+  useEffect(() => {
+    if (shownIn.current !== selected && problem !== null) void actions.dismissCallProblem();
+    shownIn.current = selected;
+  }, [actions, problem, selected]);
   const joinable = ongoing.find(({ group }) => group === selected);
   // Everything outside a modal dialog is inert. The question before the first call is itself the answer to a ring.
   const topDialog = useTopDialog();
@@ -29,7 +36,7 @@ export function CallBar() {
   const ringLines = rings.map(({ group }) => (
     <Line key={group} role="alert" icon={<PhoneIncoming size={16} aria-hidden />}>
       <p>
-        {t.calls.rings(nameOf(group))} {own !== null && t.calls.problems['other-call']}
+        {t.calls.rings(nameOf(group))} {own !== null && callTexts().problems['other-call']}
       </p>
       <div className="call-choice">
         <Button onClick={() => void actions.declineCall({ group })}>{t.calls.decline}</Button>
@@ -46,7 +53,10 @@ export function CallBar() {
       {dialog === null ? ringLines : createPortal(ringLines, dialog)}
       {problem !== null && (
         <Line role="alert" isProblem icon={<PhoneOff size={16} aria-hidden />}>
-          <p>{describeProblem(problem.kind, nameOf(problem.group))}</p>
+          <p>
+            {describeProblem(problem.kind, nameOf(problem.group))}
+            {problem.kind === 'refused' && calls?.asksAsTerminal && ` ${callTexts().terminal}`}
+          </p>
           <DismissButton onClick={() => void actions.dismissCallProblem()} />
         </Line>
       )}
@@ -74,7 +84,7 @@ export function CallBar() {
 }
 
 function describeProblem(kind: CallProblem, name: string): string {
-  const text = t.calls.problems[kind];
+  const text = callTexts().problems[kind];
   return typeof text === 'string' ? text : text(name);
 }
 
@@ -97,7 +107,7 @@ function FirstCallDialog() {
   const settings = useChat(({ app }) => app.settings);
   const { asked } = useFirstCall();
   if (asked === null) return null;
-  const { address, agree, experimental, title } = t.calls.first;
+  const { address, agree, experimental, title } = callTexts().first;
   return (
     <ConfirmDialog
       title={title}

@@ -4,21 +4,22 @@ import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
 import type { CallServers } from '../../../shared/webrtc/call-servers.ts';
 import { type DeviceNotice, LocalMedia } from './local-media.ts';
 import { MediaLink, type Receiving, type Sending } from './media-link.ts';
+import { Players } from './players.ts';
 
 const MEASURE_MS = 500;
 
 export type CallBridge = Pick<
   LockstepBridge,
-  'getCallServers' | 'leaveCall' | 'reportCall' | 'watchCall'
+  'getCallServers' | 'leaveCall' | 'listScreens' | 'pickScreen' | 'reportCall' | 'watchCall'
 >;
 
 /** All that the panel draws. */
-export interface CallScreen extends Pick<CallSession, 'isCalling' | 'title'> {
+export interface CallScreen extends Pick<CallSession, 'asksAsTerminal' | 'isCalling' | 'title'> {
   /** The microphone has not been opened yet. */
   readonly isStarting: boolean;
   readonly partners: readonly (CallPartner & { readonly receiving: Receiving | null })[];
   readonly sending: Sending;
-  readonly notice: DeviceNotice | null;
+  readonly notices: readonly DeviceNotice[];
   /** What the links can use beyond the local network. */
   readonly reach: 'local' | 'direct' | 'relay';
 }
@@ -28,6 +29,7 @@ export class CallMedia {
   readonly #bridge: CallBridge;
   readonly #show: (screen: CallScreen) => void;
   readonly #links = new Map<string, MediaLink>();
+  readonly #players = new Players();
   readonly #stopped = new AbortController();
   #session: CallSession | null = null;
   /** Null until the microphone is open too. */
@@ -60,6 +62,13 @@ export class CallMedia {
     this.stop();
   }
 
+  /** The user's choice also holds for their next calls. `deviceId` is empty for the default device. */
+  chooseDevice(kind: MediaDeviceKind, deviceId: string): void {
+    const found = this.local.devices.find((one) => one.kind === kind && one.deviceId === deviceId);
+    this.#report({ kind: 'chosen', device: { kind, deviceId, label: found?.label ?? '' } });
+    void this.local.choose(kind, deviceId);
+  }
+
   leave(): void {
     for (const link of this.#links.values()) link.sayGoodbye();
     void this.#bridge.leaveCall({});
@@ -74,23 +83,25 @@ export class CallMedia {
     void this.#wakeLock?.then((lock) => lock?.release());
   }
 
-  async #start({ group }: CallSession): Promise<void> {
+  async #start({ devices, group, isJoining }: CallSession): Promise<void> {
     // A page at `http://` has no `mediaDevices`.
     if (!('RTCPeerConnection' in window && 'mediaDevices' in navigator))
       return this.#report({ kind: 'failed', failure: 'unsupported' });
     const [failure, servers] = await Promise.all([
-      this.local.start(),
+      this.local.start(devices),
       this.#bridge.getCallServers({ group }),
     ]);
     const { signal } = this.#stopped;
     if (signal.aborted) return;
-    if (failure !== null) return this.#report({ kind: 'failed', failure });
+    // A user who begins a call and then refuses the microphone is taken to have changed their mind.
+    if (failure === 'refused' && !isJoining) return this.#report({ kind: 'failed', failure });
     this.#servers = servers;
     this.#report({ kind: 'ready' });
     this.#timer = setInterval(() => {
       for (const link of this.#links.values()) void link.measure();
     }, MEASURE_MS);
     addEventListener('pagehide', () => this.leave(), { signal });
+    addEventListener('click', () => this.#players.retry(), { signal });
     document.addEventListener('visibilitychange', () => this.#keepAwake(), { signal });
     this.#keepAwake();
     this.#updateLinks();
@@ -115,7 +126,11 @@ export class CallMedia {
       link.close();
       this.#links.delete(id);
     }
-    const owner = { report: this.#report.bind(this), onChange: () => this.#draw() };
+    const owner = {
+      report: this.#report.bind(this),
+      onChange: () => this.#draw(),
+      play: (track: MediaStreamTrack) => this.#players.play(track),
+    };
     for (const link of wanted) {
       if (this.#servers !== null && !this.#links.has(link.id))
         this.#links.set(link.id, new MediaLink(link, this.#servers, this.local.sending, owner));
@@ -125,6 +140,7 @@ export class CallMedia {
   }
 
   #onLocalChange(): void {
+    this.#players.setSpeaker(this.local.chosen('audiooutput'));
     for (const link of this.#links.values()) link.send(this.local.sending);
     this.#draw();
   }
@@ -135,18 +151,19 @@ export class CallMedia {
 
   #draw(): void {
     if (this.#session === null || this.#stopped.signal.aborted) return;
-    const { isCalling, partners, title } = this.#session;
+    const { asksAsTerminal, isCalling, partners, title } = this.#session;
     const { iceServers = [], privateOnly = false } = this.#servers ?? {};
     const hasRelay = iceServers.some(({ credential }) => credential !== undefined);
     const receivingOf = ({ links }: CallPartner): Receiving | null =>
       links.map(({ id }) => this.#links.get(id)).find((link) => link?.isUp)?.receiving ?? null;
     this.#show({
       title,
+      asksAsTerminal,
       isCalling,
       isStarting: this.#servers === null,
       partners: partners.map((partner) => ({ ...partner, receiving: receivingOf(partner) })),
       sending: this.local.sending,
-      notice: this.local.notice,
+      notices: this.local.notices,
       reach: privateOnly ? 'local' : hasRelay ? 'relay' : 'direct',
     });
   }

@@ -1,6 +1,6 @@
 /** What every window has of calls: the button, and the place where the rest loads. */
 import { Phone } from 'lucide-react';
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
@@ -10,6 +10,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
+import { allowRingtoneAtFirstTap, allowWakeLock } from './tap-grants.ts';
 
 const CallBar = lazy(async () => ({ default: (await import('./call-bar.tsx')).CallBar }));
 
@@ -23,7 +24,11 @@ export function useStartCall(): (args: Args<'startCall'>) => void {
   const isAsked = useChat(
     ({ app }) => app.settings.knowsCalls !== true && app.capabilities.records,
   );
-  return (args) => (isAsked ? useFirstCall.setState({ asked: args }) : void startCall(args));
+  return (args) => {
+    allowWakeLock();
+    if (isAsked) useFirstCall.setState({ asked: args });
+    else void startCall(args);
+  };
 }
 
 export function CallButton() {
@@ -51,6 +56,7 @@ export function CallSlot() {
   // A cached screen has the calls of an earlier visit.
   const hasCalls = useChat(({ app, isCached }) => app.calls !== undefined && !isCached);
   const isAsking = useFirstCall(({ asked }) => asked !== null);
+  useEffect(allowRingtoneAtFirstTap, []);
   if (!hasCalls && !isAsking) return null;
   return (
     <OnDemand>

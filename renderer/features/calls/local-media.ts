@@ -1,20 +1,24 @@
 /** This device's microphone, camera and screen during a call. */
+import type { CallSession } from '../../../shared/ipc/calls.ts';
 import type { Sending } from './media-link.ts';
 
 const CAMERA = { width: 640, height: 360, frameRate: 15 } as const;
-const SCREEN = { frameRate: 10 } as const;
+/** A larger screen is scaled down, because each partner takes an encoder of its own. */
+const SCREEN = { width: { max: 2560 }, height: { max: 1600 }, frameRate: 10 } as const;
+
+type MicrophoneFailure = 'refused' | 'no-microphone';
 
 /** What has happened to a device, until the user's next action. */
 export type DeviceNotice =
   | 'microphone-changed'
   | 'microphone-gone'
+  | MicrophoneFailure
   | 'was-paused'
   | 'camera-refused'
   | 'no-camera'
   | 'no-screen';
 
 export class LocalMedia {
-  notice: DeviceNotice | null = null;
   devices: readonly MediaDeviceInfo[] = [];
   readonly #onChange: () => void;
   readonly #chosen: Record<MediaDeviceKind, string> = {
@@ -22,11 +26,16 @@ export class LocalMedia {
     audiooutput: '',
     videoinput: '',
   };
+  /** The devices of the user's last call that have not been found yet. A browser lists them only after a permission. */
+  readonly #remembered = new Map<MediaDeviceKind, CallSession['devices'][number]>();
+  /** Why the user only listens. */
+  #lacksMicrophone: MicrophoneFailure | 'microphone-gone' | null = null;
   readonly #stopped = new AbortController();
   #audio: MediaStreamTrack | null = null;
   #video: MediaStreamTrack | null = null;
   #picture: Sending['picture'] = null;
   #isMuted = false;
+  #notice: DeviceNotice | null = null;
   /** These count the requests, of which only the newest counts: a permission prompt may stay open for long. */
   readonly #requests = { audio: 0, video: 0 };
 
@@ -39,24 +48,41 @@ export class LocalMedia {
       audio: this.#audio,
       video: this.#video,
       picture: this.#picture,
-      speaker: this.#chosen.audiooutput,
+      hasMicrophone: this.#lacksMicrophone === null,
       isMuted: this.#isMuted,
       isPaused: this.#audio?.muted ?? true,
     };
+  }
+
+  get notices(): readonly DeviceNotice[] {
+    return [this.#lacksMicrophone ?? [], this.#notice ?? []].flat();
   }
 
   chosen(kind: MediaDeviceKind): string {
     return this.#chosen[kind];
   }
 
-  /** Opens the microphone. Null if that has worked. */
-  async start(): Promise<'refused' | 'no-microphone' | null> {
-    const failure = await this.#openMicrophone();
+  /** Opens the microphone. Null if that has worked; otherwise the user can still listen. */
+  async start(remembered: CallSession['devices']): Promise<MicrophoneFailure | null> {
+    for (const device of remembered) this.#remembered.set(device.kind, device);
     const { signal } = this.#stopped;
+    await this.#listDevices();
+    const failure = await this.tryMicrophones();
     navigator.mediaDevices.addEventListener('devicechange', () => void this.#onDevices(), {
       signal,
     });
-    void this.#listDevices();
+    return failure;
+  }
+
+  /** Tries the chosen microphone, and then the default one. */
+  async tryMicrophones(): Promise<MicrophoneFailure | null> {
+    let failure = await this.#openMicrophone();
+    if (failure === 'no-microphone' && this.#chosen.audioinput !== '') {
+      this.#chosen.audioinput = '';
+      failure = await this.#openMicrophone();
+    }
+    this.#lacksMicrophone = failure;
+    await this.#listDevices();
     return failure;
   }
 
@@ -81,9 +107,12 @@ export class LocalMedia {
     );
     if (request !== this.#requests.video) return discard(track);
     if (typeof track === 'string') {
+      if (picture === 'camera' && track === 'missing' && this.#chosen.videoinput !== '')
+        return this.choose('videoinput', '').then(() => this.setPicture(picture));
       const ofCamera = track === 'refused' ? 'camera-refused' : 'no-camera';
       return this.#change(picture === 'screen' ? 'no-screen' : ofCamera);
     }
+    if (picture === 'screen') track.contentHint = 'text';
     [this.#video, this.#picture] = [track, picture];
     track.addEventListener('ended', () => {
       if (track !== this.#video) return;
@@ -96,10 +125,16 @@ export class LocalMedia {
 
   async choose(kind: MediaDeviceKind, id: string): Promise<void> {
     this.#chosen[kind] = id;
+    this.#remembered.delete(kind);
     this.#change(null);
     if (kind === 'videoinput' && this.#picture === 'camera') await this.setPicture('camera');
     if (kind === 'audioinput' && (await this.#openMicrophone()) !== null)
       await this.#replaceMicrophone();
+  }
+
+  /** Says that the screen is not shown, without touching the camera. */
+  refuseScreen(): void {
+    this.#change('no-screen');
   }
 
   stop(): void {
@@ -109,7 +144,7 @@ export class LocalMedia {
     for (const track of [this.#audio, this.#video]) track?.stop();
   }
 
-  async #openMicrophone(): Promise<'refused' | 'no-microphone' | null> {
+  async #openMicrophone(): Promise<MicrophoneFailure | null> {
     if (this.#stopped.signal.aborted) return null;
     const request = ++this.#requests.audio;
     // A phone opens one microphone at a time.
@@ -121,6 +156,7 @@ export class LocalMedia {
     if (request !== this.#requests.audio) return discard(track) ?? null;
     if (typeof track === 'string') return track === 'refused' ? track : 'no-microphone';
     this.#audio = track;
+    this.#lacksMicrophone = null;
     track.enabled = !this.#isMuted;
     let wasHidden = false;
     track.addEventListener('ended', () => void this.#replaceMicrophone());
@@ -128,7 +164,7 @@ export class LocalMedia {
       wasHidden = document.hidden;
       this.#onChange();
     });
-    track.addEventListener('unmute', () => this.#change(wasHidden ? 'was-paused' : this.notice));
+    track.addEventListener('unmute', () => this.#change(wasHidden ? 'was-paused' : this.#notice));
     this.#onChange();
     return null;
   }
@@ -136,9 +172,9 @@ export class LocalMedia {
   /** Goes on with the default microphone. A muted user stays muted. */
   async #replaceMicrophone(): Promise<void> {
     this.#chosen.audioinput = '';
-    this.#change(
-      (await this.#openMicrophone()) === null ? 'microphone-changed' : 'microphone-gone',
-    );
+    const isOpen = (await this.#openMicrophone()) === null;
+    if (!isOpen) this.#lacksMicrophone ??= 'microphone-gone';
+    this.#change(isOpen ? 'microphone-changed' : null);
   }
 
   async #onDevices(): Promise<void> {
@@ -146,23 +182,33 @@ export class LocalMedia {
     for (const kind of ['audiooutput', 'videoinput'] as const)
       if (!this.devices.some(({ deviceId }) => deviceId === this.#chosen[kind]))
         this.#chosen[kind] = '';
-    if (this.notice === 'microphone-gone') await this.#replaceMicrophone();
+    if (this.#lacksMicrophone !== null && this.#lacksMicrophone !== 'refused')
+      await this.tryMicrophones();
     this.#onChange();
   }
 
+  /** Also goes over to each remembered device that is listed for the first time. */
   async #listDevices(): Promise<void> {
     this.devices = await navigator.mediaDevices.enumerateDevices().catch(() => []);
     this.#onChange();
+    for (const [kind, wanted] of this.#remembered) {
+      const ofKind = this.devices.filter((device) => device.kind === kind);
+      const found =
+        ofKind.find(({ deviceId }) => deviceId === wanted.deviceId) ??
+        ofKind.find(({ label }) => label === wanted.label);
+      if (found === undefined) continue;
+      this.#remembered.delete(kind);
+      if (kind === 'audioinput' && this.#audio === null) this.#chosen[kind] = found.deviceId;
+      else await this.choose(kind, found.deviceId);
+    }
   }
 
   #deviceOf(kind: MediaDeviceKind): MediaTrackConstraints {
     return this.#chosen[kind] === '' ? {} : { deviceId: { exact: this.#chosen[kind] } };
   }
 
-  /** No other action makes a missing microphone come back. */
   #change(notice: DeviceNotice | null): void {
-    const isStillGone = this.notice === 'microphone-gone' && this.#audio === null;
-    this.notice = isStillGone ? this.notice : notice;
+    this.#notice = notice;
     this.#onChange();
   }
 }

@@ -1,5 +1,6 @@
 /** One `RTCPeerConnection` of a call. Sound and picture have their slots from the start, so it is negotiated once, without trickle. */
 import { withPrivateCandidates } from '../../../shared/calls/candidates.ts';
+import { withoutStrayCodecLines } from '../../../shared/calls/codec-lines.ts';
 import type { Link } from '../../../shared/calls/partner.ts';
 import type { CallReport } from '../../../shared/ipc/calls.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
@@ -15,20 +16,21 @@ const SILENCE_MS = 2_000;
 const SPEAKING_ENERGY = 0.5 * 0.02 ** 2;
 /** The smoothed share of lost packets from which a line is bad. */
 const BAD_LOSS = 0.1;
+/** A screen's bit rate, for each partner. The browser sends less on a slower line, and then drops frames instead of pixels. */
+const SCREEN_BITS_PER_SECOND = 4_000_000;
 
 /** What a device tells its partners over the data channel. */
 export interface SenderState {
   readonly isMuted: boolean;
-  /** The system has taken the microphone away. */
+  /** No sound is sent: the system has taken the microphone away, or there is none. */
   readonly isPaused: boolean;
+  readonly hasMicrophone: boolean;
   readonly picture: 'camera' | 'screen' | null;
 }
 
 export interface Sending extends SenderState {
   readonly audio: MediaStreamTrack | null;
   readonly video: MediaStreamTrack | null;
-  /** A device id; empty for the default. */
-  readonly speaker: string;
 }
 
 export interface Receiving extends SenderState {
@@ -40,12 +42,15 @@ export interface Receiving extends SenderState {
 export interface MediaLinkOwner {
   readonly report: (report: CallReport) => void;
   readonly onChange: () => void;
+  /** See `Players.play`. */
+  readonly play: (track: MediaStreamTrack) => () => void;
 }
 
 export class MediaLink {
   receiving: Receiving = {
     isMuted: false,
     isPaused: false,
+    hasMicrophone: true,
     picture: null,
     isSpeaking: false,
     isLineBad: false,
@@ -57,8 +62,9 @@ export class MediaLink {
   readonly #owner: MediaLinkOwner;
   readonly #connection: RTCPeerConnection;
   readonly #channel: RTCDataChannel;
-  /** Echo cancellation misses sound that is played in any other way. */
-  readonly #player = new Audio();
+  #stopPlaying: (() => void) | undefined;
+  /** The last change of the picture's encoding. A sender takes one at a time. */
+  #tuning: Promise<void> = Promise.resolve();
   #sending: Sending;
   #hasRemote = false;
   #heard = { at: 0, received: 0, lost: 0, loss: 0, energy: 0 };
@@ -68,8 +74,7 @@ export class MediaLink {
     this.#servers = servers;
     this.#sending = sending;
     this.#owner = owner;
-    const iceServers = servers.iceServers.map((server) => ({ ...server, urls: [...server.urls] }));
-    const connection = new RTCPeerConnection({ iceServers, bundlePolicy: 'max-bundle' });
+    const connection = connectionWith(servers);
     this.#connection = connection;
     this.#channel = connection.createDataChannel('state', { negotiated: true, id: 0 });
     this.#channel.addEventListener('open', () => this.send(this.#sending));
@@ -80,27 +85,30 @@ export class MediaLink {
     });
     connection.addEventListener('track', ({ track }) => {
       if (track.kind === 'video') return this.#receive({ video: track });
-      this.#player.srcObject = new MediaStream([track]);
-      this.#player.play().catch(ignore);
+      this.#stopPlaying?.();
+      this.#stopPlaying = owner.play(track);
     });
-    this.#describe(link).catch(ignore);
+    this.#describe(link).catch((error: unknown) => this.#fail(link.role, error));
   }
 
   /** Takes the answer to this link's offer. */
   update({ remote, role }: Link): void {
     if (role === 'offer' && remote !== null && !this.#hasRemote)
-      this.#setRemote('answer', remote).catch(ignore);
+      this.#setRemote('answer', remote).catch((error: unknown) => this.#fail('accept', error));
   }
 
   send(sending: Sending): void {
-    const { isMuted, isPaused, picture, speaker } = (this.#sending = sending);
+    const { hasMicrophone, isMuted, isPaused, picture } = (this.#sending = sending);
     for (const { receiver, sender } of this.#connection.getTransceivers()) {
       const track = receiver.track.kind === 'audio' ? sending.audio : sending.video;
-      if (sender.track !== track) sender.replaceTrack(track).catch(ignore);
+      if (sender.track !== track)
+        sender.replaceTrack(track).catch((error: unknown) => this.#fail('send', error));
+      if (track?.kind === 'video' && this.#channel.readyState === 'open')
+        this.#tuning = this.#tuning
+          .then(() => tune(sender, picture === 'screen'))
+          .catch((error: unknown) => this.#fail('tune', error));
     }
-    if ('setSinkId' in this.#player && this.#player.sinkId !== speaker)
-      this.#player.setSinkId(speaker).catch(ignore);
-    this.#tell({ isMuted, isPaused, picture });
+    this.#tell({ hasMicrophone, isMuted, isPaused, picture });
   }
 
   sayGoodbye(): void {
@@ -112,7 +120,7 @@ export class MediaLink {
     if (this.#connection.connectionState !== 'connected') return;
     const receiver = this.#connection.getReceivers().find(({ track }) => track.kind === 'audio');
     const stats: RTCInboundRtpStreamStats[] = [];
-    (await receiver?.getStats().catch(ignore))?.forEach((one: RTCInboundRtpStreamStats) =>
+    (await receiver?.getStats().catch(() => null))?.forEach((one: RTCInboundRtpStreamStats) =>
       stats.push(one),
     );
     const inbound = stats.find(({ type }) => type === 'inbound-rtp');
@@ -134,7 +142,8 @@ export class MediaLink {
   close(): void {
     this.isUp = false;
     this.#connection.close();
-    this.#player.srcObject = null;
+    this.#stopPlaying?.();
+    this.#stopPlaying = undefined;
   }
 
   async #describe({ remote, role }: Link): Promise<void> {
@@ -174,7 +183,13 @@ export class MediaLink {
   }
 
   #filter(sdp: string): string {
-    return this.#servers.privateOnly ? withPrivateCandidates(sdp) : sdp;
+    return withoutStrayCodecLines(this.#servers.privateOnly ? withPrivateCandidates(sdp) : sdp);
+  }
+
+  /** Every step of a closed link fails. The error's message is left out, because it may quote an address. */
+  #fail(step: string, error: unknown): void {
+    if (this.#connection.signalingState === 'closed') return;
+    this.#owner.report({ kind: 'error', link: this.#id, why: `${step}: ${(error as Error).name}` });
   }
 
   #setUp(isUp: boolean): void {
@@ -191,8 +206,9 @@ export class MediaLink {
   #handleMessage(data: unknown): void {
     const told = { ...(parseJson(String(data)) as Record<string, unknown> | null) };
     if (told['isLeaving'] === true) return this.#owner.report({ kind: 'goodbye', link: this.#id });
-    const { isMuted, isPaused, picture } = told;
+    const { hasMicrophone, isMuted, isPaused, picture } = told;
     this.#receive({
+      hasMicrophone: hasMicrophone !== false,
       isMuted: isMuted === true,
       isPaused: isPaused === true,
       picture: picture === 'camera' || picture === 'screen' ? picture : null,
@@ -205,7 +221,26 @@ export class MediaLink {
   }
 }
 
-/** For a step that fails because the link is closed, or the other side's description is malformed. The call's machine tries a new link. */
-function ignore(): undefined {
-  return undefined;
+/** Some builds of WebKit throw at a TURN address with `?transport=tcp`. They get the other addresses. */
+function connectionWith({ iceServers: servers }: CallServers): RTCPeerConnection {
+  const open = (isKept: (url: string) => boolean): RTCPeerConnection => {
+    const iceServers = servers.map((server) => ({ ...server, urls: server.urls.filter(isKept) }));
+    return new RTCPeerConnection({ iceServers, bundlePolicy: 'max-bundle' });
+  };
+  try {
+    return open(() => true);
+  } catch {
+    return open((url) => !url.includes('?'));
+  }
+}
+
+/** A screen keeps its resolution on a slow line or processor, so that its text stays legible. */
+async function tune(sender: RTCRtpSender, isScreen: boolean): Promise<void> {
+  const parameters = sender.getParameters();
+  parameters.degradationPreference = isScreen ? 'maintain-resolution' : 'balanced';
+  for (const encoding of parameters.encodings) {
+    if (isScreen) encoding.maxBitrate = SCREEN_BITS_PER_SECOND;
+    else delete encoding.maxBitrate;
+  }
+  await sender.setParameters(parameters);
 }

@@ -46,7 +46,8 @@ import { replyCountOf } from '../../store/conversation/threads.ts';
 import { pinOf } from '../../store/group-info.ts';
 import { authorName, selectBlocks, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
+import { useToday } from '../../hooks/use-today.ts';
+import { dayOf, formatArrival, formatDay, formatFull, isoTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
@@ -344,6 +345,7 @@ function SystemLine(props: {
       />
       <span className="row-system-text">
         {words}
+        {content.kind === 'call' && <CallTime call={content} dayAbove={writtenAt} />}
         {pinned !== null && <ShowPinned messageId={pinned} />}
         {content.kind === 'seat-notice' && <SeatNoticeLink notice={content} />}
         {content.kind === 'reach' && content.isAnywhere && <StayOutLink />}
@@ -359,8 +361,25 @@ function PendingCallLine({ call }: { readonly call: PendingCall }) {
   return (
     <div className="row row-system" role="note" data-kind="call" data-first>
       <Phone className="row-system-icon" size={14} aria-hidden />
-      <span className="row-system-text">{words}</span>
+      <span className="row-system-text">
+        {words}
+        <CallTime call={call} />
+      </span>
     </div>
+  );
+}
+
+/** When a call began. Its line may have been written days later, so the day is named unless it is that of `dayAbove`, or else today. */
+function CallTime(props: {
+  readonly call: Pick<PendingCall, 'call' | 'writtenAt'>;
+  readonly dayAbove?: number;
+}) {
+  const today = useToday();
+  const beganAt = Math.min(props.call.call, props.call.writtenAt);
+  return (
+    <time className="row-time" dateTime={isoTime(beganAt)}>
+      {formatArrival(beganAt, props.dayAbove ?? today, today)}
+    </time>
   );
 }
 

@@ -315,7 +315,7 @@ function GroupPreview({ group }: { readonly group: GroupCard }) {
   }
   return (
     <span className="group-line group-said">
-      {(newest.isSelf || !isDirect) && (
+      {(newest.isSelf || !isDirect) && group.newest?.isCall !== true && (
         <span>{t.groups.says(newest.isSelf ? t.groups.you : shortName(newest.author))}</span>
       )}
       <PreviewLine className="group-words" text={newest.text} />

@@ -18,7 +18,7 @@ import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import type { PendingCall, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
-import { describeCall, rowAsText } from '../../../shared/i18n/row-text.ts';
+import { describeCallFor, rowAsText } from '../../../shared/i18n/row-text.ts';
 import {
   isMessageRow,
   type MessageRowContent,
@@ -358,6 +358,7 @@ export function isOnlyHere(
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: PeerStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeJoin(status, row.people);
+  if (row.kind === 'call') return describeCallFor(status, row);
   if ((row.kind === 'removal' || row.kind === 'retirement') && isExclusionUnsent(row.who, status))
     return t.contacts.lost.unsentRow(authorName(status, row.who));
   if ((row.kind === 'appointment' || row.kind === 'seat-notice') && isSelfPerson(status, row.who))
@@ -381,7 +382,7 @@ export function describePendingCall(
     const row = finalRowAt(conversation, conversation.rowCount - back);
     if (row?.kind === 'call' && row.call === call.call) return '';
   }
-  return describeCall(call, authorName(status, call.author));
+  return describeCallFor(status, call);
 }
 
 /** The text for a pending admission. Empty if it admits no new member. */

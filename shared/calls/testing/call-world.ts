@@ -21,6 +21,7 @@ export interface Device {
 export class CallWorld {
   now = 1_800_000_000_000;
   loss = 0;
+  delayMsMin = 0;
   delayMsMax = 0;
   /** Whether packets pass between two devices. */
   hasPath = (_a: string, _b: string): boolean => true;
@@ -129,7 +130,7 @@ export class CallWorld {
   #post(from: string, to: Device, note: CallNote): void {
     // A note is reported while it is pending, and again when it is final.
     for (let copies = this.random.chance(this.loss) ? 0 : 2; copies > 0; copies--) {
-      const at = this.now + this.random.between(0, this.delayMsMax);
+      const at = this.now + this.random.between(this.delayMsMin, this.delayMsMax);
       this.#underWay.push({ at, to, from, note, sentAt: this.now });
     }
   }
@@ -144,7 +145,7 @@ export class CallWorld {
       let own = links.get(id);
       if (own === undefined) {
         links.set(id, (own = { sdp: `sdp ${++this.#descriptions}`, isUp: false }));
-        machine.handleDescription(id, own.sdp, this.now);
+        machine.handleDescription(id, own.sdp);
       }
       const other = this.device(to);
       const theirs = other.machine?.partnersAt(this.now).find(({ device }) => device === key);
