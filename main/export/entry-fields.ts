@@ -128,8 +128,10 @@ export function payloadFields(payload: Payload): {
       const schedule = isoScheduleOf(payload.schedule, payload.endsWith);
       return { schedules: { message, occurrence, ...schedule, cancelled, asAdmin } };
     }
-    case 'call':
-      return { call: { outcome: payload.outcome, seconds: payload.seconds } };
+    case 'call': {
+      const { outcome, reason, seconds } = payload;
+      return { call: { outcome, seconds, ...(reason && { reason }) } };
+    }
     case 'seat-notice':
       return {
         movedUp: { message: payload.message, occurrence: payload.occurrence, who: payload.who },

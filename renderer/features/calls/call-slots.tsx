@@ -8,6 +8,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { callRequests, isCommandEnabled } from '../../store/ui-commands.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
+import { allowRingtoneAtFirstTap, allowWakeLock } from './tap-grants.ts';
 
 const CallBar = lazy(async () => ({ default: (await import('./call-bar.tsx')).CallBar }));
 
@@ -21,7 +22,11 @@ export function useStartCall(): (args: Args<'startCall'>) => void {
   const isAsked = useChat(
     ({ app }) => app.settings.knowsCalls !== true && app.capabilities.records,
   );
-  return (args) => (isAsked ? useFirstCall.setState({ asked: args }) : void startCall(args));
+  return (args) => {
+    allowWakeLock();
+    if (isAsked) useFirstCall.setState({ asked: args });
+    else void startCall(args);
+  };
 }
 
 export function CallButton() {
@@ -43,6 +48,7 @@ export function CallSlot() {
   // A cached screen has the calls of an earlier visit.
   const hasCalls = useChat(({ app, isCached }) => app.calls !== undefined && !isCached);
   const isAsking = useFirstCall(({ asked }) => asked !== null);
+  useEffect(allowRingtoneAtFirstTap, []);
   if (!hasCalls && !isAsking) return null;
   return (
     <OnDemand>
