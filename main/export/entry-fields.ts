@@ -97,6 +97,17 @@ function topicActionFields(action: TopicAction): object {
   return { topic: action.topic, verb: action.verb, ...('name' in action && { name: action.name }) };
 }
 
+function pickFields({
+  isOn: on,
+  message,
+  occurrence,
+  option,
+  since,
+}: PayloadOfKind<'pick'>): object {
+  const everyTime = since !== undefined && { everyTimeFrom: new Date(since).toISOString() };
+  return { message, occurrence, option, on, ...everyTime };
+}
+
 function pictureFields(picture: PictureFile | null): object | null {
   return picture && { digest: picture.digest, size: picture.size };
 }
@@ -112,11 +123,8 @@ export function payloadFields(payload: Payload): {
   switch (payload.kind) {
     case 'text':
       return textFields(payload);
-    case 'pick': {
-      const { isOn: on, message, occurrence, option, since } = payload;
-      const everyTime = since !== undefined && { everyTimeFrom: new Date(since).toISOString() };
-      return { picks: { message, occurrence, option, on, ...everyTime } };
-    }
+    case 'pick':
+      return { picks: pickFields(payload) };
     case 'option': {
       const { label, message, option, seats } = payload;
       return { addsOption: { message, option, label, seats } };
