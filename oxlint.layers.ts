@@ -21,7 +21,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['features.ts'],
     ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
-    ['files/', 'fork-policy.ts', 'names.ts', 'succession.ts'],
+    ['files/', 'fork-policy.ts', 'judge/', 'names.ts', 'succession.ts'],
     ['announcements.ts', 'calls/', 'mentions.ts', 'recovery/', 'topic-rights.ts'],
     ['record/'],
     ['holes/'],
@@ -63,7 +63,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['view/'],
     ['groups/', 'platform/'],
     ['user/'],
-    ['backup/', 'export/', 'lab/', 'link-preview/', 'server/'],
+    ['backup/', 'export/', 'judge/', 'lab/', 'link-preview/', 'server/'],
     ['app/', 'cli/'],
   ],
   'main/peer/': [

@@ -1,8 +1,9 @@
 /**
- * Shrinks a failing run by delta debugging (Zeller and Hildebrandt 2002). It removes operations in halves, quarters and
- * so on, then disables random faults in the options, as long as the same core violates the same rule. The result is a
+ * Shrinks a failing run by delta debugging. It removes operations,
+ * then disables random faults in the options, as long as the same core violates the same rule. The result is a
  * new failing run, not an excerpt of the original.
  */
+import { deltaDebug } from '../util/delta-debug.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 import type { Operation } from './operations.ts';
 import type { SimOptions } from './options.ts';
@@ -44,11 +45,9 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunO
     return true;
   };
   const removeOperations = (): void => {
-    for (let size = Math.ceil(best.operations.length / 2); size >= 1; size = Math.floor(size / 2)) {
-      for (let at = 0; at < best.operations.length;) {
-        if (!attempt(best.options, best.operations.toSpliced(at, size))) at += size;
-      }
-    }
+    const search = deltaDebug(best.operations);
+    for (let next = search.next(); next.done !== true;)
+      next = search.next(attempt(best.options, next.value));
   };
   if (!attempt(options, outcome.operations)) {
     // An event coincided with the healing, so heal after a number of events instead of at a time.

@@ -14,7 +14,7 @@ const FORMAT = 'lockstep-facts-1';
 const PEERS_MAX = 2 * VOTERS_MAX;
 
 /** Limit on a text's length. Peers trace at most 200 characters of a message, and a verdict is one sentence. */
-const TEXT_LENGTH_MAX = 4_000;
+export const TEXT_LENGTH_MAX = 4_000;
 
 const number = v.number();
 const text = v.pipe(v.string(), v.maxLength(TEXT_LENGTH_MAX));
@@ -57,6 +57,9 @@ const content = v.variant('kind', [
   v.object({ kind: kind('entries'), cells }),
   v.object({ kind: kind('join', 'join-refused', 'leave', 'addresses') }),
 ]);
+
+/** A message of a program that the judge runs. `type` is empty if its body has none; `body` is JSON, shortened to the limit. */
+const foreignContent = v.object({ kind: kind('foreign'), type: text, body: text });
 
 const standing = v.object({
   role: kind('leader', 'follower', 'candidate'),
@@ -128,8 +131,24 @@ const peerEvents = [
   v.object({ ...peerEventFields, kind: kind('hears'), others: v.array(peerHealth) }),
 ] as const;
 
+/** What a program does that the judge runs. It has no log that the trace could show, only deliveries. */
+const programEvents = [
+  /** It takes this peer for the leader from now on. */
+  v.object({ ...peerEventFields, kind: kind('names'), leader: v.nullable(number) }),
+  v.object({ ...peerEventFields, kind: kind('delivers'), seq: number, text }),
+  /** One of its timers fires. */
+  v.object({ ...peerEventFields, kind: kind('wakes'), timer: text }),
+  /** It stores these keys and values, as JSON. */
+  v.object({ ...peerEventFields, kind: kind('keeps'), json: text }),
+  /** What it has written to standard error while it handled the peer's last event. */
+  v.object({ ...peerEventFields, kind: kind('prints'), text }),
+] as const;
+
 export const traceEvent = v.variant('kind', [
   ...peerEvents,
+  ...programEvents,
+  /** The judge fails the run at this moment. `rule` is null if the program has not kept to the lines. */
+  v.object({ at: number, kind: kind('fails'), rule: v.nullable(number), peers: numbers, text }),
   /** The activity of an untraced peer, as a traced peer infers it. */
   v.object({
     ...peerEventFields,
@@ -145,7 +164,7 @@ export const traceEvent = v.variant('kind', [
     frame: number,
     from: number,
     to: number,
-    content,
+    content: v.variant('kind', [...content.options, foreignContent]),
     /** Expected arrival time; null if unknown. */
     due: v.nullable(number),
   }),
@@ -196,6 +215,14 @@ export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[
 
 export function serializeRecording(events: readonly TraceEvent[]): string {
   return [{ format: FORMAT }, ...events].map((line) => JSON.stringify(line)).join('\n');
+}
+
+/** A copy of the playground's page that opens with this recording. */
+export function pageWithRecording(page: string, events: readonly TraceEvent[]): string {
+  // In a page, `<` could end the script.
+  const lines = serializeRecording(events).replaceAll('<', String.raw`\u003c`);
+  const recording = `<script type="application/json" id="recording">${lines}</script>`;
+  return page.replace('<div id="root">', () => `${recording}<div id="root">`);
 }
 
 /** Checks the header only; the lines after it may still be damaged. */

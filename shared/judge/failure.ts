@@ -1,0 +1,81 @@
+/** Why a run fails, in sentences that name the peers and the moment. */
+import type { PeerId } from '../model.ts';
+import type { OrderViolation } from '../trace/order-checker.ts';
+import type { JudgeEvent } from './lines.ts';
+import { excerpt, peersNamed, quoted, seconds } from './wording.ts';
+
+export const RULES = {
+  1: 'Once the faults are over, every running peer names the highest running id.',
+  2: 'A number has one text, a text has one number, and somebody has written it.',
+  3: 'A process delivers 1, 2, 3, … without a gap.',
+  4: 'A text whose write was answered is never lost.',
+} as const;
+
+/** The ways in which a program doesn't keep to the lines. */
+export type Misbehaviour = 'malformed' | 'ended' | 'silent' | 'flood' | 'unrepeatable';
+
+export interface Failure {
+  readonly at: number;
+  /** Null for a misbehaviour. */
+  readonly rule: keyof typeof RULES | null;
+  /** Shrinking keeps it. */
+  readonly kind: OrderViolation['kind'] | 'wrong-leader' | 'lost' | Misbehaviour;
+  readonly peers: readonly PeerId[];
+  readonly text: string;
+}
+
+export function orderFailure(violation: OrderViolation): Failure {
+  const { at, peer, seq, text } = violation.delivery;
+  const { kind } = violation;
+  const deed = `At ${seconds(at)}, peer ${peer} delivered ${quoted(text)} as number ${seq}`;
+  if (violation.kind === 'unwritten')
+    return { at, rule: 2, kind, peers: [peer], text: `${deed}, but nobody had written that.` };
+  if (violation.kind === 'out-of-turn') {
+    const { due, isFirst } = violation;
+    const wanted =
+      isFirst && due > 1
+        ? `its first number after a restart must be from 1 to ${due}`
+        : `number ${due} was due`;
+    const hint = !isFirst && seq < due ? ' A process delivers each number only once.' : '';
+    return { at, rule: 3, kind, peers: [peer], text: `${deed}, but ${wanted}.${hint}` };
+  }
+  const { earlier } = violation;
+  const before = `At ${seconds(earlier.at)}, peer ${earlier.peer} had delivered ${quoted(earlier.text)} as number ${earlier.seq}.`;
+  return {
+    at,
+    rule: 2,
+    kind,
+    peers: [...new Set([peer, earlier.peer])],
+    text: `${deed}. ${before}`,
+  };
+}
+
+export function leaderFailure(
+  { at, calmSince }: { readonly at: number; readonly calmSince: number },
+  peer: PeerId,
+  named: PeerId | null,
+  highest: PeerId,
+): Failure {
+  const name = named === null ? 'no leader' : `${named} as the leader`;
+  const text = `At ${seconds(at)}, peer ${peer} named ${name}, but the highest running id was ${highest}. No peer had started or crashed since ${seconds(calmSince)}, and the network was whole.`;
+  return { at, rule: 1, kind: 'wrong-leader', peers: [peer], text };
+}
+
+export function lossFailure(
+  at: number,
+  write: { readonly at: number; readonly peer: PeerId; readonly text: string },
+  peers: readonly PeerId[],
+): Failure {
+  const text = `At ${seconds(at)}, 10 s after the last fault or write, ${peersNamed(peers)} had not delivered ${quoted(write.text)}. The user of peer ${write.peer} had written it at ${seconds(write.at)}.`;
+  return { at, rule: 4, kind: 'lost', peers, text };
+}
+
+/** `deed` continues "The program …", and ends with the remedy. */
+export function misbehaviour(
+  kind: Misbehaviour,
+  { event, peer }: { readonly event: JudgeEvent; readonly peer: PeerId },
+  deed: string,
+): Failure {
+  const text = `At ${seconds(event.now)}, peer ${peer} got the event ${excerpt(JSON.stringify(event))}\nThe program ${deed}`;
+  return { at: event.now, rule: null, kind, peers: [peer], text };
+}
