@@ -33,7 +33,7 @@ const archiveType = process.platform === 'linux' ? 'tar.gz' : 'zip';
 runScript(async () => {
   if (process.argv.includes('--server')) {
     await setUp({});
-    await buildIfStale(['server', 'web']);
+    await buildIfStale(['server', 'web', 'playground']);
     say(await step('Packaging', packServer));
     return 0;
   }

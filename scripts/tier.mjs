@@ -16,7 +16,8 @@ runScript(async () => {
   const displayServer = windows && !hasDisplay();
   const ofLongSuite = { internet: suite !== 'short', webKit: windows && suite !== 'short' };
   const workerd = name === 'integration' && suite !== 'short';
-  const ofProcesses = name === 'processes' && suite !== 'short' && { tmux: true, wine: true };
+  const ofProcesses = name === 'processes' &&
+    suite !== 'short' && { languages: true, tmux: true, wine: true };
   await setUp({
     electron: windows,
     displayServer,

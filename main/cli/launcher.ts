@@ -78,7 +78,10 @@ function reportOldNode(): void {
   process.exitCode = 1;
 }
 
-if (isNewEnough()) {
+if (process.argv[2] === 'judge') {
+  // The judge needs no addon, and starts its many processes faster from a small one.
+  process.exitCode = await (await import('../judge/command.ts')).runJudge(process.argv.slice(3));
+} else if (isNewEnough()) {
   dropEmptyVariables(process.env);
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));

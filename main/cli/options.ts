@@ -78,6 +78,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep check URL …           whether these relays or file servers keep what they are given;
                                       with --data DIR instead, the relays of the peer on this folder
        lockstep verify FILE           checks a conversation that was exported as JSON
+       lockstep judge --help          judges a student's own peer, in any language
 
   --id N               this peer's number, unique in the group; the highest leads.
                        Needed at the first start of a data folder

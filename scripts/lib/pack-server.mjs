@@ -10,8 +10,8 @@ import { root } from './paths.mjs';
 import { runNpm } from './processes.mjs';
 import { UserError } from './terminal.mjs';
 
-/** The pages of docs/ that the package's README links to. */
-const PAGES = ['phone.md', 'using.md', 'reference.md', 'limits.md'];
+/** The pages of docs/ that the package's README links to, and the judge's assignment. */
+const PAGES = ['phone.md', 'using.md', 'reference.md', 'limits.md', 'assignment.md'];
 
 /** Makes the package and returns its path. */
 export async function packServer() {
@@ -25,7 +25,7 @@ export async function packServer() {
 
 /**
  * Assembles the package's contents from dist/server and returns their folder.
- * @param {{ hasPage: boolean }} options `hasPage`: also dist/web, for `--pages`
+ * @param {{ hasPage: boolean }} options `hasPage`: also dist/web, for `--pages`, and dist/playground, for the judge's diagrams
  */
 export function makeServerFolder({ hasPage }) {
   const folder = join(root, 'release', 'server');
@@ -36,7 +36,8 @@ export function makeServerFolder({ hasPage }) {
     // The program is not minified, so its errors are readable without source maps.
     filter: (file) => !/\.(?:map|json|built-from)$/.test(file),
   });
-  if (hasPage) cpSync(join(root, 'dist', 'web'), join(folder, 'web'), { recursive: true });
+  for (const page of hasPage ? ['web', 'playground'] : [])
+    cpSync(join(root, 'dist', page), join(folder, page), { recursive: true });
   cpSync(join(root, 'build', 'server'), folder, { recursive: true });
   cpSync(join(root, 'docs', 'server.md'), join(folder, 'README.md'));
   for (const page of PAGES) cpSync(join(root, 'docs', page), join(folder, page));
@@ -61,7 +62,15 @@ function serverManifest() {
     author,
     type: 'module',
     bin: { lockstep: 'program/cli.js' },
-    files: ['program', 'web', 'licences.txt', 'lockstep.service', 'Containerfile', ...PAGES],
+    files: [
+      'program',
+      'web',
+      'playground',
+      'licences.txt',
+      'lockstep.service',
+      'Containerfile',
+      ...PAGES,
+    ],
     dependencies,
     optionalDependencies: Object.fromEntries(newerNodes),
     engines,

@@ -50,7 +50,14 @@ export const lanesOf = {
 
 /** What a suite needs of the machine. @param {'short' | 'long'} suite @returns {import('../set-up.mjs').Wanted} */
 export function wantedBy(suite) {
-  const ofLong = { internet: true, tmux: true, webKit: true, wine: true, workerd: true };
+  const ofLong = {
+    internet: true,
+    languages: true,
+    tmux: true,
+    webKit: true,
+    wine: true,
+    workerd: true,
+  };
   const ofBoth = { electron: true, namespaces: true, sleep: true, systemNode: true };
   return { ...ofBoth, displayServer: !hasDisplay(), ...(suite === 'long' && ofLong) };
 }

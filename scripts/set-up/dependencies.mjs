@@ -55,6 +55,7 @@ export async function installDependencies() {
 /** The devDependencies needed to build the headless peer. All others are for the app, its tests and its installers. */
 export const packagesOfServer = [
   'markdown-it',
+  'papaparse',
   'temml',
   '@zip.js/zip.js',
   '@noble/ciphers',

@@ -110,12 +110,21 @@ function missingWine() {
     : [];
 }
 
+/** What the long tests need to run the judge's starters. */
+function missingLanguages() {
+  return missingOf([
+    [findInPath('python3'), 'python3'],
+    [findInPath('go'), 'golang-go'],
+  ]);
+}
+
 /** By set-up option: packages without which some tests are skipped. */
 const testPackages = /** @type {const} */ ([
   ['sleep', 'test a computer that sleeps', missingDesktop],
   ['namespaces', 'test on several hosts', () => missingOf([[findInPath('ip'), 'iproute2']])],
   ['internet', 'simulate the internet', missingInternet],
   ['tmux', 'test the peer in a terminal', () => missingOf([[findInPath('tmux'), 'tmux']])],
+  ['languages', 'test the judge', missingLanguages],
   ['webKit', 'test the page in WebKit', missingWebKit],
   ['wine', 'test a peer on Windows', missingWine],
 ]);

@@ -64,7 +64,7 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   deliver: Object.keys(deliver.entries),
 };
 
-const TO_STANDARD_ERROR =
+export const TO_STANDARD_ERROR =
   'Standard output is for answers alone: write debugging lines to standard error.';
 
 /** Parses a program's line. The error says what is wrong with it, and the remedy. */

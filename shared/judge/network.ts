@@ -9,7 +9,7 @@ import type { Action } from './plan.ts';
 type NoiseAction = Extract<Action, { kind: 'noise' }>;
 
 const DELAY_MS_MIN = 5;
-export const DELAY_MS_MAX = 50;
+const DELAY_MS_MAX = 50;
 const LATE_MS_MAX = 2_000;
 
 /** One copy of a message. */

@@ -113,6 +113,10 @@ export class Run {
     return { failure: this.#failure, story, steps, simulatedMs: this.#now };
   }
 
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
   /** Advances the time to the next event; null once the run is over. */
   next(): Question | null {
     while (!this.#isOver) {

@@ -22,7 +22,7 @@ export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = {
   return: 20,
   order: 15,
   'catch-up': 15,
-  partition: 200,
+  partition: 150,
 };
 
 const FAULTS_FROM_MS = 5_500;

@@ -43,6 +43,10 @@ export class CorePeer extends EventPeer<any, any> {
     const voters = this.peers.map((id) => ({ ...member(id), address: '' }));
     const first = { ...founding, body: encodeVoters(voters) };
     this.disk.storeFirstEntry({ ...first, hash: chainHash(groupHash, first) }, { isFinal: true });
+    for (const id of this.peers) {
+      const peer = { member: member(id), bound: true, promised: founding.epoch, nonce: 0 };
+      this.disk.apply({ ops: [{ kind: 'known-peer', peer }] });
+    }
     for (; stored[this.writes]; this.writes++)
       this.disk.apply({ ops: deserialize(bytesOfBase64(stored[this.writes])) });
     this.process = (stored.process ?? 0) + 1;

@@ -19,13 +19,14 @@ export class QuorumPeer extends EventPeer<any, any> {
 
   onStart(disk) {
     Object.assign(this, disk);
+    for (const peer of this.peers) this.heardAt.set(peer, this.now);
     this.onTimer();
   }
 
   onTimer() {
     this.setTimer('beat', 200);
     for (const peer of this.others) this.send(peer, { type: 'ALIVE' });
-    const heard = this.peers.filter((peer) => this.now - (this.heardAt.get(peer) ?? 0) < 700);
+    const heard = this.peers.filter((peer) => this.now - this.heardAt.get(peer) < 700);
     this.leader = Math.max(this.id, ...heard);
     if (this.leader !== this.id) [this.ballot, this.promises, this.lengths] = [0, null, null];
     else if (this.ballot === 0 || this.ballot < Math.max(this.seen, this.promised)) {

@@ -1,0 +1,133 @@
+/** Names the cause and the remedy when a program gives no usable answer. Each text continues "The program …". */
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { delimiter, extname, join, resolve } from 'node:path';
+import type { Misbehaviour } from '../../shared/judge/failure.ts';
+import { TO_STANDARD_ERROR } from '../../shared/judge/lines.ts';
+import { excerpt, quoted } from '../../shared/judge/wording.ts';
+import {
+  type Command,
+  type Ending,
+  LINE_LENGTH_MAX,
+  type ProgramProcess,
+  type Reply,
+} from './program-process.ts';
+
+export interface Diagnosis {
+  readonly kind: Misbehaviour;
+  readonly deed: string;
+}
+
+const PYTHONS = ['python3', 'python', 'py'];
+/** The exit code of the stand-in that Windows has for a Python that is not installed. */
+const WINDOWS_STORE_EXIT = 9009;
+const PRINTED_LINES_MAX = 12;
+const LAST_WORDS_MS = 1_000;
+
+/** `printed` is what the process has written to standard error for this event. */
+export async function diagnose(
+  reply: Exclude<Reply, { kind: 'line' }>,
+  {
+    command,
+    program,
+    printed,
+  }: { readonly command: Command; readonly program: ProgramProcess; readonly printed: string },
+): Promise<Diagnosis> {
+  switch (reply.kind) {
+    case 'surplus':
+      return {
+        kind: 'malformed',
+        deed: `printed more than one line for this event or the peer's last one: ${excerpt(reply.line)}\nEach event gets exactly one answer. ${TO_STANDARD_ERROR}`,
+      };
+    case 'overlong':
+      return {
+        kind: 'malformed',
+        deed: `printed a line of more than ${LINE_LENGTH_MAX.toLocaleString('en')} characters.\nEnd each answer with a line break, and look for a list that grows for ever.`,
+      };
+    case 'silent':
+      return { kind: 'silent', deed: explainSilence(await program.closeInput(LAST_WORDS_MS)) };
+    default:
+      return { kind: 'ended', deed: explainEnding(reply, command, printed) };
+  }
+}
+
+function explainSilence(lastWords: Reply): string {
+  if (lastWords.kind === 'line' || lastWords.kind === 'surplus')
+    return 'answered only when its input was closed, so it does not flush its output.\nRead one line at a time, and flush after each answer. In Python: print(json.dumps(answer), flush=True).';
+  if (lastWords.kind !== 'ended')
+    return 'did not answer in time: it is in an endless loop, or sleeps.\nAnswer at once, and use a timer to wait. Standard error shows how far it came.';
+  if (lastWords.rest.trim() !== '')
+    return 'printed its answer without a line break.\nEnd each answer with one, and flush the output.';
+  return 'printed no answer, and waited for the next event.\nAnswer every event with one line on standard output, at least {}.';
+}
+
+function explainEnding(ending: Ending, command: Command, printed: string): string {
+  const callFault = explainCall(ending, command);
+  if (callFault !== null) return `could not be started.\n${callFault}`;
+  if (ending.kind === 'unstarted') return `could not be started: the system says ${ending.code}.`;
+  const { status } = ending;
+  const how = typeof status === 'number' ? `the exit code ${status}` : `the signal ${status}`;
+  const lines = printed
+    .split('\n')
+    .slice(-PRINTED_LINES_MAX)
+    .map((line) => `  | ${/^ */.exec(line)?.[0]}${excerpt(line)}`);
+  const words = printed === '' ? '' : ` Its standard error says:\n${lines.join('\n')}`;
+  const remedy =
+    status === 0
+      ? 'It has to read events in a loop, until its input ends.'
+      : 'Mend that error. The program has to go on until its input ends.';
+  return `ended with ${how} before it had answered.${words}\n${remedy}`;
+}
+
+/** The mistakes of a command line; null if it has none of them. */
+function explainCall(ending: Ending, { args, cwd, file }: Command): string | null {
+  const path = resolve(cwd, file);
+  const words = [file, ...args];
+  for (let from = 0; from < words.length; from++) {
+    for (let to = from + 2; to <= words.length; to++) {
+      const joined = words.slice(from, to).join(' ');
+      if (existsSync(resolve(cwd, joined)))
+        return `The path "${joined}" has a space. Put it in quotes.`;
+    }
+  }
+  if (/^#![^\n]*\r\n/.test(startOf(path)))
+    return `The first line of ${quoted(file)} ends with CRLF, as on Windows, so the system can't find its interpreter. Save the file with LF, or name the interpreter, as in: python3 ${file}`;
+  const isMissing =
+    ending.kind === 'unstarted' ? ending.code === 'ENOENT' : ending.status === WINDOWS_STORE_EXIT;
+  if (isMissing && PYTHONS.includes(file)) {
+    const other = PYTHONS.findLast((name) => name !== file && isInPath(name));
+    return `This computer has no "${file}". ${other === undefined ? 'Install Python 3.' : `Use "${other}" in its place.`}`;
+  }
+  if (ending.kind !== 'unstarted') return null;
+  if (existsSync(path)) {
+    const runner = { '.py': 'python3', '.ts': 'node', '.js': 'node', '.go': 'go run' }[
+      extname(file)
+    ];
+    return `${quoted(file)} can't be run by this name. Put ${runner === undefined ? './ or its interpreter' : `"${runner}"`} before it.`;
+  }
+  if (!isMissing) return null;
+  if (/^\S+ /.test(file) && isInPath(file.split(' ', 1)[0] ?? ''))
+    return `${quoted(file)} is a program with its arguments. Leave out the quotes around them.`;
+  return `There is no program ${quoted(file)}, in ${cwd} or in the PATH. Check its name.`;
+}
+
+function isInPath(name: string): boolean {
+  const file = process.platform === 'win32' ? `${name}.exe` : name;
+  return (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .some((folder) => existsSync(join(folder, file)));
+}
+
+/** The first bytes of a file; empty if there is none that can be read. */
+function startOf(path: string): string {
+  try {
+    if (!statSync(path).isFile()) return '';
+    const file = openSync(path, 'r');
+    const bytes = Buffer.alloc(256);
+    readSync(file, bytes);
+    closeSync(file);
+    return bytes.toString();
+  } catch {
+    // The path names a program in the PATH, or one that is not readable.
+    return '';
+  }
+}
