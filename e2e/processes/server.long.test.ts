@@ -104,6 +104,44 @@ test.runIf(needs('Wine', wine !== null))(
   },
 );
 
+test.runIf(needs('Wine', wine !== null))(
+  'on Windows the judge gives the same verdict',
+  { timeout: 600_000 },
+  () => {
+    const peer = join(folder, 'a peer.mjs');
+    const line = `({ event, peers }) => event === 'start' ? { leader: peers.at(-1) } : {}`;
+    writeFileSync(
+      peer,
+      `import { createInterface } from 'node:readline';
+    createInterface(process.stdin).on('line', (text) => console.log(JSON.stringify((${line})(JSON.parse(text)))));`,
+    );
+    const judge = (pathOf) => [
+      pathOf(program),
+      'judge',
+      '--stage',
+      'failover',
+      '--runs',
+      '1',
+      '--out',
+      pathOf(folder),
+      '--',
+    ];
+    // Gives the judge the Node on which it runs itself.
+    const launcher = join(folder, 'judge-here.mjs');
+    writeFileSync(
+      launcher,
+      `import { spawnSync } from 'node:child_process';
+    const args = [...process.argv.slice(3), process.execPath, process.argv[2]];
+    console.log(spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout);`,
+    );
+    const stages = (pathOf) => [pathOf(launcher), pathOf(peer), ...judge(pathOf)];
+    const verdict = (text) => text.replaceAll('\r', '').split('See it:')[0];
+    const onLinux = execFileSync(projectNode, stages(String), { encoding: 'utf8' });
+    expect(onLinux).toContain('breaks rule 1');
+    expect(verdict(runInWine(wine ?? '', stages(windowsPath), folder))).toBe(verdict(onLinux));
+  },
+);
+
 describe('where Node is too old for the database', () => {
   let inOldNode: string;
 

@@ -62,15 +62,13 @@ export function verdictOf(
   judged: readonly StageVerdict[],
   error: string | null,
 ): Verdict {
-  const skipped = wanted
-    .slice(judged.length)
-    .map((stage): StageVerdict => ({
-      stage,
-      result: 'skipped',
-      runs: 0,
-      simulatedSeconds: 0,
-      failure: null,
-    }));
+  const skipped = wanted.slice(judged.length).map((stage): StageVerdict => ({
+    stage,
+    result: 'skipped',
+    runs: 0,
+    simulatedSeconds: 0,
+    failure: null,
+  }));
   const points = judged.filter(({ result }) => result === 'passed').length;
   return { points, stages: [...judged, ...skipped], error };
 }
