@@ -139,8 +139,8 @@ describe.runIf(canRun)('the judge', () => {
     ],
     [
       'an endless loop',
-      slipping('while not answer: time.sleep(1)'),
-      /"event":"timer".*endless loop/s,
+      slipping('while not answer: print("round", file=sys.stderr); time.sleep(1)'),
+      /"event":"timer".*endless loop.*\| round/s,
     ],
     [
       'chance',
@@ -157,7 +157,7 @@ describe.runIf(canRun)('the judge', () => {
   ])('names the cause of %s', async (name, source, sentence) => {
     save(`${name}.py`, source);
     const { code, out } = await judge(['--runs', '1', '--out', name, '--', python, `${name}.py`], {
-      PYTHONUNBUFFERED: '',
+      PYTHONUNBUFFERED: '1',
     });
     expect(out).toMatch(sentence);
     expect(code).toBe(2);

@@ -44,38 +44,47 @@ export async function diagnose(
         deed: `printed a line of more than ${LINE_LENGTH_MAX.toLocaleString('en')} characters.\nEnd each answer with a line break, and look for a list that grows for ever.`,
       };
     case 'silent':
-      return { kind: 'silent', deed: explainSilence(await program.closeInput(LAST_WORDS_MS)) };
+      return {
+        kind: 'silent',
+        deed: explainSilence(await program.closeInput(LAST_WORDS_MS), printed),
+      };
     default:
-      return { kind: 'ended', deed: explainEnding(reply, command, printed) };
+      return diagnoseEnding(reply, command, printed);
   }
 }
 
-function explainSilence(lastWords: Reply): string {
+function explainSilence(lastWords: Reply, printed: string): string {
   if (lastWords.kind === 'line' || lastWords.kind === 'surplus')
     return 'answered only when its input was closed, so it does not flush its output.\nRead one line at a time, and flush after each answer. In Python: print(json.dumps(answer), flush=True).';
   if (lastWords.kind !== 'ended')
-    return 'did not answer in time: it is in an endless loop, or sleeps.\nAnswer at once, and use a timer to wait. Standard error shows how far it came.';
+    return `did not answer in time: it is in an endless loop, or sleeps.${quotePrinted(printed)}\nAnswer at once, and use a timer to wait.`;
   if (lastWords.rest.trim() !== '')
     return 'printed its answer without a line break.\nEnd each answer with one, and flush the output.';
   return 'printed no answer, and waited for the next event.\nAnswer every event with one line on standard output, at least {}.';
 }
 
-function explainEnding(ending: Ending, command: Command, printed: string): string {
+function diagnoseEnding(ending: Ending, command: Command, printed: string): Diagnosis {
   const callFault = explainCall(ending, command);
-  if (callFault !== null) return `could not be started.\n${callFault}`;
-  if (ending.kind === 'unstarted') return `could not be started: the system says ${ending.code}.`;
+  if (callFault !== null) return { kind: 'unstarted', deed: `could not be started.\n${callFault}` };
+  if (ending.kind === 'unstarted')
+    return { kind: 'unstarted', deed: `could not be started: the system says ${ending.code}.` };
   const { status } = ending;
   const how = typeof status === 'number' ? `the exit code ${status}` : `the signal ${status}`;
-  const lines = printed
-    .split('\n')
-    .slice(-PRINTED_LINES_MAX)
-    .map((line) => `  | ${/^ */.exec(line)?.[0]}${excerpt(line)}`);
-  const words = printed === '' ? '' : ` Its standard error says:\n${lines.join('\n')}`;
   const remedy =
     status === 0
       ? 'It has to read events in a loop, until its input ends.'
-      : 'Mend that error. The program has to go on until its input ends.';
-  return `ended with ${how} before it had answered.${words}\n${remedy}`;
+      : 'Mend that error, and try again.';
+  return {
+    kind: 'ended',
+    deed: `ended with ${how} before it had answered.${quotePrinted(printed)}\n${remedy}`,
+  };
+}
+
+function quotePrinted(printed: string): string {
+  if (printed === '') return '';
+  const lines = printed.split('\n').slice(-PRINTED_LINES_MAX);
+  const quotes = lines.map((line) => `  | ${/^ */.exec(line)?.[0]}${excerpt(line)}`);
+  return ` Its standard error says:\n${quotes.join('\n')}`;
 }
 
 /** The mistakes of a command line; null if it has none of them. */

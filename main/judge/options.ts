@@ -7,6 +7,7 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Command } from './program-process.ts';
 import type { Language } from './starter.ts';
 import type { Examination } from './verdict.ts';
+import { DEFAULT_RUNS } from '../../shared/judge/stages.ts';
 
 export const USAGE = `Usage: lockstep judge [options] -- PROGRAM ARG…   judges one program
        lockstep judge --starter LANGUAGE          writes a starter: python, go or typescript
@@ -16,7 +17,8 @@ From the sources, type "npm run judge --" for "lockstep judge".
 
   --stage NAME   one of ${STAGES.join(', ')}; without it, all
   --seed N       the first run's seed (1)
-  --runs N       the runs of each stage, with the seeds N, N+1, …
+  --runs N       the runs of each stage, each with the next seed. Without it:
+                 ${STAGES.map((stage) => `${stage} ${DEFAULT_RUNS[stage]}`).join(', ')}
   --json         prints the verdict as JSON
   --out FOLDER   for diagrams and points (judge-results), or for the starter (this folder)
 

@@ -19,8 +19,9 @@ import { type Command, ProgramProcess, type Reply } from './program-process.ts';
 /** Real time for the first answer of all, which may include a compilation, and for any other. */
 const FIRST_START_MS = 10_000;
 const ANSWER_MS = 3_000;
-/** A run may be slower than real time by this much. */
-const LAG_MS_MAX = 5_000;
+/** The answers of a run that take longer than `SLOW_MS` may take this long together. */
+const SLOW_TOTAL_MS_MAX = 5_000;
+const SLOW_MS = 100;
 /** Longer than the timeouts that people choose, so that a program with a real clock answers differently after it. */
 const PAUSE_MS = 2_000;
 
@@ -90,7 +91,7 @@ export class Player {
     // The first processes start side by side.
     const spares = plan.peers.map(() => this.#start(isRecorded));
     const programs = new Map<PeerId, ProgramProcess>();
-    let answeringMs = 0;
+    let slowMs = 0;
     for (let question = run.next(); question !== null && isWanted(); question = run.next()) {
       const { event, peer } = question;
       const isStart = event.event === 'start';
@@ -105,15 +106,16 @@ export class Player {
         JSON.stringify(event),
         isStart ? this.#startPatienceMs : ANSWER_MS,
       );
-      if (!isStart) answeringMs += performance.now() - askedAt;
+      const tookMs = performance.now() - askedAt;
+      if (!isStart && tookMs > SLOW_MS) slowMs += tookMs;
       if (reply.kind === 'line') {
         const before = expected[lines.push(reply.line) - 1] ?? reply.line;
         if (!isSameAnswer(before, reply.line, plan))
           run.abort('unrepeatable', explainDifference(before, reply.line));
-        else if (answeringMs > event.now + LAG_MS_MAX)
+        else if (slowMs > SLOW_TOTAL_MS_MAX)
           run.abort(
             'silent',
-            'is slower than real time.\nIt must not sleep or wait: answer at once, and set a timer.',
+            'has taken more than 0.1 s of real time for this answer and many others.\nIt must not sleep or wait: answer at once, and set a timer.',
           );
       }
       if (!run.isOver) await this.#handle(run, program, reply, isRecorded);

@@ -26,6 +26,9 @@ export const LINE_LENGTH_MAX = 4_000_000;
 const PRINTED_BYTES_MAX = 3_900;
 const TICK_MS = 100;
 
+/** Python behaves alike on every computer, and in every process: it would otherwise order a set of strings by a random hash. */
+const ENVIRONMENT = { ...process.env, PYTHONHASHSEED: '0', PYTHONUNBUFFERED: '', PYTHONUTF8: '1' };
+
 const isWindows = process.platform === 'win32';
 const running = new Set<ProgramProcess>();
 let watchdog: NodeJS.Timeout | null = null;
@@ -63,8 +66,7 @@ export class ProgramProcess {
         // A process group of its own, so that one signal ends all that it has started.
         detached: !isWindows,
         windowsHide: true,
-        // Python orders a set of strings by a hash that is otherwise seeded anew in each process.
-        env: { ...process.env, PYTHONHASHSEED: '0', PYTHONUTF8: '1' },
+        env: ENVIRONMENT,
       });
     } catch (error) {
       // Node throws some errors of the system, and emits others.

@@ -12,7 +12,13 @@ export const RULES = {
 } as const;
 
 /** The ways in which a program doesn't keep to the lines. */
-export type Misbehaviour = 'malformed' | 'ended' | 'silent' | 'flood' | 'unrepeatable';
+export type Misbehaviour =
+  | 'unstarted'
+  | 'malformed'
+  | 'ended'
+  | 'silent'
+  | 'flood'
+  | 'unrepeatable';
 
 export interface Failure {
   readonly at: number;
@@ -53,11 +59,11 @@ export function orderFailure(violation: OrderViolation): Failure {
 export function leaderFailure(
   { at, calmSince }: { readonly at: number; readonly calmSince: number },
   peer: PeerId,
-  named: PeerId | null,
+  { leader: named, namedAt }: { readonly leader: PeerId | null; readonly namedAt: number },
   highest: PeerId,
 ): Failure {
   const name = named === null ? 'no leader' : `${named} as the leader`;
-  const text = `At ${seconds(at)}, peer ${peer} named ${name}, but the highest running id was ${highest}. No peer had started or crashed since ${seconds(calmSince)}, and the network was whole.`;
+  const text = `At ${seconds(at)}, peer ${peer} named ${name}${namedAt < at ? `, as it had since ${seconds(namedAt)}` : ''}. The highest running id was ${highest}. No peer had started or crashed since ${seconds(calmSince)}, and the network was whole.`;
   return { at, rule: 1, kind: 'wrong-leader', peers: [peer], text };
 }
 
@@ -76,6 +82,7 @@ export function misbehaviour(
   { event, peer }: { readonly event: JudgeEvent; readonly peer: PeerId },
   deed: string,
 ): Failure {
-  const text = `At ${seconds(event.now)}, peer ${peer} got the event ${excerpt(JSON.stringify(event))}\nThe program ${deed}`;
+  const moment = `At ${seconds(event.now)}, peer ${peer} got the event ${excerpt(JSON.stringify(event))}\n`;
+  const text = `${kind === 'unstarted' ? '' : moment}The program ${deed}`;
   return { at: event.now, rule: null, kind, peers: [peer], text };
 }

@@ -100,6 +100,8 @@ function explain(issue: v.BaseIssue<unknown>, line: string): string {
     const hint = parent === undefined && /^"(?:event|now|type)"$/.test(field);
     return `${answered}The field ${field}${where} ${fault}. Check the spelling: the fields are ${names}.${hint ? ` ${TO_STANDARD_ERROR}` : ''}`;
   }
+  if (path.at(-1) === 'to' && issue.input === null)
+    return `${answered}A message goes to null. Is it for the leader, while none is known? Keep it until there is one.`;
   const isItem = typeof issue.path?.at(-1)?.key === 'number';
   return `${answered}${isItem ? 'Each item of ' : ''}${field}${where} must be ${issue.message}.`;
 }

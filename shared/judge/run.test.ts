@@ -164,7 +164,8 @@ test.each([
   [{ timers: { a: -1 } }, 'milliseconds from 0 up'],
   [{ deliver: ['hi'] }, 'Each item of "deliver" must be an object with "seq" and "text"'],
   [{ timers: { again: 0 } }, 'sets the timer "again" again and again to 0 ms'],
-  [{ send: [1, 2].map((to) => ({ to, body: {} })) }, 'a flood of messages'],
+  [{ send: [1, 2].map((to) => ({ to, body: { type: 'OK' } })) }, 'Most have the type "OK"'],
+  [{ send: [{ to: null, body: {} }] }, 'while none is known'],
 ])('the answer %j gets its sentence', (answer, sentence) => {
   const { failure } = play([], () => answer);
   expect(failure.rule).toBeNull();

@@ -49,6 +49,7 @@ export interface RunOptions {
 
 interface Process {
   leader: PeerId | null;
+  namedAt: number;
   /** Each timer's token. A timer that was replaced or cancelled finds another one, or none. */
   readonly timers: Map<string, object>;
   /** Set by its crash: the share of its messages under way that are lost. */
@@ -169,7 +170,12 @@ export class Run {
 
   #start(peer: PeerId): Question {
     const { peers, seed } = this.#plan;
-    this.#processes.set(peer, { leader: null, timers: new Map(), lossPercent: 0 });
+    this.#processes.set(peer, {
+      leader: null,
+      namedAt: this.#now,
+      timers: new Map(),
+      lossPercent: 0,
+    });
     this.#checker.start(peer);
     const name = `Peer ${peer}`;
     this.#trace({ kind: 'begins', peer, name, key: name, log: [], final: 0, waiting: [] });
@@ -208,6 +214,7 @@ export class Run {
     }
     if (leader !== undefined && leader !== process.leader) {
       process.leader = leader;
+      process.namedAt = this.#now;
       this.#trace({ kind: 'names', peer, leader });
       if (leader !== null) deeds.push('names');
       this.#checkLeaders();
@@ -289,9 +296,9 @@ export class Run {
     const running = this.#plan.peers.filter((peer) => this.#processes.has(peer));
     const highest = Math.max(...running);
     for (const peer of running) {
-      const named = this.#processes.get(peer)?.leader ?? null;
-      if (named !== highest)
-        this.#fail(leaderFailure({ at: this.#now, calmSince }, peer, named, highest));
+      const process = must(this.#processes.get(peer), 'the peer runs');
+      if (process.leader !== highest)
+        this.#fail(leaderFailure({ at: this.#now, calmSince }, peer, process, highest));
     }
   }
 
