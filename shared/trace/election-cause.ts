@@ -216,16 +216,18 @@ function fateOf(
   const isDirect = heard.findLast((peers) => peers.length > 0)?.includes(peer) === true;
   const detours =
     who.isCandidate || isDirect ? [] : [...new Set(heard.flat())].filter((id) => id !== peer);
-  const events = inOrder([
-    ...between(winner, peer),
-    ...detours.flatMap((via) => [...between(winner, via), ...between(via, peer)]),
-  ]).filter((event) => event.kind !== 'froze' || event.peer !== winner);
+  const onDetours = detours.map((via) => [...between(winner, via), ...between(via, peer)]);
+  const events = inOrder([...between(winner, peer), ...onDetours.flat()]).filter(
+    (event) => event.kind !== 'froze' || event.peer !== winner,
+  );
   const last = events.at(-1);
   if (last === undefined) return null;
   const isStopped = (last.kind === 'ended' || last.kind === 'froze') && last.peer === peer;
   if (isStopped) return { from: last.at, events: [last], reason: { kind: 'stopped', ...who } };
-  // Faults that are older than the detour did not end it.
-  const from = established || last.at >= since ? last.at : at;
+  // Faults that are older than the detour did not end it, unless it never worked: a peer that is cut off too may
+  // vouch for the leader until it notices.
+  const isCutOff = onDetours.length > 0 && onDetours.every((obstacles) => obstacles.length > 0);
+  const from = established || last.at >= since || isCutOff ? last.at : at;
   return { from, events, reason: { kind: 'unreachable', ...who } };
 }
 

@@ -9,10 +9,10 @@ const crash = (host: number): SimAction => ({ kind: 'crash', host, power: false,
 const cut = (a: number, b: number): SimAction => ({ kind: 'cut', a, b });
 
 /** Runs the actions, each at its time, and four more seconds. */
-function play(peers: number, acts: readonly (readonly [number, SimAction])[]) {
+function play(peers: number, acts: readonly (readonly [number, SimAction])[], seed = 7) {
   const timeline = new TraceTimeline();
   const names = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil'].slice(0, peers);
-  const run = new InteractiveRun({ seed: 7, names }, timeline.apply);
+  const run = new InteractiveRun({ seed, names }, timeline.apply);
   for (const [at, act] of acts) {
     run.runTo(at);
     run.act(act);
@@ -52,6 +52,13 @@ test('a later fault of a follower is not the cause of an election', () => {
   expect(elections).toMatchObject([
     { winner: 4, from: 1_500, cause: { events, loss: { kind: 'timer', leader: 5 } } },
   ]);
+});
+
+test.for([4, 5])('after a split of %i peers, the election counts from the split', (peers) => {
+  // The winner gives the leader up, and follows it once more on the word of a peer that is cut off too.
+  const sides = [[2, 3, 4].slice(0, peers - 2), [0, 1]];
+  const { elections } = play(peers, [[1_500, { kind: 'split', sides }]], 1);
+  expect(elections).toMatchObject([{ winner: 2, from: 1_500, established: false }]);
 });
 
 test('a thawed follower is never said to lead, and follows again', () => {

@@ -171,7 +171,7 @@ function checkCause({ acts, fromCalm, history, timeline }: Played, election: Tra
   const lastAct = acts.findLast((when) => when <= at) ?? -1;
   if (fromCalm.includes(lastAct) && !hasEviction(timeline, lastAct, at)) {
     expect(from).toBeGreaterThanOrEqual(lastAct);
-    if (election.established && events.length > 0) expect(from).toBe(lastAct);
+    if (events.length > 0) expect(from).toBe(lastAct);
   }
   const times = events.map((event) => event.at);
   if (loss !== null) expect(followed.map(({ leader }) => leader)).toContain(loss.leader);
