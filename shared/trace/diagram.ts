@@ -1,5 +1,5 @@
 /** The data of a space-time diagram: one lane per peer, and the frames between lanes. */
-import type { PeerId, PeerKey } from '../model.ts';
+import type { PeerId, PeerKey, Seq } from '../model.ts';
 import type { TraceEvent, FrameContent } from './events.ts';
 import type { PeerActivity, PeerSnapshot } from './peer-snapshot.ts';
 
@@ -14,6 +14,15 @@ export interface ActivitySpan {
   readonly side: number;
 }
 
+/** A judged program shows a text with a number. */
+export interface TracedDelivery {
+  readonly at: number;
+  readonly seq: Seq;
+  readonly text: string;
+  /** It violates the order. */
+  readonly isWrong: boolean;
+}
+
 export interface Lane {
   readonly id: PeerId;
   readonly key: PeerKey;
@@ -24,6 +33,8 @@ export interface Lane {
   readonly spans: readonly ActivitySpan[];
   /** The peer's failure detector samples, oldest first. */
   readonly healthSamples: readonly HealthSample[];
+  /** A judged program's deliveries in all its processes, oldest first. */
+  readonly deliveries: readonly TracedDelivery[];
 }
 
 export interface TracedFrame {

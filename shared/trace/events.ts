@@ -21,8 +21,12 @@ export type ReportedTraceEvent =
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type WithoutTimeAndPeer<Event> = Event extends unknown ? Omit<Event, 'at' | 'peer'> : never;
 
-/** An input to a peer, or one of its decisions. */
-export type PeerTraceEvent = WithoutTimeAndPeer<Extract<TraceEvent, { peer: PeerId }>>;
+export type EventOfPeer = Extract<TraceEvent, { peer: PeerId }>;
+
+/** An input to a Lockstep peer, or one of its decisions. */
+export type PeerTraceEvent = WithoutTimeAndPeer<
+  Extract<EventOfPeer, Pick<ReportedTraceEvent, 'kind'>>
+>;
 
 export type TracedEntry = EventOf<'logs'>['cells'][number];
 
@@ -32,6 +36,9 @@ export type TracedMessage = EventOf<'waits'>['words'][number];
 
 /** A protocol frame, reduced to the fields that the views show. */
 export type FrameContent = EventOf<'sent'>['content'];
+
+/** The frames of Lockstep's own protocol, without those of a judged program. */
+export type OwnFrameContent = Exclude<FrameContent, { kind: 'foreign' }>;
 
 /** A peer's role and its view of the group. */
 export type TracedStatus = EventOf<'stands'>['standing'];
@@ -43,6 +50,8 @@ export type PeerHealth = EventOf<'hears'>['others'][number];
 export type ConnectionCondition = EventOf<'treats'>['how'];
 
 export type CheckResult = Omit<EventOf<'judged'>, 'at' | 'kind'>;
+
+export type TracedFailure = EventOf<'fails'>;
 
 export type TracedMember = Extract<ReportedTraceEvent, { kind: 'knows' }>['members'][number];
 

@@ -11,7 +11,7 @@ import { assertNever } from '../util/assert.ts';
 import type {
   TracedEntry,
   TracedEntryContent,
-  FrameContent,
+  OwnFrameContent,
   PeerTraceEvent,
   TracedStatus,
   ReportedTraceEvent,
@@ -146,7 +146,7 @@ export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
  */
 const messageCache = new WeakMap<Uint8Array, TracedMessage>();
 const entryCache = new WeakMap<Entry, TracedEntry>();
-const frameCache = new WeakMap<ProtocolFrame, FrameContent>();
+const frameCache = new WeakMap<ProtocolFrame, OwnFrameContent>();
 
 function tracedMessageOf({ id, author, body }: Message, read: PayloadTextReader): TracedMessage {
   const traced = messageCache.get(body);
@@ -184,7 +184,7 @@ function epochTuple({ number, leader }: Epoch): readonly [number, number] {
 }
 
 /** Reduces a protocol frame to the fields that the views show. */
-export function frameContentOf(frame: ProtocolFrame, read: PayloadTextReader): FrameContent {
+export function frameContentOf(frame: ProtocolFrame, read: PayloadTextReader): OwnFrameContent {
   const traced = frameCache.get(frame);
   if (traced !== undefined) return traced;
   const content = readFrame(frame, read);
@@ -192,13 +192,13 @@ export function frameContentOf(frame: ProtocolFrame, read: PayloadTextReader): F
   return content;
 }
 
-function readFrame(frame: ProtocolFrame, read: PayloadTextReader): FrameContent {
+function readFrame(frame: ProtocolFrame, read: PayloadTextReader): OwnFrameContent {
   const { kind } = frame;
   switch (kind) {
     case 'heartbeat':
     case 'refuse':
     case 'reject':
-      return { kind, leader: frame.leader } as FrameContent;
+      return { kind, leader: frame.leader } as OwnFrameContent;
     case 'prepare':
     case 'promise':
       return { kind, epoch: epochTuple(frame.epoch) };

@@ -5,7 +5,9 @@
 import type { PeerId, Seq } from '../model.ts';
 import type { DiagramData } from './diagram.ts';
 import type {
+  EventOfPeer,
   TracedEntry,
+  TracedFailure,
   TraceEvent,
   FrameContent,
   ConnectionCondition,
@@ -18,6 +20,7 @@ import {
   snapshotEntriesBetween,
   snapshotEntries,
 } from './peer-snapshot.ts';
+import { type Turn, type TurnCause, TurnTracker } from './program.ts';
 
 export interface NumberedMessage {
   readonly seq: Seq;
@@ -82,6 +85,9 @@ export type NarrativeContent =
       readonly isBoth: boolean;
     }
   | { readonly kind: 'noted'; readonly text: string }
+  /** A judged program has answered an event. */
+  | { readonly kind: 'handled'; readonly peer: PeerId; readonly turn: Turn }
+  | { readonly kind: 'failed'; readonly failure: TracedFailure }
   | { readonly kind: 'silence'; readonly silences: readonly ContactLoss[] }
   /** A peer starts an election. */
   | { readonly kind: 'stood'; readonly bids: readonly NarratedCandidacy[] }
@@ -154,8 +160,6 @@ export type NarrativeContent =
 
 export type NarrativeItem = NarrativeContent & { readonly at: number };
 
-type EventOfPeer = Extract<TraceEvent, { readonly peer: PeerId }>;
-
 /** The replies that a candidate has received so far. */
 interface Campaign {
   readonly supporters: Set<PeerId>;
@@ -170,7 +174,12 @@ export class Narrator {
   readonly narrative: NarrativeItem[] = [];
   /** Incremented whenever an item is added or changed. */
   changes = 0;
+  readonly turns = new TurnTracker((turn) => {
+    this.#add({ at: turn.at, kind: 'handled', peer: turn.peer, turn });
+  });
   readonly #diagram: DiagramData;
+  /** The items before this index have been retold as a program's. */
+  #retold = 0;
   readonly #campaigns = new Map<PeerId, Campaign>();
   /** The last epoch in which each peer was an established leader. */
   readonly #ledEpochs = new Map<PeerId, number>();
@@ -200,6 +209,9 @@ export class Narrator {
         break;
       case 'judged':
         break;
+      case 'fails':
+        this.#add({ at, kind: 'failed', failure: event });
+        break;
       case 'treats':
         this.#narrateTreatment(event);
         break;
@@ -219,6 +231,29 @@ export class Narrator {
       default:
         this.#narrateOfPeer(event, before);
     }
+  }
+
+  /** Like `apply`, for the trace of a judged program. */
+  applyOfProgram(event: TraceEvent, before: PeerSnapshot | undefined): void {
+    const frame = 'frame' in event ? this.#diagram.frame(event.frame) : undefined;
+    this.#retellAsTurns();
+    if (event.kind === 'wakes')
+      this.turns.begin(event.at, event.peer, { kind: 'timer', name: event.timer });
+    else if (event.kind === 'arrived' && frame !== undefined)
+      this.turns.begin(event.at, frame.to, { kind: 'message', frame });
+    else this.turns.apply(event, frame);
+    this.apply(event, before);
+    this.#retellAsTurns();
+  }
+
+  /** A program's starts and writes look like Lockstep's, and may come before the first event that tells the two apart. */
+  #retellAsTurns(): void {
+    for (const item of this.narrative.splice(this.#retold)) {
+      const cause = turnCauseOf(item);
+      if (cause !== null && 'peer' in item) this.turns.begin(item.at, item.peer, cause);
+      else this.narrative.push(item);
+    }
+    this.#retold = this.narrative.length;
   }
 
   /** Merges the two directions of a connection, if they change together. */
@@ -512,6 +547,12 @@ export class Narrator {
         break;
     }
   }
+}
+
+function turnCauseOf(item: NarrativeItem): TurnCause | null {
+  if (item.kind === 'wrote') return { kind: 'write', text: item.text };
+  if (item.kind === 'began') return { kind: 'restart' };
+  return item.kind === 'joined' ? { kind: 'start' } : null;
 }
 
 /** The first candidate, the peers that it asked, and the candidates that followed shortly after. */

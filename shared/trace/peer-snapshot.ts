@@ -3,7 +3,13 @@
  * may retain them.
  */
 import type { MessageId, PeerId, Seq } from '../model.ts';
-import type { TracedEntry, PeerTraceEvent, TracedStatus, TracedMessage } from './events.ts';
+import type {
+  EventOfPeer,
+  TracedEntry,
+  PeerTraceEvent,
+  TracedStatus,
+  TracedMessage,
+} from './events.ts';
 
 export type PeerActivity = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
 
@@ -32,6 +38,8 @@ export interface PeerSnapshot {
   readonly at: number;
   readonly doing: PeerActivity;
   readonly status: TracedStatus | null;
+  /** The leader that a judged program names. */
+  readonly named: PeerId | null;
   readonly log: TracedLog;
   readonly waiting: readonly TracedPendingMessage[];
   /** The peer's side of a network partition. */
@@ -48,6 +56,7 @@ export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
   at: 0,
   doing: 'gone',
   status: null,
+  named: null,
   log: { cells: [], length: 0, stored: 0, final: 0, writes: [] },
   waiting: [],
   side: 0,
@@ -55,10 +64,7 @@ export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
 };
 
 /** The fields of a peer's snapshot that an event changes. */
-export function snapshotChanges(
-  event: PeerTraceEvent & { readonly at: number },
-  snapshot: PeerSnapshot,
-): Partial<PeerSnapshot> {
+export function snapshotChanges(event: EventOfPeer, snapshot: PeerSnapshot): Partial<PeerSnapshot> {
   const { log, waiting, status } = snapshot;
   switch (event.kind) {
     case 'begins':
@@ -98,6 +104,11 @@ export function snapshotChanges(
       const doing = staysUnheard(snapshot, standing, at) ? 'seeks' : activityOf(standing);
       return { status: standing, doing };
     }
+    case 'names': {
+      const { leader, peer } = event;
+      const doing = leader === null ? 'seeks' : leader === peer ? 'leads' : 'follows';
+      return { named: leader, doing };
+    }
     case 'seems':
       return { doing: event.doing };
     default:
@@ -114,6 +125,7 @@ function changesOnStart({
   return {
     doing: 'seeks',
     status: null,
+    named: null,
     log: { cells: [...log], length: log.length, stored, final, writes: [] },
     waiting: waiting.map((words) => ({ ...words, place: null, write: null })),
   };

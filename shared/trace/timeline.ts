@@ -3,8 +3,10 @@
  * render any instant from it. It is mutated in place and only grows, so a view may hold a reference.
  */
 import type { PeerId } from '../model.ts';
+import { Audit } from './audit.ts';
 import type {
   Timestamped,
+  TracedDelivery,
   DiagramData,
   TracedFrame,
   FrameOutcome,
@@ -15,14 +17,18 @@ import type {
 } from './diagram.ts';
 import type {
   ConnectionCondition,
+  EventOfPeer,
   TracedEntry,
   TraceEvent,
   FrameContent,
   CheckResult,
+  TracedFailure,
 } from './events.ts';
 import { JourneyTracker } from './journeys.ts';
 import { type NarrativeItem, Narrator } from './narrative.ts';
+import type { OrderViolation } from './order-checker.ts';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
+import { type Turn, PeriodDetector, isProgramEvent } from './program.ts';
 
 export type { TracedFrame, Lane } from './diagram.ts';
 
@@ -36,6 +42,7 @@ interface MutableLane extends Lane {
   readonly snapshots: PeerSnapshot[];
   readonly spans: ActivitySpan[];
   readonly healthSamples: HealthSample[];
+  readonly deliveries: TracedDelivery[];
 }
 
 export class TraceTimeline implements DiagramData {
@@ -59,6 +66,16 @@ export class TraceTimeline implements DiagramData {
   readonly stops: readonly number[] = [];
   /** Time of the newest event. */
   until = 0;
+  /** The peers are a program that the judge runs, so nothing that is known about Lockstep holds for them. */
+  isProgram = false;
+  /** A program's turns, oldest first. */
+  readonly turns: readonly Turn[] = this.#narrator.turns.all;
+  /** The types of a program's messages, numbered in the order of their first use. */
+  readonly messageTypes: ReadonlyMap<string, number> = new Map();
+  /** The judge's reason to fail the run. */
+  failure: TracedFailure | null = null;
+  readonly #audit = new Audit();
+  readonly #periods = new PeriodDetector();
   readonly #frames = new Map<number, MutableFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #alreadySent = new Map<string, Map<string, number>>();
@@ -66,6 +83,8 @@ export class TraceTimeline implements DiagramData {
   /** Adds the next event of the trace. */
   readonly apply = (event: TraceEvent): void => {
     this.until = event.at;
+    this.isProgram ||= isProgramEvent(event);
+    if (event.kind === 'begins') this.#periods.restart(event.peer);
     if (event.kind === 'begins' || event.kind === 'seems') this.#addLane(event);
     const before = 'peer' in event ? this.lane(event.peer)?.snapshots.at(-1) : undefined;
     switch (event.kind) {
@@ -90,23 +109,36 @@ export class TraceTimeline implements DiagramData {
         break;
       case 'notes':
         break;
-      default: {
-        const lane = this.lane(event.peer) as MutableLane | undefined;
-        if (lane === undefined) break;
-        if (event.kind === 'hears') lane.healthSamples.push(event);
-        addSnapshot(lane, event.at, snapshotChanges(event, before ?? EMPTY_PEER_SNAPSHOT));
-      }
+      case 'fails':
+        this.failure ??= event;
+        break;
+      default:
+        this.#applyOfPeer(event, before ?? EMPTY_PEER_SNAPSHOT);
     }
     this.journeys.apply(event);
     const changesBefore = this.#narrator.changes;
-    this.#narrator.apply(event, before);
+    this.#narrate(event, before);
     const isNotableFrame = 'frame' in event && this.frame(event.frame)?.isQuiet === false;
     const isStop =
       this.#narrator.changes > changesBefore || (isNotableFrame && event.kind !== 'sent');
     if (isStop) appendDistinct(this.stops, event.at);
     if (isStop || isNotableFrame) appendDistinct(this.moments, event.at);
-    if (isStop || 'frame' in event) appendDistinct(this.frameTimes, event.at);
+    if (isStop || 'frame' in event || event.kind === 'wakes')
+      appendDistinct(this.frameTimes, event.at);
   };
+
+  /** The first violation of the order that the events themselves show. */
+  get violation(): OrderViolation | null {
+    return this.#audit.violation;
+  }
+
+  /** When the run goes wrong, by the judge's word or by its events, and the peers that are involved. */
+  get fault(): { readonly at: number; readonly peers: readonly PeerId[] } | null {
+    const { failure, violation } = this;
+    if (failure !== null || violation === null) return failure;
+    const { at, peer } = violation.delivery;
+    return { at, peers: 'earlier' in violation ? [peer, violation.earlier.peer] : [peer] };
+  }
 
   lane(id: PeerId): Lane | undefined {
     return this.#lanes.find((lane) => lane.id === id);
@@ -134,6 +166,25 @@ export class TraceTimeline implements DiagramData {
     return this.stops[partitionPoint(this.stops, (stop) => stop >= at) - 1];
   }
 
+  #applyOfPeer(event: EventOfPeer, before: PeerSnapshot): void {
+    const lane = this.lane(event.peer) as MutableLane | undefined;
+    if (lane === undefined) return;
+    if (event.kind === 'hears') lane.healthSamples.push(event);
+    addSnapshot(lane, event.at, snapshotChanges(event, before));
+    const isWrong = this.#audit.apply(event, (lane.snapshots.at(-1) ?? before).log);
+    if (event.kind !== 'delivers') return;
+    lane.deliveries.push({ at: event.at, seq: event.seq, text: event.text, isWrong });
+  }
+
+  #narrate(event: TraceEvent, before: PeerSnapshot | undefined): void {
+    if (!this.isProgram) return this.#narrator.apply(event, before);
+    this.#narrator.applyOfProgram(event, before);
+    // A periodic message is shown if its receiver does something new because of it.
+    const turn = this.turns.at(-1);
+    if (turn?.isQuiet === false && turn.cause.kind === 'message')
+      (turn.cause.frame as MutableFrame).isQuiet = false;
+  }
+
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
     const isTraced = kind === 'begins';
     const existing = this.lane(peer) as MutableLane | undefined;
@@ -150,6 +201,7 @@ export class TraceTimeline implements DiagramData {
       snapshots: [],
       spans: [],
       healthSamples: [],
+      deliveries: [],
     });
     this.#lanes.sort((a, b) => a.id - b.id);
   }
@@ -157,6 +209,8 @@ export class TraceTimeline implements DiagramData {
   #applySent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
     const isQuiet = this.#isQuiet(at, from, to, content);
     const open = { number: frame, from, to, sentAt: at, due, content, isQuiet, end: null };
+    if (content.kind === 'foreign' && !this.messageTypes.has(content.type))
+      (this.messageTypes as Map<string, number>).set(content.type, this.messageTypes.size);
     if (isEpochOpener(content)) this.#markAnnouncementQuiet(at, from, to);
     this.#frames.set(frame, open);
     (this.frames as TracedFrame[]).push(open);
@@ -182,6 +236,7 @@ export class TraceTimeline implements DiagramData {
 
   /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
+    if (content.kind === 'foreign') return this.#periods.track({ at, from, to }, content);
     const direction = `${from} ${to}`;
     const lastSent = this.#alreadySent.get(direction) ?? new Map<string, number>();
     this.#alreadySent.set(direction, lastSent);
@@ -252,6 +307,27 @@ function addSnapshot(
 /** A peer's snapshot at this time; undefined before its first. */
 export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | undefined {
   return snapshots[partitionPoint(snapshots, (snapshot) => snapshot.at > at) - 1];
+}
+
+/** The turns from `since` to `until`, both inclusive. */
+export function turnsBetween(
+  { turns }: TraceTimeline,
+  since: number,
+  until: number,
+): readonly Turn[] {
+  const first = partitionPoint(turns, ({ at }) => at >= since);
+  return turns.slice(
+    first,
+    partitionPoint(turns, ({ at }) => at > until),
+  );
+}
+
+/** A program's deliveries up to this time. */
+export function deliveriesAt({ deliveries }: Lane, at: number): readonly TracedDelivery[] {
+  return deliveries.slice(
+    0,
+    partitionPoint(deliveries, (delivery) => delivery.at > at),
+  );
 }
 
 /** The checkers' result as of this time; undefined if no checker runs. */
