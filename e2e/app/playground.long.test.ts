@@ -2,7 +2,7 @@
  * The playground in a browser, from a file and from a web server: the tour, shared runs, and no network requests. Uses
  * Debian's Chromium if installed, else Electron's.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { type Server, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -10,7 +10,9 @@ import { pathToFileURL } from 'node:url';
 import { type Browser, type Page, chromium } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { root } from '../../scripts/lib/paths.mjs';
+import { pageWithRecording } from '../../shared/trace/recording.ts';
 import { teachingGerman } from '../../teaching/i18n/de.ts';
+import { judgedRun } from '../../teaching/playground/testing/judged-run.ts';
 import { tour } from '../../teaching/playground/tour.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { axeViolations } from './axe.ts';
@@ -248,6 +250,26 @@ test('in German on a phone, no text of the tour is cut off', async () => {
       expect(await clipped(), `${id}, ${name}`).toEqual([]);
     }
   }
+});
+
+test('a judged run opens on the diagram at its failure, in the language of its link', async () => {
+  const judged = join(launcher.folder, 'judged.html');
+  writeFileSync(judged, pageWithRecording(readFileSync(file, 'utf8'), judgedRun()));
+  await open(`${pathToFileURL(judged).href}?de`);
+  const { program } = teachingGerman;
+  await page.getByRole('heading', { name: program.failed(2) }).waitFor();
+  const drawn = (text: string) => page.locator('.drawing text').getByText(text, { exact: true });
+  await drawn('no OK came, so I lead').waitFor();
+  await page.getByRole('button', { name: 'SUBMIT', exact: true }).click();
+  await drawn('SUBMIT').waitFor({ state: 'detached' });
+  await drawn('ORDER').first().click();
+  await page.getByText('{"type":"ORDER","seq":1,"texts":["tea"]}').waitFor();
+  expect(await axeViolations({ page })).toEqual([]);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.getByRole('button', { name: teachingGerman.toStart }).click();
+  await page.getByRole('button', { name: program.toFault }).click();
+  await page.locator('.fault-mark').waitFor();
+  expect(complaints).toEqual([]);
 });
 
 /** Lists elements that are too small to touch or read, or that overflow the screen. Runs in the browser. */

@@ -17,7 +17,9 @@ import {
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 import { groupContactLosses } from './contact-losses.ts';
-import type { NameOf, TeachingTexts } from './en.ts';
+import { programGerman } from './program-de.ts';
+import type { NameOf } from './program-parts.ts';
+import type { TeachingTexts } from './en.ts';
 
 const { and } = grammarOf('de');
 const signs: ReadonlyMap<string, string> = new Map([
@@ -59,6 +61,8 @@ function quorum(there: number, voters: number): string {
 /** The short label on a frame's arrow. */
 function frameLabel(content: FrameContent, nameOf: NameOf): string {
   switch (content.kind) {
+    case 'foreign':
+      return content.type || programGerman.untyped;
     case 'heartbeat':
       return 'ich bin da';
     case 'election':
@@ -136,6 +140,8 @@ function cellContent(content: TracedEntryContent, leader: string): string {
 /** A beginner's explanation of a frame. */
 function frameMeaning(content: FrameContent, from: string, to: string): string {
   switch (content.kind) {
+    case 'foreign':
+      return content.body;
     case 'heartbeat':
       return `Ein Lebenszeichen. Hört ${to} eine Weile keines, gilt ${from} dort als weg.`;
     case 'election':
@@ -229,6 +235,10 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         : `Das Netz zerfällt: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
       return tellTreatment(item, nameOf);
+    case 'handled':
+      return programGerman.tellTurn(item.turn, nameOf);
+    case 'failed':
+      return `${programGerman.failed(item.failure.rule)}.`;
     case 'noted':
       return item.text;
     case 'silence':
@@ -497,8 +507,17 @@ export const teachingGerman: TeachingTexts = {
       answer:
         'Fehlt eine Verbindung, erreicht Emil noch ein Quorum, und Ada folgt über jemand anderen. Fehlen drei, sind Emil und Dina nur zwei von fünf, und nichts könnte endgültig werden. Dina erreicht alle und übernimmt. Reparier die Verbindungen, und Emil leitet wieder.',
     },
+    textbook: {
+      title: 'Ohne Quorum',
+      text: 'Bully aus dem Lehrbuch kennt kein Quorum: Wer keine höhere Nummer hört, leitet und vergibt sofort endgültige Nummern. Hier trifft ihn derselbe Riss im Netz wie Lockstep.',
+      tries: ['Kabel durchschneiden', 'Ada schreibt, und Dina schreibt', 'Kabel reparieren'],
+      question: 'In beiden leiten zwei. Warum hat nur das Lehrbuch zwei endgültige Reihenfolgen?',
+      answer:
+        'Im Lehrbuch vergeben Ben und Emil je eine endgültige Nummer 1, und keine Reparatur nimmt das zurück. Bei Lockstep hat Ben kein Quorum und leitet nur vorläufig. Deshalb bekommt die Nachricht von Ada ihre endgültige Nummer erst nach der Reparatur.',
+    },
   },
 
+  program: programGerman,
   people,
   frameLabel,
   frameMeaning,

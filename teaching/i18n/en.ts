@@ -17,9 +17,8 @@ import {
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 import { groupContactLosses } from './contact-losses.ts';
-
-/** Maps a peer id to its display name. */
-export type NameOf = (id: number) => string;
+import { programEnglish } from './program-en.ts';
+import type { NameOf } from './program-parts.ts';
 
 const { and } = grammarOf('en-GB');
 const signs: ReadonlyMap<string, string> = new Map([
@@ -58,6 +57,8 @@ function are(count: number): string {
 /** The short label on a frame's arrow. */
 function frameLabel(content: FrameContent, nameOf: NameOf): string {
   switch (content.kind) {
+    case 'foreign':
+      return content.type || programEnglish.untyped;
     case 'heartbeat':
       return 'I am here';
     case 'election':
@@ -133,6 +134,8 @@ function cellContent(content: TracedEntryContent, leader: string): string {
 /** A beginner's explanation of a frame. */
 function frameMeaning(content: FrameContent, from: string, to: string): string {
   switch (content.kind) {
+    case 'foreign':
+      return content.body;
     case 'heartbeat':
       return `A sign of life. If ${to} hears none for a while, ${to} takes ${from} for gone.`;
     case 'election':
@@ -224,6 +227,10 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
         : `The network splits: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
       return tellTreatment(item, nameOf);
+    case 'handled':
+      return programEnglish.tellTurn(item.turn, nameOf);
+    case 'failed':
+      return `${programEnglish.failed(item.failure.rule)}.`;
     case 'noted':
       return item.text;
     case 'silence':
@@ -484,8 +491,17 @@ export const teachingEnglish = {
       answer:
         'With one link cut, Emil still reaches a quorum, and Ada follows through somebody else. With three cut, Emil and Dina are only two of five, and nothing could become final. Dina reaches everybody, so Dina takes over. Mend the links, and Emil leads again.',
     },
+    textbook: {
+      title: 'Without a quorum',
+      text: 'The textbooks’ Bully has no quorum: a peer that hears no higher one leads, and its numbers are final at once. Here it meets the same split as Lockstep, with the same messages.',
+      tries: ['Cut the cable', 'Ada writes, and Dina writes', 'Repair the cable'],
+      question: 'Both have two leaders. Why has only the textbook two final orders?',
+      answer:
+        'In the textbook, Ben and Emil each give out a final number 1, and no repair can take that back. In Lockstep, Ben has no quorum and leads only for now, so Ada’s message gets its final number after the repair.',
+    },
   },
 
+  program: programEnglish,
   people,
   frameLabel,
   frameMeaning,

@@ -3,7 +3,7 @@ import type { Language } from '../../shared/i18n/texts.ts';
 import { teachingGerman } from './de.ts';
 import { teachingEnglish, type TeachingTexts } from './en.ts';
 
-export type { NameOf } from './en.ts';
+export type { NameOf } from './program-parts.ts';
 
 const TEXTS: Readonly<Record<Language, TeachingTexts>> = {
   en: teachingEnglish,

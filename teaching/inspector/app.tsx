@@ -8,6 +8,7 @@ import { texts } from '../i18n/index.ts';
 import { PlayButtons, TimeSlider } from '../playground/player-controls.tsx';
 import { usePlaybackKeys } from '../playground/use-keys.ts';
 import { usePlaybackLoop } from '../playground/use-playing.ts';
+import { FaultCard } from '../views/fault-card.tsx';
 import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
 import { LogRows } from '../views/logs.tsx';
 import type { SetConnectionCondition } from '../views/connections.tsx';
@@ -32,7 +33,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
   useKeptFocus();
   const diagramOptions = useDiagramOptions();
-  const { nameOf } = timeline;
   const isLab = view.kind === 'lab';
   // An action takes effect in the present, so jump there if the user is viewing the past.
   const act = useCallback(
@@ -61,8 +61,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
   });
   // A recording's later events are already known.
   const isPast = at < timeline.until;
-  // Only the logs of traced peers are known.
-  const tracedLanes = timeline.lanes.filter(({ isTraced }) => isTraced);
   return (
     <div className="page">
       <header className="top">
@@ -91,12 +89,13 @@ export function InspectorApp({ bridge, live, view }: Props) {
         {explained === undefined ? (
           <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>
         ) : (
-          <FrameExplanation frame={explained} nameOf={nameOf} />
+          <FrameExplanation frame={explained} timeline={timeline} />
         )}
-        <LogRows lanes={tracedLanes} at={at} nameOf={nameOf} />
+        <LogRows timeline={timeline} at={at} />
       </DiagramPane>
       <aside className="side">
         {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}
+        <FaultCard timeline={timeline} onGo={live.go} />
         <SideTabs {...timelineProps} onGo={live.go} message={message} {...(isLab && { treat })} />
       </aside>
       <footer className="controls">

@@ -59,7 +59,8 @@ export class InspectorSession {
       timeline.apply(event);
     }
     const now = isAtEnd ? timeline.until : wasEmpty ? first : at;
-    this.store.setState({ since: first, at: now });
+    // The judge's sentences count from the start of the run.
+    this.store.setState({ since: timeline.isProgram ? 0 : first, at: now });
   };
 
   /** Seeks to a time and stops following the present; `Infinity` returns to the present. */

@@ -3,6 +3,7 @@ import './app.css';
 import { useEffect, useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { FrameCaption, explainedFrame } from './caption.tsx';
+import { ComparisonPane, SidePicker } from './comparison.tsx';
 import { PlaybackControls } from './controls.tsx';
 import { DamageAlert } from './damage-alert.tsx';
 import { FreePlayCard } from './free-card.tsx';
@@ -11,6 +12,8 @@ import { PlaygroundHeader } from './header.tsx';
 import { LessonCard } from './lesson-card.tsx';
 import { CirclePane, ViewPicker } from './people-stage.tsx';
 import { PhonePage } from './phone/phone-page.tsx';
+import { RecordingCard } from './recording-card.tsx';
+import { isReadOnly, shownTimeline } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { session, usePlaygroundState } from './page-session.ts';
 import { usePlaybackKeys } from './use-keys.ts';
@@ -40,13 +43,14 @@ export function PlaygroundApp() {
 
 function Page() {
   const state = usePlaygroundState();
-  const { timeline, at, run, picked, isPlaying, isRecorded } = state;
+  const { at, faultVisits, run, picked, isPlaying, isRecorded, textbook } = state;
+  const timeline = shownTimeline(state);
   const explained = explainedFrame(state);
   const diagramOptions = useDiagramOptions();
-  const actions = isRecorded ? null : simulatedPeerActions;
+  const actions = isReadOnly(state) ? null : simulatedPeerActions;
   usePlaybackLoop(isPlaying, session.tick);
   const timelineProps = { timeline, since: run.since, at };
-  const lose = isRecorded ? null : session.lose;
+  const lose = isReadOnly(state) ? null : session.lose;
   usePlaybackKeys({
     ...timelineProps,
     player: session,
@@ -59,35 +63,44 @@ function Page() {
   // First-time visitors get the circle view; the diagram suits counting and comparing.
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isCircleView = wanted ?? run.lesson !== null;
+  useEffect(() => {
+    if (faultVisits > 0) setWanted(null);
+  }, [faultVisits]);
   useReadingSpeed(isPhone || isCircleView);
   useEffect(() => {
     document.title = texts.title;
   }, [state.language]);
   if (isPhone) return <PhonePage diagramOptions={diagramOptions} actions={actions} />;
   const Pane = isCircleView ? CirclePane : DiagramPane;
+  const viewPicker = <ViewPicker isCircleView={isCircleView} onChoose={setWanted} />;
   return (
     <div className="page">
       <PlaygroundHeader />
-      <Pane
-        {...timelineProps}
-        diagramOptions={diagramOptions}
-        actions={actions}
-        picked={picked}
-        onPick={session.pick}
-        onDrag={session.lose}
-        before={<ViewPicker isCircleView={isCircleView} onChoose={setWanted} />}
-      >
-        <FrameCaption />
-        <LogRows lanes={timeline.lanes} at={at} nameOf={timeline.nameOf} />
-      </Pane>
+      {textbook !== null ? (
+        <ComparisonPane
+          isCircleView={isCircleView}
+          diagramOptions={diagramOptions}
+          before={viewPicker}
+        />
+      ) : (
+        <Pane
+          key={faultVisits}
+          {...timelineProps}
+          diagramOptions={diagramOptions}
+          actions={actions}
+          picked={picked}
+          onPick={session.pick}
+          onDrag={session.lose}
+          before={viewPicker}
+        >
+          <FrameCaption />
+          <LogRows timeline={timeline} at={at} />
+        </Pane>
+      )}
       <aside className="side">
-        {isRecorded && (
-          <section className="lesson" aria-label={texts.recording.title}>
-            <h2>{texts.recording.title}</h2>
-            <p>{texts.recording.text}</p>
-          </section>
-        )}
+        {isRecorded && <RecordingCard />}
         {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
+        <SidePicker />
         <SideTabs {...timelineProps} onGo={session.go} setCut={actions?.setCut} />
       </aside>
       <PlaybackControls />

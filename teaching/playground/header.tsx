@@ -15,12 +15,13 @@ import { CheckBadge } from '../views/verdict.tsx';
 const LANGUAGES: readonly Language[] = ['en', 'de'];
 
 export function PlaygroundHeader() {
-  const { timeline, at } = usePlaygroundState();
+  const { textbook, timeline, at } = usePlaygroundState();
   return (
     <header className="top" ref={rovingFocus}>
       <h1>{texts.title}</h1>
       <ModePicker />
-      <CheckBadge timeline={timeline} at={at} />
+      {/* In a comparison, each run has its own verdict. */}
+      {textbook === null && <CheckBadge timeline={timeline} at={at} />}
       <ShareButtons />
       <PlaygroundLanguagePicker />
       <ThemeButton />

@@ -11,10 +11,10 @@ import { session, usePlaygroundState } from './page-session.ts';
 
 export function LessonCard() {
   const lesson = useLesson();
-  const { run } = usePlaygroundState();
+  const { at, run } = usePlaygroundState();
   if (lesson === undefined) return null;
   const words = texts.lessons[lesson.id];
-  const next = nextTryIndex(lesson, run.acts);
+  const next = nextTryIndex(lesson, run.acts, at);
   return (
     <section className="lesson" aria-label={texts.tour}>
       <LessonSteps />
@@ -53,7 +53,7 @@ export function TryButton(props: {
 }) {
   const { attempt, isNext, words } = props;
   const state = usePlaygroundState();
-  const isPossible = attempt.kind === 'do' || frameToDrop(attempt, state) !== undefined;
+  const isPossible = attempt.kind !== 'lose' || frameToDrop(attempt, state) !== undefined;
   return (
     <Button
       look={isNext ? 'primary' : 'plain'}

@@ -11,7 +11,7 @@ import { session } from './page-session.ts';
 
 const root = must(document.querySelector('#root'), 'the root element of index.html');
 
-// `npm run sim -- --open` puts a recording into a copy of the page.
+// The judge and `npm run sim -- --open` put a recording into a copy of the page.
 const recording = timelineFromRecording(
   document.querySelector('#recording')?.textContent?.trim() ?? '',
 );

@@ -97,3 +97,36 @@ test('half-cut: Emil leads again once the links are mended', () => {
   const led = session.store.getState().timeline.narrative.filter(({ kind }) => kind === 'led');
   expect(led).toMatchObject([{ peer: 5 }, { peer: 4 }, { peer: 5 }]);
 });
+
+test('textbook: both have two leaders in the split, and only the textbook ends with two orders', () => {
+  const session = new PlaygroundSession(lessonRun('textbook'));
+  const leaders = (tour().at(-1)?.tries ?? []).map((attempt) => {
+    session.attempt(attempt);
+    while (session.store.getState().isPlaying) session.tick(100);
+    const { at, textbook, timeline } = session.store.getState();
+    return [textbook!, timeline].map(({ lanes }) =>
+      lanes
+        .filter((lane) => snapshotAt(lane, at)?.doing.startsWith('leads'))
+        .map(({ name }) => name),
+    );
+  });
+  const [two, one] = [['Ben', 'Emil'], ['Emil']];
+  expect(leaders).toEqual([
+    [two, two],
+    [two, two],
+    [one, one],
+  ]);
+  const { at, isIdle, textbook, timeline } = session.store.getState();
+  expect(
+    textbook?.lanes.map(({ deliveries }) =>
+      deliveries.map(({ seq, text }) => `${seq} ${text}`).join(),
+    ),
+  ).toEqual([...Array(2).fill('1 we are two'), ...Array(3).fill('1 we are three')]);
+  expect([textbook?.violation?.kind, timeline.violation, isIdle]).toEqual([
+    'two-texts',
+    null,
+    true,
+  ]);
+  for (const lane of timeline.lanes)
+    expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['we are three', 'we are two']);
+});

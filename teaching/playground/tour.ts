@@ -12,7 +12,9 @@ export type LessonId = keyof typeof texts.lessons;
 export type LessonAction =
   | { readonly kind: 'do'; readonly acts: readonly SimAction[] }
   /** Drops the frame that carries this message to `to`, retroactively if it was already delivered. */
-  | { readonly kind: 'lose'; readonly seq: Seq; readonly to: PeerId };
+  | { readonly kind: 'lose'; readonly seq: Seq; readonly to: PeerId }
+  /** Plays a part of the lesson's fixed run. */
+  | { readonly kind: 'play'; readonly from: number; readonly until: number };
 
 export interface Lesson {
   readonly id: LessonId;
@@ -46,6 +48,8 @@ const CUT: SimAction = {
     [0, 1],
   ],
 };
+
+const REPAIR: SimAction = { kind: 'split', sides: [[0, 1, 2, 3, 4]] };
 
 /** By now the first election is over. */
 export const SETTLED_MS = 1_500;
@@ -116,7 +120,7 @@ export const tour = (): readonly Lesson[] => [
       { at: 3_500, act: say(3, 'three') },
     ],
     since: 5_000,
-    tries: [does({ kind: 'split', sides: [[0, 1, 2, 3, 4]] })],
+    tries: [does(REPAIR)],
   },
   {
     id: 'half-cut',
@@ -129,17 +133,38 @@ export const tour = (): readonly Lesson[] => [
       does({ kind: 'cut', a: 1, b: 4 }, { kind: 'cut', a: 2, b: 4 }),
     ],
   },
+  {
+    id: 'textbook',
+    peers: 5,
+    seed: 1,
+    before: [
+      { at: 1_550, act: CUT },
+      { at: 3_550, act: say(0, 'two') },
+      { at: 3_550, act: say(3, 'three') },
+      { at: 3_750, act: REPAIR },
+    ],
+    since: SETTLED_MS,
+    tries: [
+      { kind: 'play', from: SETTLED_MS, until: 3_500 },
+      { kind: 'play', from: 3_500, until: 3_700 },
+      { kind: 'play', from: 3_700, until: Infinity },
+    ],
+  },
 ];
 
 /** The index of the first action that the user has not applied since the lesson began; -1 if there is none. */
-export function nextTryIndex({ before, tries }: Lesson, acts: readonly Operation[]): number {
+export function nextTryIndex(
+  { before, tries }: Lesson,
+  acts: readonly Operation[],
+  at: number,
+): number {
   const done = acts.slice(before.length).map(({ act }) => act);
   // A message counts whatever its text, which depends on the language.
   const keyOf = (act: SimAction): string => JSON.stringify({ ...act, text: null });
   const isDone = (act: SimAction): boolean => done.some((other) => keyOf(other) === keyOf(act));
-  return tries.findIndex((attempt) =>
-    attempt.kind === 'lose'
-      ? !done.some(({ kind }) => kind === 'lose')
-      : !attempt.acts.every(isDone),
-  );
+  return tries.findIndex((attempt) => {
+    if (attempt.kind === 'play') return at <= attempt.from;
+    if (attempt.kind === 'lose') return !done.some(({ kind }) => kind === 'lose');
+    return !attempt.acts.every(isDone);
+  });
 }

@@ -1,4 +1,4 @@
-/** The experiments of docs/teaching.md. What the worksheet says about them must stay true. */
+/** The experiments of docs/teaching.md. What docs/teaching-answers.md says about them must stay true. */
 import { expect, test } from 'vitest';
 import type { FrameContent } from '../../shared/trace/events.ts';
 import { type TracedFrame, snapshotAt } from '../../shared/trace/timeline.ts';

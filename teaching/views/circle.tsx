@@ -18,12 +18,13 @@ import {
   type Lane,
   type TraceTimeline,
   conditionAt,
+  deliveriesAt,
   snapshotAt,
 } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
 import { frameProgress } from './diagram/arrows.tsx';
 import { type CirclePosition, circlePositions, circleDetailLevel } from './circle-layout.ts';
-import { frameCategoryOf } from './diagram/frame-style.ts';
+import { frameColourOf } from './diagram/frame-style.ts';
 import { activityText } from './diagram/lane-head.tsx';
 import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
 import { rovingFocus } from './roving-focus.ts';
@@ -41,7 +42,7 @@ interface PeerCircleProps extends TimelineProps {
 
 export function PeerCircle(props: PeerCircleProps) {
   const { at, onPeer, onPick, picked, timeline, since } = props;
-  const { lanes, nameOf } = timeline;
+  const { lanes } = timeline;
   const section = useRef<HTMLElement>(null);
   const size = useSize(section);
   const scale = scaleFor(size);
@@ -65,7 +66,7 @@ export function PeerCircle(props: PeerCircleProps) {
       <g
         key={frame.number}
         className="word"
-        data-topic={frameCategoryOf(frame.content)}
+        data-topic={frameColourOf(frame.content, timeline)}
         data-picked={frame.number === picked}
         transform={transform}
         onClick={() => onPick(frame.number)}
@@ -93,12 +94,12 @@ export function PeerCircle(props: PeerCircleProps) {
           <Peer
             key={lane.id}
             lane={lane}
-            snapshot={snapshotAt(lane, at)}
+            at={at}
             colour={colours.get(lane.key) ?? 0}
             place={placeOf(lane.id)}
             width={width}
             says={labelled.find(({ from }) => from === lane.id)?.content}
-            nameOf={nameOf}
+            timeline={timeline}
             onPress={() => onPeer(lane.id)}
           />
         ))}
@@ -155,15 +156,17 @@ function ConnectionLines(props: {
 
 function Peer(props: {
   readonly lane: Lane;
-  readonly snapshot: PeerSnapshot | undefined;
+  readonly at: number;
   readonly colour: number;
   readonly place: CirclePosition;
   readonly width: number;
   readonly says: FrameContent | undefined;
-  readonly nameOf: NameOf;
+  readonly timeline: TraceTimeline;
   readonly onPress: () => void;
 }) {
-  const { colour, lane, snapshot, nameOf, onPress, place, says, width } = props;
+  const { at, colour, lane, onPress, place, says, timeline, width } = props;
+  const { isProgram, nameOf } = timeline;
+  const snapshot = snapshotAt(lane, at);
   const doing = snapshot?.doing ?? 'gone';
   const side =
     Math.abs(place.x - width / 2) < 20 ? 'middle' : place.x < width / 2 ? 'left' : 'right';
@@ -174,11 +177,18 @@ function Peer(props: {
         <strong>
           {lane.name} <span className="lane-number">{lane.id}</span>
         </strong>
-        <span className="circle-doing">{activityText(snapshot, nameOf)}</span>
+        <span className="circle-doing">{activityText(snapshot, nameOf, isProgram)}</span>
         {snapshot !== undefined && <Messages snapshot={snapshot} />}
+        {deliveriesAt(lane, at)
+          .slice(-2)
+          .map(({ isWrong, seq, text }, index) => (
+            <span key={index} className="cell" data-state="final" data-wrong={isWrong}>
+              <b>{seq}</b> {text}
+            </span>
+          ))}
       </button>
       {says !== undefined && doing !== 'gone' && (
-        <q className="circle-says" data-side={side} data-topic={frameCategoryOf(says)}>
+        <q className="circle-says" data-side={side} data-topic={frameColourOf(says, timeline)}>
           {texts.frameLabel(says, nameOf)}
         </q>
       )}

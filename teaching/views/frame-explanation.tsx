@@ -5,22 +5,31 @@ import {
   type TracedFrame,
   type TraceTimeline,
   partitionPoint,
+  turnsBetween,
 } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
+import { TurnDetails } from './program/turn-details.tsx';
 
 export function FrameExplanation(props: {
   readonly frame: TracedFrame;
-  readonly nameOf: NameOf;
+  readonly timeline: TraceTimeline;
   readonly children?: ReactNode;
 }) {
-  const { frame, nameOf, children } = props;
+  const { frame, timeline, children } = props;
+  const { nameOf } = timeline;
   const from = nameOf(frame.from);
   const to = nameOf(frame.to);
+  const meaning = texts.frameMeaning(frame.content, from, to);
+  const endAt = frame.end?.at ?? Infinity;
+  const turn = turnsBetween(timeline, endAt, endAt).find(
+    ({ cause }) => cause.kind === 'message' && cause.frame === frame,
+  );
   return (
     <div className="caption">
       <p>
         <strong>{texts.arrow(from, to)}</strong> <q>{texts.frameLabel(frame.content, nameOf)}</q>{' '}
-        {texts.frameMeaning(frame.content, from, to)}
+        {timeline.isProgram ? <code className="body">{meaning}</code> : meaning}
+        {turn !== undefined && <TurnDetails turn={turn} />}
       </p>
       {children}
     </div>

@@ -26,7 +26,7 @@ export function FramesAsText({ timeline, since, at, filter }: Props) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={0}
     >
-      <p>{texts.frameCounts(...countsOf(frames))}</p>
+      {!timeline.isProgram && <p>{texts.frameCounts(...countsOf(frames))}</p>}
       <table>
         <thead>
           <tr>

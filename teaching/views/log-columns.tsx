@@ -4,16 +4,16 @@ import { useLayoutEffect, useRef } from 'react';
 import type { TracedPendingMessage } from '../../shared/trace/peer-snapshot.ts';
 import { snapshotAt } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
-import { extentOf, LogCell, type LogsProps } from './logs.tsx';
+import { extentOf, LogCell, type LogsProps, numbersShown } from './logs.tsx';
 
 /** Older entries are reached by seeking back. */
 const SHOWN = 30;
 
-export function LogColumns({ lanes, at, nameOf }: LogsProps) {
+export function LogColumns({ timeline, at }: LogsProps) {
   const end = useRef<HTMLTableRowElement>(null);
-  const { last, waiting } = extentOf(lanes, at);
-  const first = Math.max(1, last - SHOWN + 1);
-  const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const { lanes, waiting } = extentOf(timeline, at);
+  const numbers = numbersShown(timeline, at, SHOWN);
+  const last = numbers.at(-1);
   useLayoutEffect(() => {
     end.current?.scrollIntoView({ block: 'nearest' });
   }, [last, waiting]);
@@ -32,7 +32,7 @@ export function LogColumns({ lanes, at, nameOf }: LogsProps) {
         {numbers.map((seq) => (
           <tr key={seq}>
             {lanes.map((lane) => (
-              <LogCell key={lane.id} snapshot={snapshotAt(lane, at)} seq={seq} nameOf={nameOf} />
+              <LogCell key={lane.id} timeline={timeline} at={at} lane={lane} seq={seq} />
             ))}
           </tr>
         ))}

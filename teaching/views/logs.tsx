@@ -5,13 +5,18 @@
 import './logs.css';
 import { type CSSProperties, useRef } from 'react';
 import {
-  type PeerSnapshot,
   lastSeqOf,
   snapshotEntriesBetween,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
-import { type Lane, snapshotAt } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import {
+  type Lane,
+  type TraceTimeline,
+  deliveriesAt,
+  snapshotAt,
+} from '../../shared/trace/timeline.ts';
+import { texts } from '../i18n/index.ts';
+import { DeliveryCell, DeliveryLegend } from './program/delivery-cell.tsx';
 import { useSize } from './use-size.ts';
 
 const CELL = 132;
@@ -23,19 +28,17 @@ const EPOCH_COLOURS = 6;
 const WAITING_SHOWN = 40;
 
 export interface LogsProps {
-  readonly lanes: readonly Lane[];
+  readonly timeline: TraceTimeline;
   /** The playhead. */
   readonly at: number;
-  readonly nameOf: NameOf;
 }
 
-export function LogRows({ lanes, at, nameOf }: LogsProps) {
+export function LogRows({ timeline, at }: LogsProps) {
   const section = useRef<HTMLDivElement>(null);
   const { width } = useSize(section);
-  const { last, waiting } = extentOf(lanes, at);
+  const { lanes, waiting } = extentOf(timeline, at);
   const columns = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
-  const first = Math.max(1, last - columns + Math.min(waiting, columns - 1) + 1);
-  const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const numbers = numbersShown(timeline, at, columns - Math.min(waiting, columns - 1));
   const rows = lanes.map((lane) => {
     const snapshot = snapshotAt(lane, at);
     if (snapshot === undefined) return null;
@@ -44,7 +47,7 @@ export function LogRows({ lanes, at, nameOf }: LogsProps) {
       <tr key={lane.id} data-gone={doing === 'gone'}>
         <th scope="row">{lane.name}</th>
         {numbers.map((seq) => (
-          <LogCell key={seq} snapshot={snapshot} seq={seq} nameOf={nameOf} />
+          <LogCell key={seq} timeline={timeline} at={at} lane={lane} seq={seq} />
         ))}
         {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
           <td key={id}>
@@ -62,35 +65,58 @@ export function LogRows({ lanes, at, nameOf }: LogsProps) {
         <tbody>{rows}</tbody>
       </table>
       <p className="logs-legend" aria-hidden>
-        {(['final', 'stored', 'queued', 'waiting'] as const).map((state) => (
-          <span key={state}>
-            <i className="cell" data-state={state} /> {texts.legend[state]}
-          </span>
-        ))}
-        <span>
-          <i className="cell-epoch">{texts.inEpoch(2)}</i> {texts.legend.epoch}
-        </span>
+        {timeline.isProgram ? <DeliveryLegend /> : <EntryLegend />}
       </p>
     </section>
   );
 }
 
-/** The highest number in any of the logs, and the most pending messages at any peer. */
-export function extentOf(lanes: readonly Lane[], at: number): { last: number; waiting: number } {
-  const present = lanes.flatMap((lane) => snapshotAt(lane, at) ?? []);
-  return {
-    last: Math.max(0, ...present.map(({ log }) => lastSeqOf(log))),
-    waiting: Math.max(0, ...present.map(({ waiting }) => waiting.length)),
-  };
+function EntryLegend() {
+  return (
+    <>
+      {(['final', 'stored', 'queued', 'waiting'] as const).map((state) => (
+        <span key={state}>
+          <i className="cell" data-state={state} /> {texts.legend[state]}
+        </span>
+      ))}
+      <span>
+        <i className="cell-epoch">{texts.inEpoch(2)}</i> {texts.legend.epoch}
+      </span>
+    </>
+  );
+}
+
+/** The lanes whose logs are known, and the most pending messages at any peer. */
+export function extentOf(timeline: TraceTimeline, at: number) {
+  const lanes = timeline.lanes.filter(({ isTraced }) => isTraced);
+  const waiting = Math.max(0, ...lanes.map((lane) => snapshotAt(lane, at)?.waiting.length ?? 0));
+  return { lanes, waiting };
+}
+
+/** The highest `count` numbers, ascending. Those of a violation of the order are always among them. */
+export function numbersShown(timeline: TraceTimeline, at: number, count: number): number[] {
+  const { isProgram, lanes, violation } = timeline;
+  const last = Math.max(
+    0,
+    ...lanes.flatMap((lane) => snapshotAt(lane, at) ?? []).map(({ log }) => lastSeqOf(log)),
+  );
+  const highestFirst = isProgram
+    ? lanes.flatMap((lane) => deliveriesAt(lane, at).map(({ seq }) => seq)).sort((a, b) => b - a)
+    : Array.from({ length: Math.min(count, last) }, (_, index) => last - index);
+  const wrong =
+    violation === null || violation.delivery.at > at
+      ? []
+      : [violation.delivery.seq, ...('earlier' in violation ? [violation.earlier.seq] : [])];
+  return [...new Set([...wrong, ...highestFirst])].slice(0, count).sort((a, b) => a - b);
 }
 
 /** The table cell of a peer's entry with this number; empty if its log has none. */
-export function LogCell(props: {
-  readonly snapshot: PeerSnapshot | undefined;
-  readonly seq: number;
-  readonly nameOf: NameOf;
-}) {
-  const { snapshot, seq, nameOf } = props;
+export function LogCell(props: LogsProps & { readonly lane: Lane; readonly seq: number }) {
+  const { at, lane, seq, timeline } = props;
+  const { isProgram, nameOf, violation } = timeline;
+  if (isProgram) return <DeliveryCell lane={lane} at={at} seq={seq} />;
+  const snapshot = snapshotAt(lane, at);
+  const isWrong = violation?.delivery.peer === lane.id && violation.delivery.seq === seq;
   const [cell] = snapshot === undefined ? [] : snapshotEntriesBetween(snapshot.log, seq - 1, seq);
   if (snapshot === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
   const { content, epoch } = cell;
@@ -102,6 +128,7 @@ export function LogCell(props: {
         className="cell"
         data-state={state}
         data-kind={content.kind}
+        data-wrong={isWrong && state === 'final'}
         style={{ '--epoch': `var(--epoch-${epoch[0] % EPOCH_COLOURS})` } as CSSProperties}
         title={`#${cell.seq} ${text}: ${texts.legend[state]}. ${texts.epoch(epoch, nameOf)}`}
       >

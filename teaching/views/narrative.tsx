@@ -4,6 +4,7 @@ import { memo, useLayoutEffect, useRef } from 'react';
 import { partitionPoint } from '../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { texts } from '../i18n/index.ts';
+import { TurnDetails } from './program/turn-details.tsx';
 import { rovingFocus } from './roving-focus.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import { useSize } from './use-size.ts';
@@ -37,6 +38,7 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
           <li
             key={from + index}
             ref={from + index === last - 1 ? end : undefined}
+            data-kind={item.kind}
             data-newest={from + index === last - 1}
           >
             <button
@@ -45,7 +47,10 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
               onClick={() => onGo(item.at)}
             >
               <time>{texts.seconds(item.at - since)}</time>
-              <span>{texts.tell(narrativeItemAt(item, at), nameOf)}</span>
+              <span>
+                {texts.tell(narrativeItemAt(item, at), nameOf)}
+                {item.kind === 'handled' && <TurnDetails turn={item.turn} />}
+              </span>
             </button>
           </li>
         ))}

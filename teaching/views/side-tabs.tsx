@@ -9,10 +9,15 @@ import { ElectionsPanel } from './elections.tsx';
 import { JourneysPanel } from './journeys.tsx';
 import { type SetConnectionCondition, ConnectionsPanel } from './connections.tsx';
 import { NarrativePanel } from './narrative.tsx';
+import { DisksPanel } from './program/disks.tsx';
 import type { SetCut } from './peer-actions.ts';
 import type { TimelineProps } from './timeline-props.ts';
 
 const TABS = ['story', 'elections', 'ways', 'links'] as const;
+/** The other tabs explain Lockstep's protocol. */
+const PROGRAM_TABS = ['story', 'disks'] as const;
+
+type Tab = (typeof TABS | typeof PROGRAM_TABS)[number];
 
 export function SideTabs(
   props: TimelineProps & {
@@ -24,7 +29,9 @@ export function SideTabs(
   },
 ) {
   const { at, message = null, onGo, setCut, timeline, since, treat = null } = props;
-  const [tab, setTab] = useState<(typeof TABS)[number]>('story');
+  const [wanted, setTab] = useState<Tab>('story');
+  const tabs: readonly Tab[] = timeline.isProgram ? PROGRAM_TABS : TABS;
+  const tab = tabs.includes(wanted) ? wanted : 'story';
   const [chosen, setChosen] = useState<MessageId | null>(null);
   useEffect(() => {
     if (message === null) return;
@@ -35,9 +42,9 @@ export function SideTabs(
   return (
     <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
       <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
-        {TABS.map((name) => (
+        {tabs.map((name) => (
           <Tabs.Tab key={name} className="tab side-tab" value={name}>
-            {texts.tabs[name]}
+            {name === 'disks' ? texts.program.disks : texts.tabs[name]}
           </Tabs.Tab>
         ))}
       </Tabs.List>
@@ -52,6 +59,9 @@ export function SideTabs(
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
         <ConnectionsPanel timeline={timeline} at={at} treat={treat} setCut={setCut} />
+      </Tabs.Panel>
+      <Tabs.Panel className="side-panel side-panel-padded" value="disks">
+        <DisksPanel {...timelineProps} at={lastStop(timeline, at)} />
       </Tabs.Panel>
     </Tabs.Root>
   );

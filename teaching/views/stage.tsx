@@ -27,7 +27,7 @@ export function DiagramPane(props: PaneProps) {
   const colours = coloursOf(timeline.lanes.map(({ key }) => key));
   return (
     <main className="stage">
-      <DiagramBar lanes={timeline.lanes} diagramOptions={diagramOptions}>
+      <DiagramBar timeline={timeline} diagramOptions={diagramOptions}>
         {before}
       </DiagramBar>
       <SpaceTimeDiagram
@@ -41,6 +41,7 @@ export function DiagramPane(props: PaneProps) {
             snapshot={snapshotAt(lane, at)}
             colour={colours.get(lane.key) ?? 0}
             nameOf={timeline.nameOf}
+            isProgram={timeline.isProgram}
             size={laneHeadSize(laneWidth)}
             actions={actions}
           />

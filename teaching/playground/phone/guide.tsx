@@ -5,10 +5,10 @@
 import { type ReactNode, useMemo } from 'react';
 import { Button } from '../../../renderer/ui/button.tsx';
 import { partitionPoint, lastStop } from '../../../shared/trace/timeline.ts';
-import { narrativeItemAt } from '../../../shared/trace/narrative.ts';
+import { type NarrativeItem, narrativeItemAt } from '../../../shared/trace/narrative.ts';
 import { FrameCaption, isActionPaused } from '../caption.tsx';
 import { TryButton, useLesson } from '../lesson-card.tsx';
-import { type PlaygroundState, lessonRun } from '../run/session.ts';
+import { type PlaygroundState, lessonRun, shownTimeline } from '../run/session.ts';
 import { texts } from '../../i18n/index.ts';
 import { nextTryIndex, tour } from '../tour.ts';
 import { session, usePlaygroundState } from '../page-session.ts';
@@ -19,7 +19,7 @@ const SENTENCES = 3;
 export function PhoneGuide() {
   const state = usePlaygroundState();
   const lesson = useLesson();
-  const { isIdle, isRecorded, picked, run } = state;
+  const { at, isIdle, isRecorded, picked, run } = state;
   const recentNarrative = useRecentNarrative(state);
   if (picked !== null) return <FrameCaption />;
   if (isActionPaused(state)) return <Card>{texts.held}</Card>;
@@ -30,10 +30,10 @@ export function PhoneGuide() {
     return <Card>{isIdle ? texts.free.onPhone : recentNarrative}</Card>;
   }
   const words = texts.lessons[lesson.id];
-  const isNew = run.acts.length === lesson.before.length;
+  const next = nextTryIndex(lesson, run.acts, at);
+  const isNew = run.acts.length === lesson.before.length && next === 0;
   // Also true after seeking back to the start.
   const isAtStart = isNew || recentNarrative === null;
-  const next = nextTryIndex(lesson, run.acts);
   const attempt = lesson.tries[next];
   if (attempt === undefined && isIdle) return <Question key={lesson.id} {...words} />;
   return (
@@ -92,14 +92,26 @@ function Question(props: { readonly question: string; readonly answer: string })
   );
 }
 
+/** The few sentences that fit leave out a program's turns that only pass messages on. */
+function isOutcome(item: NarrativeItem): boolean {
+  if (item.kind !== 'handled') return true;
+  const { cause, delivered, named } = item.turn;
+  const isRoutine = cause.kind === 'message' || cause.kind === 'timer';
+  return !isRoutine || named !== undefined || delivered.length > 0;
+}
+
 /** The narrative's last sentences; null while it is empty. */
-function useRecentNarrative({ at, timeline, run }: PlaygroundState): ReactNode {
+function useRecentNarrative(state: PlaygroundState): ReactNode {
+  const { at, run } = state;
+  const timeline = shownTimeline(state);
   const stop = lastStop(timeline, at);
   return useMemo(() => {
     const { narrative, nameOf } = timeline;
     const end = partitionPoint(narrative, (item) => item.at > stop);
     const recent = narrative
-      .slice(Math.max(0, end - SENTENCES), end)
+      .slice(0, end)
+      .filter(isOutcome)
+      .slice(-SENTENCES)
       .filter(({ at: when }) => when >= run.since);
     if (recent.length === 0) return null;
     return recent.map((item, index) => (

@@ -6,11 +6,16 @@ import { useEffect, useState } from 'react';
 import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
 import { FrameCaption } from '../caption.tsx';
+import { BothSides, SidePicker } from '../comparison.tsx';
 import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
 import { texts } from '../../i18n/index.ts';
 import { session, usePlaygroundState } from '../page-session.ts';
+import { RecordingCard } from '../recording-card.tsx';
+import { shownTimeline } from '../run/session.ts';
+import { DiagramBar } from '../../views/diagram/diagram-bar.tsx';
+import { FramesAsText } from '../../views/frames-as-text.tsx';
 import { PeerCircle } from '../../views/circle.tsx';
 import { LogColumns } from '../../views/log-columns.tsx';
 import { SideTabs } from '../../views/side-tabs.tsx';
@@ -33,15 +38,21 @@ type Part = keyof typeof PARTS;
 
 export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) {
   const { actions, diagramOptions } = props;
-  const { at, isPlaying, isRecorded, language, picked, timeline, run } = usePlaygroundState();
+  const state = usePlaygroundState();
+  const { at, faultVisits, isPlaying, isRecorded, language, picked, run, textbook } = state;
+  const timeline = shownTimeline(state);
+  const hasFault = isRecorded && timeline.fault !== null;
   const timelineProps = { timeline, since: run.since, at, picked, onPick: session.pick };
-  const [part, setPart] = useState<Part>('peers');
+  const [part, setPart] = useState<Part>(hasFault ? 'diagram' : 'peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMoreOpen, setIsMoreOpen] = useState(false);
   // After an action from the text panel, switch to the panel that shows its effect.
   useEffect(() => {
     if (isPlaying) setPart((open) => (open === 'lesson' ? 'peers' : open));
   }, [isPlaying]);
+  useEffect(() => {
+    if (hasFault) setPart('diagram');
+  }, [faultVisits, hasFault]);
   return (
     <Tabs.Root className="phone" value={part} onValueChange={setPart}>
       <header className="phone-top">
@@ -56,15 +67,21 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
         <IconButton label={texts.more} size={24} Icon={Menu} onClick={() => setIsMoreOpen(true)} />
       </header>
       <main className="phone-main">
+        {part !== 'lesson' && part !== 'logs' && <SidePicker />}
         <Tabs.Panel className="phone-part phone-peers" value="peers">
           <PeerCircle {...timelineProps} onPeer={setPeer} />
           <PhoneGuide key={language} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="lesson">
-          {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
+          {isRecorded && <RecordingCard />}
+          {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="diagram">
+          {isRecorded && timeline.isProgram && (
+            <DiagramBar timeline={timeline} diagramOptions={diagramOptions} />
+          )}
           <SpaceTimeDiagram
+            key={faultVisits}
             {...timelineProps}
             filter={diagramOptions.filter}
             zoom={diagramOptions.zoom}
@@ -76,11 +93,20 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
               </button>
             )}
           />
-          <FrameCaption />
+          {isRecorded && timeline.isProgram && diagramOptions.isText && (
+            <FramesAsText {...timelineProps} filter={diagramOptions.filter} />
+          )}
+          {hasFault && picked === null ? <RecordingCard /> : <FrameCaption />}
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
-          <LogColumns lanes={timeline.lanes} at={at} nameOf={timeline.nameOf} />
-          <CheckBadge timeline={timeline} at={at} />
+          {textbook === null ? (
+            <>
+              <LogColumns timeline={timeline} at={at} />
+              <CheckBadge timeline={timeline} at={at} />
+            </>
+          ) : (
+            <BothSides view={(each) => <LogColumns timeline={each} at={at} />} />
+          )}
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
           <SideTabs {...timelineProps} onGo={session.go} setCut={actions?.setCut} />

@@ -11,6 +11,7 @@ import type { SimAction, Operation } from '../../../shared/sim/operations.ts';
 import { InteractiveRun } from '../../../shared/sim/interactive.ts';
 import { setTeachingLanguage, teachingLanguage, texts } from '../../i18n/index.ts';
 import { READING_SPEED, DEFAULT_PLAYBACK_SPEED, playbackRateAt } from './playback-speed.ts';
+import { textbookTimeline } from './textbook.ts';
 import { type Lesson, type LessonId, SETTLED_MS, type LessonAction, tour } from '../tour.ts';
 
 /** A run as data; simulating it is deterministic. */
@@ -27,6 +28,12 @@ export interface PlaygroundRun {
 export interface PlaygroundState {
   readonly run: PlaygroundRun;
   readonly timeline: TraceTimeline;
+  /** Textbook Bully under the same faults, in the lesson that compares it with Lockstep. Both runs are then read-only. */
+  readonly textbook: TraceTimeline | null;
+  /** Views with room for one run show the textbook's, and `picked` is one of its frames. */
+  readonly isTextbookShown: boolean;
+  /** Counts the visits to a recording's fault. Each brings the diagram back into view. */
+  readonly faultVisits: number;
   /** The playhead. */
   readonly at: number;
   /** How far the run has been simulated. */
@@ -80,11 +87,16 @@ export class PlaygroundSession {
   #simulation: InteractiveRun | null = null;
   /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
+  /** The end of the part of a lesson that is playing. */
+  #playsUntil = Infinity;
 
   constructor(run: PlaygroundRun) {
     this.store = createStore<PlaygroundState>(() => ({
-      ...this.#simulate(run, run.since),
+      ...this.#simulate(run, Math.max(run.since, run.acts.at(-1)?.at ?? 0)),
+      at: run.since,
       ...STOPPED,
+      isTextbookShown: true,
+      faultVisits: 0,
       speed: DEFAULT_PLAYBACK_SPEED,
       undoStack: [],
       language: teachingLanguage,
@@ -100,6 +112,7 @@ export class PlaygroundSession {
 
   #load(run: PlaygroundRun, at: number, end = at): void {
     this.#playedFrom = 0;
+    this.#playsUntil = Infinity;
     const playhead = Math.max(at, run.since);
     const until = Math.max(playhead, end, run.acts.at(-1)?.at ?? 0);
     this.store.setState({ ...this.#simulate(run, until), at: playhead, ...STOPPED });
@@ -114,7 +127,7 @@ export class PlaygroundSession {
   /** Leaves the tour. The run stays if the user has acted in it. */
   playFreely(): void {
     const { isRecorded, run } = this.store.getState();
-    if (hasUserActs(run)) this.store.setState({ run: { ...run, lesson: null } });
+    if (hasUserActs(run)) this.store.setState({ run: { ...run, lesson: null }, textbook: null });
     else if (run.lesson !== null || isRecorded) this.show(freeRun(FREE_PEERS));
   }
 
@@ -122,19 +135,34 @@ export class PlaygroundSession {
     this.store.setState({ damaged });
   }
 
-  /** Replaces the current run with a recording. */
+  /** Replaces the current run with a recording. If something goes wrong in it, it opens at that moment. */
   showRecording(timeline: TraceTimeline): void {
     this.#keepForUndo();
     this.#simulation = null;
-    const since = timeline.moments[0] ?? 0;
+    // The judge's sentences count from the start of the run.
+    const since = timeline.isProgram ? 0 : (timeline.moments[0] ?? 0);
     this.store.setState({
       run: { peers: timeline.lanes.length, seed: 0, since, acts: [], lesson: null },
       timeline,
+      textbook: null,
       at: since,
       end: timeline.until,
       ...STOPPED,
       isRecorded: true,
     });
+    this.showFault();
+  }
+
+  /** Seeks to the moment at which the run goes wrong, if it does. */
+  readonly showFault = (): void => {
+    const { faultVisits, timeline } = this.store.getState();
+    if (timeline.fault === null) return;
+    this.go(timeline.fault.at);
+    this.store.setState({ faultVisits: faultVisits + 1 });
+  };
+
+  showTextbook(isTextbookShown: boolean): void {
+    this.store.setState({ isTextbookShown, picked: null });
   }
 
   /** Applies actions at the playhead, discards the run's later part, and resumes playback unless paused. */
@@ -165,7 +193,14 @@ export class PlaygroundSession {
   /** Applies a lesson's action. */
   attempt(attempt: LessonAction): void {
     if (attempt.kind === 'do') this.actAndPlay(...attempt.acts);
+    else if (attempt.kind === 'play') this.#playPart(attempt.from, attempt.until);
     else this.lose(frameToDrop(attempt, this.store.getState())?.number ?? -1);
+  }
+
+  #playPart(from: number, until: number): void {
+    this.go(from);
+    this.toggle();
+    this.#playsUntil = until;
   }
 
   /** Undoes the last action, including any branch that it created, or the last change of run. */
@@ -220,6 +255,7 @@ export class PlaygroundSession {
   readonly lose = (number: number): void => {
     const { timeline, at } = this.store.getState();
     const frame = timeline.frame(number);
+    if (isReadOnly(this.store.getState())) return;
     if (frame === undefined || frame.end?.fate === 'lost') return;
     const end = frame.end?.at ?? Infinity;
     if (end <= at) this.go((frame.sentAt + end) / 2);
@@ -250,7 +286,7 @@ export class PlaygroundSession {
 
   /** The first stop after the playhead, simulating up to `limit` to find it; Infinity if there is none. */
   #nextStop(limit: number): number {
-    const { timeline, at } = this.store.getState();
+    const { textbook, timeline, at } = this.store.getState();
     const simulation = this.#simulation;
     while (
       simulation !== null &&
@@ -259,18 +295,19 @@ export class PlaygroundSession {
     ) {
       simulation.runTo(simulation.nextAt);
     }
-    return timeline.stopAfter(at) ?? Infinity;
+    return Math.min(timeline.stopAfter(at) ?? Infinity, textbook?.stopAfter(at) ?? Infinity);
   }
 
   readonly stepBack = (): void => {
-    const { timeline, at, run } = this.store.getState();
-    this.go(timeline.stopBefore(at) ?? run.since);
+    const { textbook, timeline, at, run } = this.store.getState();
+    this.go(Math.max(timeline.stopBefore(at) ?? run.since, textbook?.stopBefore(at) ?? run.since));
     this.store.setState({ isPausedByUser: true });
   };
 
   readonly toggle = (): void => {
     const { isPlaying, at } = this.store.getState();
     this.#playedFrom = at;
+    this.#playsUntil = Infinity;
     this.store.setState({ ...STOPPED, isPlaying: !isPlaying, isPausedByUser: isPlaying });
   };
 
@@ -292,13 +329,21 @@ export class PlaygroundSession {
 
   /** Advances playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
-    const { timeline, at, end, speed, isPlaying } = this.store.getState();
+    const { textbook, timeline, at, end, speed, isPlaying } = this.store.getState();
     if (!isPlaying) return;
     // A wait for a timer may last minutes. It passes ever faster, up to the event that ends it.
     const waitedMs = isCalmAt(timeline, at) ? 0 : quietMsAt(timeline, at);
     const haste = Math.min(Math.max(1, waitedMs / CALM_MS), HASTE_MAX);
-    const limit = at + elapsedMs * playbackRateAt(timeline, at, speed) * haste;
+    const rate = Math.min(
+      ...[timeline, textbook ?? timeline].map((each) => playbackRateAt(each, at, speed)),
+    );
+    const limit = at + elapsedMs * rate * haste;
     const next = haste > 1 ? Math.min(limit, this.#nextStop(limit)) : limit;
+    if (next >= this.#playsUntil) {
+      this.#update(this.#playsUntil, { isPlaying: false, isIdle: true });
+      this.#playsUntil = Infinity;
+      return;
+    }
     this.#update(next, {});
     if (next < end || at - this.#playedFrom <= CALM_MS) return;
     const isIdle = isCalmAt(timeline, next);
@@ -318,7 +363,7 @@ export class PlaygroundSession {
 
   /** Discards everything after the playhead. Null for a recording, which cannot branch. */
   #branch(): { readonly simulation: InteractiveRun; readonly at: number } | null {
-    if (this.#simulation === null) return null;
+    if (this.#simulation === null || isReadOnly(this.store.getState())) return null;
     const { run, at: seen } = this.store.getState();
     const at = instantOf(seen);
     if (at < this.#simulation.now) {
@@ -340,8 +385,19 @@ export class PlaygroundSession {
     }
     simulation.runTo(until);
     this.#simulation = simulation;
-    return { run, timeline, at: simulation.now, end: simulation.now, isRecorded: false };
+    const textbook = run.lesson === 'textbook' ? textbookTimeline(timeline.lanes, run.acts) : null;
+    return { run, timeline, textbook, at: simulation.now, end: simulation.now, isRecorded: false };
   }
+}
+
+/** Nothing that the user does can change the run. */
+export function isReadOnly({ isRecorded, textbook }: PlaygroundState): boolean {
+  return isRecorded || textbook !== null;
+}
+
+/** The timeline for views that have room for one only. */
+export function shownTimeline(state: PlaygroundState): TraceTimeline {
+  return (state.isTextbookShown ? state.textbook : null) ?? state.timeline;
 }
 
 /** The time of an action at the playhead: whole microseconds, which keep a link short. */

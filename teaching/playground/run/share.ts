@@ -51,7 +51,17 @@ const shared = v.strictObject({
     since: time,
     acts: v.pipe(v.array(v.strictObject({ at: time, act })), v.maxLength(10_000)),
     lesson: v.nullable(
-      v.picklist(['bully', 'back', 'sequencer', 'quorum', 'loss', 'split', 'reunion', 'half-cut']),
+      v.picklist([
+        'bully',
+        'back',
+        'sequencer',
+        'quorum',
+        'loss',
+        'split',
+        'reunion',
+        'half-cut',
+        'textbook',
+      ]),
     ),
   }),
 });

@@ -1,12 +1,11 @@
 /** One network frame as a labelled arrow. It never changes after delivery. */
 import { type PointerEvent, memo, useState } from 'react';
-import type { FrameContent } from '../../../shared/trace/events.ts';
-import { frameCategoryOf } from './frame-style.ts';
 import type { ArrowSegment } from './label-layout.ts';
 
 export interface ArrowProps extends ArrowSegment {
   readonly number: number;
-  readonly content: FrameContent;
+  /** Selects the colour. */
+  readonly topic: string;
   readonly fate: 'under-way' | 'arrived' | 'lost';
   readonly isPicked: boolean;
   /** The label; empty if it does not fit. */
@@ -24,12 +23,11 @@ export interface ArrowProps extends ArrowSegment {
 const DRAG_THRESHOLD = 40;
 
 export const Arrow = memo(function Arrow(props: ArrowProps) {
-  const { number, content, words, labelAt, fate, isPicked, x1, y1, x2, y2, onPick, onDrag } = props;
+  const { number, topic, words, labelAt, fate, isPicked, x1, y1, x2, y2, onPick, onDrag } = props;
   const drag = useDrag(
     () => onPick(number),
     () => onDrag(number),
   );
-  const topic = frameCategoryOf(content);
   const line = { x1, y1, x2, y2 };
   const angle = (Math.atan((y2 - y1) / (x2 - x1)) * 180) / Math.PI;
   const middle = `translate(${x1 + labelAt * (x2 - x1)} ${y1 + labelAt * (y2 - y1) - 6})`;

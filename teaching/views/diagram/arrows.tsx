@@ -4,7 +4,7 @@ import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
 import { Arrow } from './arrow.tsx';
 import { isFrameShown } from './filter.ts';
-import { isBroadcastFrame } from './frame-style.ts';
+import { frameColourOf, isBroadcastFrame } from './frame-style.ts';
 import { FRAME_LATENCY_MAX_MS, type DiagramContext } from './scene.ts';
 import type { ArrowSegment } from './label-layout.ts';
 
@@ -17,6 +17,7 @@ export function Arrows({ scene }: { readonly scene: DiagramContext }) {
   return timeline
     .framesSent(Math.max(since, window.from - FRAME_LATENCY_MAX_MS), window.to)
     .filter((frame) => isFrameShown(frame, filter) && (frame.end?.at ?? Infinity) >= window.from)
+    .filter(({ to }) => timeline.lane(to) !== undefined)
     .map((frame) => arrowOf(frame, scene));
 }
 
@@ -42,7 +43,7 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
       {...line}
       {...labelOf(frame, scene, line, Math.abs(fullLength))}
       number={number}
-      content={content}
+      topic={frameColourOf(content, scene.timeline)}
       fate={end?.fate ?? 'under-way'}
       isPicked={number === picked}
       onPick={onPick}
@@ -72,7 +73,8 @@ function labelOf(
 ): { readonly words: string; readonly labelAt: number; readonly isCrowded?: boolean } {
   const characters = Math.floor((Math.min(laneWidth, fullLength) - 20) / characterWidth);
   const text = texts.frameLabel(content, timeline.nameOf);
-  if (isQuiet || characters < 4 || zoom < 1) return { words: '', labelAt: 0.5 };
+  const isUnlabelled = isQuiet && content.kind !== 'foreign';
+  if (isUnlabelled || characters < 4 || zoom < 1) return { words: '', labelAt: 0.5 };
   const words = truncateWithEllipsis(text, characters);
   const halfWidth = (words.length * characterWidth) / 2;
   const edge = (halfWidth + 8) / fullLength;

@@ -2,11 +2,19 @@
  * The diagram's non-linear time axis. Events are spaced far enough apart to read, long idle periods are compressed, and
  * time is linear in between. The axis grows with the timeline.
  */
-import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
+import {
+  type TraceTimeline,
+  partitionPoint,
+  turnsBetween,
+} from '../../../shared/trace/timeline.ts';
 
 const PX_PER_MS = 0.9;
 const GAP_MIN = 15;
 const GAP_MAX = 46;
+
+/** The height of a program's debugging line, in pixels, and how many stand below one marker. */
+export const PRINT_LINE = 14;
+export const PRINT_LINES_MAX = 3;
 
 /** Zoom factors. Below 1 there is no room for labels. */
 export const ZOOMS: readonly number[] = [0.25, 0.5, 1, 2, 4];
@@ -22,6 +30,8 @@ export class TimeAxis {
   readonly since: number;
   readonly folds: readonly AxisFold[] = [];
   readonly #moments: readonly number[];
+  /** The pixels that debugging lines take below a moment. */
+  readonly #roomAt: (at: number) => number;
   readonly #gapMin: number;
   readonly #gapMax: number;
   readonly #pxPerMs: number;
@@ -32,6 +42,13 @@ export class TimeAxis {
   /** With heartbeats shown, events are dense, so they get less space each. */
   constructor(timeline: TraceTimeline, since: number, withHeartbeats: boolean, zoom: number) {
     this.#moments = withHeartbeats ? timeline.frameTimes : timeline.moments;
+    this.#roomAt = (at) => {
+      const turns = turnsBetween(timeline, at, at).filter(
+        (turn) => withHeartbeats || !turn.isQuiet,
+      );
+      const lines = turns.reduce((sum, { prints }) => sum + prints.length, 0);
+      return zoom < 1 ? 0 : PRINT_LINE * Math.min(lines, PRINT_LINES_MAX);
+    };
     this.#gapMin = zoom * (withHeartbeats ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
     this.#pxPerMs = zoom * PX_PER_MS;
@@ -46,7 +63,7 @@ export class TimeAxis {
       const at = moments[this.#seen] as number;
       const last = this.#times.at(-1) as number;
       if (at <= last) continue;
-      const y = this.#places.at(-1) as number;
+      const y = (this.#places.at(-1) as number) + this.#roomAt(last);
       const gap = Math.min(this.#gapMax, Math.max(this.#gapMin, (at - last) * this.#pxPerMs));
       if (gap === this.#gapMax) {
         (this.folds as AxisFold[]).push({ from: last, to: at, y: y + gap / 2 });

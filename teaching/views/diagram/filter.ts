@@ -16,6 +16,7 @@ export function isFrameShown(
   { content, from, isQuiet, to }: TracedFrame,
   { hidden, peer }: FrameFilter,
 ): boolean {
+  if (content.kind === 'foreign' && hidden.has(frameCategoryOf(content))) return false;
   const topic = isQuiet ? 'life' : frameCategoryOf(content);
   return !hidden.has(topic) && (peer === null || from === peer || to === peer);
 }

@@ -15,6 +15,8 @@ interface Props {
   readonly snapshot: PeerSnapshot | undefined;
   readonly colour: number;
   readonly nameOf: NameOf;
+  /** The peer is a judged program. */
+  readonly isProgram?: boolean;
   readonly size: 'large' | 'small' | 'tiny' | 'crowded';
   /** Null in read-only views. */
   readonly actions: PeerActions | null;
@@ -54,7 +56,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
           <span className="lane-number" title={texts.peer(lane.id)}>
             {lane.id}
           </span>
-          <span className="lane-doing">{activityText(snapshot, nameOf)}</span>
+          <span className="lane-doing">{activityText(snapshot, nameOf, props.isProgram)}</span>
         </div>
       </div>
       {actions !== null && (
@@ -83,8 +85,13 @@ export const LaneHead = memo(function LaneHead(props: Props) {
 });
 
 /** What a peer is doing, in words: “leads”, “follows Cleo”. */
-export function activityText(snapshot: PeerSnapshot | undefined, nameOf: NameOf): string {
-  const leader = snapshot?.status?.leader ?? null;
+export function activityText(
+  snapshot: PeerSnapshot | undefined,
+  nameOf: NameOf,
+  isProgram = false,
+): string {
+  if (isProgram && snapshot?.doing === 'seeks') return texts.program.namesNobody;
+  const leader = snapshot?.status?.leader ?? snapshot?.named ?? null;
   return texts.doing(snapshot?.doing ?? 'gone', leader === null ? null : nameOf(leader));
 }
 

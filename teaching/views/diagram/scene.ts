@@ -27,6 +27,8 @@ export interface DiagramContext extends DiagramProps {
   readonly characterWidth: number;
   /** The distance between two lanes, pixels. */
   readonly laneWidth: number;
+  /** The drawing's width, in pixels. */
+  readonly width: number;
   /** The horizontal extent of the lanes. */
   readonly left: number;
   readonly right: number;

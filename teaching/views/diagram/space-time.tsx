@@ -9,11 +9,12 @@ import { texts } from '../../i18n/index.ts';
 import { Arrows } from './arrows.tsx';
 import { TimeAxis } from './axis.ts';
 import { showsHeartbeats } from './filter.ts';
-import { FRAME_CATEGORIES } from './frame-style.ts';
+import { FRAME_CATEGORIES, TYPE_COLOURS } from './frame-style.ts';
 import { LabelLayout } from './label-layout.ts';
 import { LaneLine } from './lane-line.tsx';
 import { LaneMarkers } from './markers.tsx';
 import { FRAME_LATENCY_MAX_MS, type DiagramContext, type DiagramProps } from './scene.ts';
+import { TurnMarkers } from '../program/turn-markers.tsx';
 import { rovingFocus } from '../roving-focus.ts';
 import { useSize } from '../use-size.ts';
 
@@ -60,6 +61,7 @@ export function SpaceTimeDiagram(props: Props) {
     ...props,
     axis,
     labels,
+    width,
     window: {
       from: Math.max(since, axis.timeAt(top - TOP - MARGIN)),
       to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + FRAME_LATENCY_MAX_MS),
@@ -73,19 +75,29 @@ export function SpaceTimeDiagram(props: Props) {
     yOf: (at) => TOP + axis.yOf(at),
   };
   const { now, laneWidth } = scene;
+  const fault = timeline.fault !== null && timeline.fault.at <= at ? timeline.fault : null;
+  const involved = fault?.peers ?? [];
 
   // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element !== null) element.scrollTop = now + BELOW - element.clientHeight;
-  }, [now]);
+  }, [now, height]);
 
   return (
     <section className="diagram" aria-label={texts.diagram}>
       <div className="heads" ref={rovingFocus}>
         {lanes.map((lane, index) => (
-          <div key={lane.id} className="head" style={{ left: xs[index] }}>
+          <div
+            key={lane.id}
+            className="head"
+            data-involved={involved.includes(lane.id)}
+            style={{ left: xs[index] }}
+          >
             {head(lane, laneWidth)}
+            {involved.includes(lane.id) && (
+              <span className="sr-only">{texts.program.involved}</span>
+            )}
           </div>
         ))}
       </div>
@@ -101,14 +113,26 @@ export function SpaceTimeDiagram(props: Props) {
       >
         <svg className="drawing" width={width} height={Math.max(height, now + BELOW)} aria-hidden>
           <ArrowHeads />
+          {fault !== null && (
+            <line
+              className="fault-band"
+              x1={scene.left}
+              x2={scene.right}
+              y1={scene.yOf(fault.at)}
+              y2={scene.yOf(fault.at)}
+            />
+          )}
           {lanes.map((lane) => (
             <LaneLine key={lane.id} scene={scene} lane={lane} />
           ))}
+          {fault !== null && <FaultMarker scene={scene} {...fault} />}
           <Folds scene={scene} />
           <Arrows scene={scene} />
           <LaneMarkers scene={scene} />
           <line className="now" x1={scene.left} x2={scene.right} y1={now} y2={now} />
-          <text className="now-word" x={8} y={now + 4}>
+          <TurnMarkers scene={scene} />
+          {/* Without a gutter, the line runs from edge to edge, so its time stands below it. */}
+          <text className="now-word" x={8} y={now + (isPhone ? 18 : 4)}>
             {texts.seconds(at - since)}
           </text>
         </svg>
@@ -133,8 +157,26 @@ function spacedEvenly(
   first: number,
   edge: number,
 ): readonly number[] {
-  const step = count < 2 ? 0 : (width - edge - first) / (count - 1);
+  // Before its first layout, the diagram has no width.
+  const step = count < 2 ? 0 : Math.max(0, width - edge - first) / (count - 1);
   return Array.from({ length: count }, (_, index) => Math.round(first + index * step));
+}
+
+/** A ring on each peer that is involved, at the moment at which the run goes wrong. */
+function FaultMarker(props: {
+  readonly scene: DiagramContext;
+  readonly at: number;
+  readonly peers: readonly number[];
+}) {
+  const { xOf, yOf } = props.scene;
+  const y = yOf(props.at);
+  return (
+    <g className="fault-mark">
+      {[...new Set(props.peers)].map((peer) => (
+        <circle key={peer} cx={xOf(peer)} cy={y} r="10" />
+      ))}
+    </g>
+  );
 }
 
 /** Explains the diagram while it is empty. */
@@ -151,7 +193,7 @@ function Legend() {
 function ArrowHeads() {
   return (
     <defs>
-      {FRAME_CATEGORIES.map((topic) => (
+      {[...FRAME_CATEGORIES, ...TYPE_COLOURS].map((topic) => (
         <marker
           key={topic}
           id={`head-${topic}`}
@@ -174,7 +216,7 @@ function ArrowHeads() {
 
 /** Marks each compressed idle period with its duration. */
 function Folds({ scene }: { readonly scene: DiagramContext }) {
-  const { axis, filter, left, right, window, zoom } = scene;
+  const { axis, filter, left, right, timeline, window, zoom } = scene;
   // When zoomed out there is no room for labels.
   const withLabels = zoom >= 1;
   const first = partitionPoint(axis.folds, (fold) => fold.to >= window.from);
@@ -184,7 +226,9 @@ function Folds({ scene }: { readonly scene: DiagramContext }) {
       <line x1={left} x2={right} y1={TOP + fold.y} y2={TOP + fold.y} />
       {withLabels && (
         <text x={(left + right) / 2} y={TOP + fold.y + 4}>
-          {texts.quiet(fold.to - fold.from, showsHeartbeats(filter))}
+          {timeline.isProgram
+            ? texts.program.quiet(fold.to - fold.from)
+            : texts.quiet(fold.to - fold.from, showsHeartbeats(filter))}
         </text>
       )}
     </g>

@@ -64,7 +64,7 @@ export function FrontPage(page: PageProps) {
         <section className="curious">
           <h2>{texts.playground}</h2>
           <p>{curious}</p>
-          <a className="button" href={`${siteRoot}playground/`}>
+          <a className="button" href={`${siteRoot}playground/?${texts.language}`}>
             {toPlayground}
           </a>
         </section>

@@ -47,7 +47,7 @@ export function PageFrame(
             Lockstep
           </a>
           <nav className="top-links">
-            <a className="only-wide" href={`${siteRoot}playground/`}>
+            <a className="only-wide" href={`${siteRoot}playground/?${texts.language}`}>
               {texts.toProtocol}
             </a>
             {sources !== null && <a href={sources}>{texts.source}</a>}
