@@ -1,6 +1,7 @@
 /**
- * Renews the README's pictures from real windows: friends plan a weekend, in their apps and on a phone, and a leader
- * crashes in the playground. `npm run build`, then `npx node e2e/app/pictures.ts`; with `playground` behind it that one alone.
+ * Renews the README's pictures from real windows: friends plan a weekend, in their apps and on a phone, a leader
+ * crashes in the playground, and the judge fails a program. `npm run build`, then `npx node e2e/app/pictures.ts`; with
+ * `playground` or `judge` behind it that one alone.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +9,9 @@ import { pathToFileURL } from 'node:url';
 import type { CDPSession } from '@playwright/test';
 import { root } from '../../scripts/lib/paths.mjs';
 import { t } from '../../shared/i18n/texts.ts';
+import { pageWithRecording } from '../../shared/trace/recording.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
+import { judgedRun } from '../../teaching/playground/testing/judged-run.ts';
 import { type AppDriver, AppLauncher } from './electron-app.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 import { supported } from './story-texts.ts';
@@ -31,11 +34,15 @@ const talk = [
 /** The captured area in CSS pixels; the images have twice the resolution. */
 const view = { width: 1280, height: 800, deviceScaleFactor: 2, mobile: false } as const;
 const phoneView = { width: 375, height: 800, deviceScaleFactor: 2, mobile: true } as const;
+const judgeView = { width: 1200, height: 750, deviceScaleFactor: 1, mobile: false } as const;
 
+const playgroundFile = join(root, 'dist', 'playground', 'index.html');
+const [only] = process.argv.slice(2);
 const desk = new AppLauncher();
 try {
-  await photograph(await loseALeader(), 'playground');
-  if (process.argv[2] !== 'playground') {
+  if (only !== 'judge') await photograph(await loseALeader(), 'playground');
+  if (only !== 'playground') await photograph(await failAProgram(), 'judge', judgeView, ['light']);
+  if (only === undefined) {
     const { laptop, phone } = await planTheWeekend();
     await photograph(laptop, 'screenshot');
     await photograph(phone, 'phone', phoneView);
@@ -156,8 +163,7 @@ async function showCard(app: AppDriver, name: string, way: string): Promise<void
 
 /** The playground after its first election. */
 async function loseALeader(): Promise<AppDriver> {
-  const file = join(root, 'dist', 'playground', 'index.html');
-  const playground = await desk.browse(pathToFileURL(file).href);
+  const playground = await desk.browse(pathToFileURL(playgroundFile).href);
   const { page } = playground;
   await page.getByLabel(protocol.speed).selectOption({ label: protocol.speeds[0.2] ?? '' });
   await page
@@ -170,10 +176,21 @@ async function loseALeader(): Promise<AppDriver> {
   return playground;
 }
 
+/** The page of a run in which textbook Bully meets a split network. */
+async function failAProgram(): Promise<AppDriver> {
+  const file = join(desk.folder, 'judged.html');
+  writeFileSync(file, pageWithRecording(readFileSync(playgroundFile, 'utf8'), judgedRun()));
+  // Coloured edges of letters would make the file larger.
+  const judged = await desk.browse(pathToFileURL(file).href, ['--disable-lcd-text']);
+  await judged.page.getByRole('heading', { name: protocol.program.failed(2) }).waitFor();
+  return judged;
+}
+
 async function photograph(
   { page }: AppDriver,
   name: string,
-  screen: typeof view | typeof phoneView = view,
+  screen: typeof view | typeof phoneView | typeof judgeView = view,
+  colorSchemes: readonly ('light' | 'dark')[] = ['light', 'dark'],
 ): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setDeviceMetricsOverride', screen);
@@ -182,11 +199,12 @@ async function photograph(
     document.documentElement.style.setProperty('--font', 'Inter, system-ui'),
   );
   await page.mouse.move(0, 0);
-  for (const colorScheme of ['light', 'dark'] as const) {
+  for (const colorScheme of colorSchemes) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     // Playwright's screenshot ignores the larger scale factor.
     const { data } = await session.send('Page.captureScreenshot', { format: 'png' });
-    writeFileSync(join(root, 'docs', `${name}-${colorScheme}.png`), data, 'base64');
+    const suffix = colorSchemes.length > 1 ? `-${colorScheme}` : '';
+    writeFileSync(join(root, 'docs', `${name}${suffix}.png`), data, 'base64');
     if (name === 'screenshot') await photographForSite(session, colorScheme);
   }
 }
