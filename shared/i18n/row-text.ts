@@ -15,7 +15,7 @@ import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
 import { isSeries } from '../view/recurrence.ts';
-import { inOrder, listAt } from '../view/series.ts';
+import { dayIn, inOrder, listAt } from '../view/series.ts';
 import { answerOf, describeSchedule, optionLabelOf } from './event-text.ts';
 import { t } from './texts.ts';
 
@@ -44,9 +44,14 @@ export function resultLines(list: List, nameOf: (who: PersonKey) => string): rea
       ({ occurrence }) => listAt(list, occurrence) ?? [],
     );
     const going = list.options.find((option) => answerOf(list, option) === 'going');
-    const regulars = (list.standing ?? []).flatMap(({ option, until, who }) =>
-      option === going?.number && until === null ? nameOf(who) : [],
-    );
+    const series = list.event;
+    const dayOf = (start: number): number => dayIn(series, { ...series, isAllDay: false, start });
+    const regulars = (list.standing ?? []).flatMap(({ option, since, until, who }) => {
+      if (option !== going?.number) return [];
+      if (until === null) return nameOf(who);
+      const period = { isAllDay: true, start: dayOf(since), end: dayOf(until - 1), place: '' };
+      return `${nameOf(who)} (${describeSchedule(period, 'anywhere')})`;
+    });
     return [
       describeSchedule(list.event, 'anywhere'),
       ...(regulars.length > 0 ? [`${t.events.series.everyTime}: ${regulars.join(', ')}`] : []),
@@ -169,7 +174,7 @@ export function describeCallFor(
     return called === undefined ? own.alone : own[call.reason ?? 'unanswered'](nameOf(called));
   }
   const caller = nameOf(call.author);
-  return call.reason === 'declined' ? youDeclined(caller) : describeCall(call, caller);
+  return direct && call.reason === 'declined' ? youDeclined(caller) : describeCall(call, caller);
 }
 
 /** “Ann pinned a message”. */

@@ -63,31 +63,43 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListEven
   return { ...after, occurrences: Object.fromEntries(occurrences) };
 }
 
+/** Of each person's standing picks on one series, the newest are kept. That bounds the work that one member can cause. */
+const PERIODS_KEPT = 100;
+
 /** A person has one standing pick at a time. Its end leaves the earlier occurrences as they were. */
 function standingAfter(
   list: List,
   owner: PersonKey,
   steps: readonly ListEvent[],
 ): List['standing'] {
-  let { standing } = list;
+  const periods = new Map<PersonKey, readonly StandingPick[]>();
+  const add = (who: PersonKey, more: readonly StandingPick[]): void => {
+    if (more.length > 0)
+      periods.set(who, [...(periods.get(who) ?? []), ...more].slice(-PERIODS_KEPT));
+  };
+  for (const one of list.standing ?? []) add(one.who, [one]);
   for (const step of steps) {
     const { author } = step;
+    const own = periods.get(author) ?? [];
     if (step.kind === 'closing' && (step.asAdmin || author === owner)) break;
     if (step.kind === 'member-left') {
       const { heir } = step;
-      standing = standing?.flatMap((one) => {
-        if (one.who !== author) return one;
-        return heir === undefined ? [] : { ...one, who: heir };
-      });
+      periods.delete(author);
+      if (heir !== undefined)
+        add(
+          heir,
+          own.map((one) => ({ ...one, who: heir })),
+        );
     } else if (step.kind === 'pick' && step.since !== undefined) {
       const { isOn, option, since } = step;
-      const ended = (standing ?? []).map((one): StandingPick =>
-        one.who === author && (one.until ?? Infinity) > since ? { ...one, until: since } : one,
-      );
-      standing = isOn ? [...ended, { who: author, option, since, until: null }] : ended;
+      const ended = own
+        .filter((one) => one.since < since)
+        .map((one) => ((one.until ?? Infinity) > since ? { ...one, until: since } : one));
+      periods.delete(author);
+      add(author, isOn ? [...ended, { who: author, option, since, until: null }] : ended);
     }
   }
-  return standing;
+  return list.standing !== undefined || periods.size > 0 ? [...periods.values()].flat() : undefined;
 }
 
 /** Takes every pick as one on `list.options`. */

@@ -7,6 +7,7 @@ import { isCurrentList, listWithSchedules } from './events.ts';
 import { listAfter, owedSeatNotices } from './seats.ts';
 import { intervalsFrom, regularSchedule, repeated } from './recurrence.ts';
 import { listAt, occurrenceOf, occurrenceOnDay, occurrencesOf, presentListOf } from './series.ts';
+import { resultLines } from '../i18n/row-text.ts';
 
 const at = Date.parse;
 const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
@@ -239,4 +240,17 @@ test('a standing pick holds in its period, yields to a pick on a date, and takes
   const inherited = fold([{ kind: 'member-left', author: 'ben', heir: 'eva' }], list);
   expect(goingOn(inherited).slice(2)).toEqual([[], ['eva']]);
   expect(goingOn(fold(steps)).flat()).toEqual([]);
+});
+
+test('one member’s standing picks are bounded, and an export names those that have ended', () => {
+  const open = { ...BLANK, options: [{ ...options[0], seats: 0 }] };
+  const standing = (since, isOn) => ({ ...pick('ben', undefined, isOn), since });
+  const flood = Array.from({ length: 500 }, (_, index) => standing(index, true));
+  expect(fold([schedule(), ...flood], open).standing).toHaveLength(100);
+  const period = [
+    standing(at('2027-03-01T12:00Z'), true),
+    standing(at('2027-03-25T12:00Z'), false),
+  ];
+  const [, regulars] = resultLines(fold([schedule(), ...period], open), String);
+  expect(regulars).toMatch(/^Going every time: ben \(.*\b1\b.*\b25\b.*\)$/);
 });

@@ -57,12 +57,24 @@ export function occurrenceOf(series: ChangedSeries, occurrence: number): Occurre
   return schedule ? { ...schedule, isCancelled, occurrence } : null;
 }
 
+/** Each end of a series sorts its moved days again, and a zone's offset takes a slow call of Intl. */
+const midnights = new Map<string, number>();
+const MIDNIGHTS_KEPT = 100_000;
+
+function midnightOf(day: number, zone: string): number {
+  const key = `${zone} ${day}`;
+  if (midnights.size >= MIDNIGHTS_KEPT) midnights.clear();
+  const midnight = midnights.get(key) ?? instantOf(day, zone);
+  midnights.set(key, midnight);
+  return midnight;
+}
+
 /** A whole day begins at midnight in the series' zone. */
 export function positionOf(
   { rule }: Series,
   { isAllDay, occurrence, start }: Occurrence,
 ): Position {
-  return { time: isAllDay ? instantOf(start, rule.zone) : start, occurrence };
+  return { time: isAllDay ? midnightOf(start, rule.zone) : start, occurrence };
 }
 
 function compare(a: Position, b: Position): number {
@@ -73,7 +85,9 @@ function compare(a: Position, b: Position): number {
 export function inOrder(series: ChangedSeries, numbers: readonly string[]): Occurrence[] {
   return numbers
     .flatMap((number) => occurrenceOf(series, Number(number)) ?? [])
-    .sort((a, b) => compare(positionOf(series, a), positionOf(series, b)));
+    .map((one) => ({ one, position: positionOf(series, one) }))
+    .sort((a, b) => compare(a.position, b.position))
+    .map(({ one }) => one);
 }
 
 /**

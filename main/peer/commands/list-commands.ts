@@ -121,10 +121,24 @@ export class ListCommands {
     const occurrence = list.event?.occurrence;
     if (occurrence !== undefined && !isCurrentList(list, wallNow()))
       return badCommand('list-closed', 'that date is cancelled or over');
+    if (!pick.isOn && occurrence !== undefined && (await this.#isHeld({ ...pick, occurrence })))
+      return badCommand(
+        'invalid-argument',
+        'you are going every time: pick another option for that date',
+      );
     const hasOption = list.options.some(({ number }) => number === pick.option);
     return hasOption
       ? this.pick({ ...pick, occurrence })
       : badCommand('invalid-argument', `that list has no option ${pick.option}`);
+  }
+
+  /** Whether a standing pick would put the user back on this option. */
+  async #isHeld({ message, occurrence, option }: OptionPick): Promise<boolean> {
+    const { group, listIndex } = this.#deps;
+    const whole = (await listIndex.resultSoFar(message))?.list;
+    const standing = whole && standingListAt(whole, occurrence)?.options;
+    const people = standing?.find(({ number }) => number === option)?.by ?? [];
+    return people.some((who) => group.isSelfPerson(who));
   }
 
   /** Adds an option to one of the user's lists. */

@@ -137,6 +137,10 @@ test('a guest who goes every time is reminded of each date that she has not decl
   const list = { ...eventListOf(0), text: 'Training\n\nWarm-up', schedule };
   const message = await finalAt(first, first.messages.sendList(list));
   await finalAt(first, first.lists.pickEveryTime({ message, option: 1, isOn: true }));
+  // Withdrawing from one date would change nothing, so it is refused.
+  expect(await first.lists.checkedPick({ message, option: 1, isOn: false })).toMatchObject({
+    error: { message: expect.stringContaining('every time') },
+  });
   for (const occurrence of [2, 3])
     await finalAt(first, first.lists.moveEvent({ message, occurrence, schedule: at(occurrence) }));
   await finalAt(first, first.lists.pick({ message, occurrence: 2, option: 3, isOn: true }));
