@@ -13,6 +13,7 @@ import { pageWithRecording } from '../../shared/trace/recording.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { judgedRun } from '../../teaching/playground/testing/judged-run.ts';
 import { type AppDriver, AppLauncher } from './electron-app.ts';
+import { palettePng } from './palette-png.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 import { supported } from './story-texts.ts';
 import { letIn } from './window-steps.ts';
@@ -34,14 +35,14 @@ const talk = [
 /** The captured area in CSS pixels; the images have twice the resolution. */
 const view = { width: 1280, height: 800, deviceScaleFactor: 2, mobile: false } as const;
 const phoneView = { width: 375, height: 800, deviceScaleFactor: 2, mobile: true } as const;
-const judgeView = { width: 1200, height: 750, deviceScaleFactor: 1, mobile: false } as const;
+const judgeView = { width: 1200, height: 770 } as const;
 
 const playgroundFile = join(root, 'dist', 'playground', 'index.html');
 const [only] = process.argv.slice(2);
 const desk = new AppLauncher();
 try {
   if (only !== 'judge') await photograph(await loseALeader(), 'playground');
-  if (only !== 'playground') await photograph(await failAProgram(), 'judge', judgeView, ['light']);
+  if (only !== 'playground') await photographJudgedRun();
   if (only === undefined) {
     const { laptop, phone } = await planTheWeekend();
     await photograph(laptop, 'screenshot');
@@ -176,21 +177,34 @@ async function loseALeader(): Promise<AppDriver> {
   return playground;
 }
 
-/** The page of a run in which textbook Bully meets a split network. */
-async function failAProgram(): Promise<AppDriver> {
+/** The page of a run in which textbook Bully meets a split network, as one small picture. */
+async function photographJudgedRun(): Promise<void> {
   const file = join(desk.folder, 'judged.html');
   writeFileSync(file, pageWithRecording(readFileSync(playgroundFile, 'utf8'), judgedRun()));
-  // Coloured edges of letters would make the file larger.
-  const judged = await desk.browse(pathToFileURL(file).href, ['--disable-lcd-text']);
-  await judged.page.getByRole('heading', { name: protocol.program.failed(2) }).waitFor();
-  return judged;
+  const { page } = await desk.browse(pathToFileURL(file).href);
+  await page.setViewportSize(judgeView);
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.getByRole('heading', { name: protocol.program.failed(2) }).waitFor();
+  const pixels = await page.evaluate(
+    async (png) => {
+      const image = await createImageBitmap(
+        new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]),
+      );
+      const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+      context?.drawImage(image, 0, 0);
+      const rgba = context?.getImageData(0, 0, image.width, image.height).data ?? [];
+      return btoa(Array.from(rgba, (byte) => String.fromCharCode(byte)).join(''));
+    },
+    (await page.screenshot({ scale: 'css' })).toString('base64'),
+  );
+  const picture = palettePng(Buffer.from(pixels, 'base64'), judgeView.width);
+  writeFileSync(join(root, 'docs', 'judge.png'), picture);
 }
 
 async function photograph(
   { page }: AppDriver,
   name: string,
-  screen: typeof view | typeof phoneView | typeof judgeView = view,
-  colorSchemes: readonly ('light' | 'dark')[] = ['light', 'dark'],
+  screen: typeof view | typeof phoneView = view,
 ): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setDeviceMetricsOverride', screen);
@@ -199,12 +213,11 @@ async function photograph(
     document.documentElement.style.setProperty('--font', 'Inter, system-ui'),
   );
   await page.mouse.move(0, 0);
-  for (const colorScheme of colorSchemes) {
+  for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     // Playwright's screenshot ignores the larger scale factor.
     const { data } = await session.send('Page.captureScreenshot', { format: 'png' });
-    const suffix = colorSchemes.length > 1 ? `-${colorScheme}` : '';
-    writeFileSync(join(root, 'docs', `${name}${suffix}.png`), data, 'base64');
+    writeFileSync(join(root, 'docs', `${name}-${colorScheme}.png`), data, 'base64');
     if (name === 'screenshot') await photographForSite(session, colorScheme);
   }
 }

@@ -259,7 +259,7 @@ test('a judged run opens on the diagram at its failure, in the language of its l
   const { program } = teachingGerman;
   await page.getByRole('heading', { name: program.failed(2) }).waitFor();
   const drawn = (text: string) => page.locator('.drawing text').getByText(text, { exact: true });
-  await drawn('no OK came, so I lead').waitFor();
+  await drawn('no OK came').waitFor();
   await page.getByRole('button', { name: 'SUBMIT', exact: true }).click();
   await drawn('SUBMIT').waitFor({ state: 'detached' });
   await drawn('ORDER').first().click();

@@ -2,7 +2,7 @@
 import { act, cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import type { Answer } from '../../shared/judge/lines.ts';
+import type { Answer, JudgeEvent } from '../../shared/judge/lines.ts';
 import type { Plan } from '../../shared/judge/plan.ts';
 import { InteractiveRun } from '../../shared/sim/interactive.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';
@@ -56,7 +56,7 @@ test('heartbeats are quiet, and a second election is not', () => {
 });
 
 test('a debugging line stands with its event, and one that comes with every heartbeat is told once', () => {
-  const print = (event): string =>
+  const print = (event: JudgeEvent): string =>
     event.event === 'timer' ? `<b>${event.name}</b> ${event.now}` : '';
   const timeline = timelineOf(judgedRun(SPLIT, undefined, print));
   render(<SideTabs timeline={timeline} since={0} at={timeline.until} onGo={() => {}} />);
@@ -84,8 +84,8 @@ test.for(['en', 'de'] as const)(
       expect(within(container).getAllByRole('tab')).toHaveLength(2);
       await userEvent.click(within(container).getByRole('tab', { name: texts.program.disks }));
     }
-    screen.getByText('["coffee"]');
-    screen.getByText('["tea"]');
+    const disks = [...document.querySelectorAll('.disk')].slice(-2).map((disk) => disk.textContent);
+    expect(disks).toEqual(['Peer 2log ["coffee"]pending []', 'Peer 3pending []log ["tea"]']);
   },
 );
 
@@ -97,7 +97,7 @@ test('the logs show a delivery that is repeated after a restart, and one that br
       { at: 500, action: { kind: 'crash', peer: 1, forMs: 100, lossPercent: 0 } },
     ],
   };
-  const handle = (event): Answer => {
+  const handle = (event: JudgeEvent): Answer => {
     const seqs = event.event === 'write' ? [1] : event.now === 600 ? [1, 9] : [];
     return { deliver: seqs.map((seq) => ({ seq, text: 'tea' })) };
   };

@@ -62,7 +62,7 @@ test('the language and free play keep what the user has done in a lesson', () =>
   const { at, run, timeline } = session.store.getState();
   session.setLanguage('de');
   expect(session.store.getState()).toMatchObject({ at, run });
-  expect(nextTryIndex(tour()[0] as Lesson, run.acts)).toBe(-1);
+  expect(nextTryIndex(tour()[0] as Lesson, run.acts, at)).toBe(-1);
   session.playFreely();
   expect(session.store.getState()).toMatchObject({ at, run: { ...run, lesson: null } });
   expect(session.store.getState().timeline).toBe(timeline);

@@ -20,9 +20,9 @@ export const SPLIT: Plan = {
 
 /** The lines of a student who looks for a mistake in the election and in the numbers. */
 function debuggingLines(event: JudgeEvent, { deliver, leader }: Answer): string {
-  if (deliver !== undefined) return `leader=${leader}, seq=${deliver[0]?.seq}\n`;
+  if (deliver) return `leader=${leader}, seq=${deliver[0]?.seq}\n`;
   if (event.event !== 'timer' || event.name === 'beat') return '';
-  return event.name === 'win' ? 'no OK came, so I lead\n' : 'the leader is silent\n';
+  return event.name === 'win' ? 'no OK came\n' : 'the leader is silent\n';
 }
 
 export function judgedRun(

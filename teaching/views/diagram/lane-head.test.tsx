@@ -16,6 +16,7 @@ const lane = {
   snapshots: [],
   spans: [],
   healthSamples: [],
+  deliveries: [],
 };
 
 /** Renders the head of Ada's lane; each trace event re-renders it. */
