@@ -1,13 +1,13 @@
 /**
- * `npx node bench/judge.ts [PYTHON]` (after `npm run build`): times each stage of the judge with its defaults, on the peer in Python
+ * `npx node bench/features/judge.ts [PYTHON]` (after `npm run build`): times each stage of the judge with its defaults, on the peer in Python
  * that passes all six, and compares that with the simulated time. The judge's own start is included.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectNode, root } from '../scripts/lib/paths.mjs';
-import { STAGES } from '../shared/judge/plan.ts';
-import { scratchFolder } from './scratch.ts';
+import { projectNode, root } from '../../scripts/lib/paths.mjs';
+import { STAGES } from '../../shared/judge/plan.ts';
+import { scratchFolder } from '../scratch.ts';
 
 const python = process.argv[2] ?? 'python3';
 const cwd = scratchFolder();
