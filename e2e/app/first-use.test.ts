@@ -48,9 +48,9 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   expect(await changeIn(back, 3, 2)).toBe(await changeIn(one, 3, 2));
 
   // Both elections used a sequence number, as the next message's number shows.
-  await one.say('Who leads?');
-  const message = one.conversation.getByRole('article').filter({ hasText: 'Who leads?' });
-  await expect.poll(() => one.messages('final')).toEqual(['Who leads?']);
+  await one.say('Who is in charge?');
+  const message = one.conversation.getByRole('article').filter({ hasText: 'Who is in charge?' });
+  await expect.poll(() => one.messages('final')).toEqual(['Who is in charge?']);
   await message.hover();
   const explained = () => message.getByText(/^#\d+$/).getAttribute('title');
   await expect.poll(explained).toContain(t.gap.cause('election', 2).replace(/^\d+/, ''));

@@ -10,7 +10,7 @@ const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 
 /** Longer than every text limit of this request. A refusal quotes the text, so the longest is used only where needed. */
 function endlessFor(name: RequestName): string {
-  const takesDocument = name === 'copyText' || name === 'saveRecoveryFile';
+  const takesDocument = ['copyText', 'saveCalendarFile', 'saveRecoveryFile'].includes(name);
   return 'x'.repeat((takesDocument ? COPIED_LENGTH_MAX : TEXT_LENGTH_MAX) + 1);
 }
 
