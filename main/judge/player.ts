@@ -52,12 +52,15 @@ export class Player {
 
   constructor(command: Command) {
     this.#command = command;
+    // A signal ends the judge in mid-run.
+    process.on('exit', this.close);
   }
 
-  close(): void {
+  readonly close = (): void => {
+    process.off('exit', this.close);
     // On Windows a process that is just ending still holds its file.
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 10 });
-  }
+  };
 
   /**
    * Gives one process its start event, and learns how long that takes. A twin gets the event and the end of its input, so
