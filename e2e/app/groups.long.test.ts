@@ -242,7 +242,7 @@ describe('the next day', () => {
     await select('Lunch');
     const alarm = app.page.getByRole('alert').filter({ hasText: diverged.headline });
     await alarm.waitFor();
-    await expect.poll(() => app.statusLine()).toContain(diverged.headline);
+    await expect.poll(() => app.statusLine()).toContain(t.health.diverged.label);
     await expect
       .poll(() => app.page.getByRole('banner').innerText())
       .toContain(t.health.diverged.label);

@@ -226,11 +226,14 @@ test('catching up on a long history shows its progress', async () => {
   proxy.setFaults('back', { delayMs: 400 });
   // The renderer records each step, since polling would miss short ones.
   const shown = await app.page.evaluateHandle((label) => {
-    const steps: { words: string; value: number; max: number }[] = [];
+    const steps: { words: string; value: number; max: number; gap: number }[] = [];
     new MutationObserver(() => {
       const words = document.querySelector('.own-status [role=status]')?.textContent ?? '';
       const bar = document.querySelector<HTMLProgressElement>(`progress[aria-label="${label}"]`);
-      steps.push({ words, value: bar?.value ?? 0, max: bar?.max ?? 0 });
+      const inPanel = document.querySelector('.own-status progress');
+      const above = inPanel?.previousElementSibling.getBoundingClientRect().bottom;
+      const gap = inPanel?.getBoundingClientRect().top - above;
+      steps.push({ words, value: bar?.value ?? 0, max: bar?.max ?? 0, gap });
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
     return steps;
   }, t.conversation.earlierLoading(0));
@@ -248,11 +251,7 @@ test('catching up on a long history shows its progress', async () => {
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   expect(counts.at(-1)).toBeGreaterThan(counts[0] ?? Infinity);
   expect(seen.at(-1)?.max).toBeGreaterThanOrEqual(MANY);
-  const gap = await app.page.locator('.own-status progress').evaluate((bar) => {
-    const words = bar.previousElementSibling.getBoundingClientRect();
-    return bar.getBoundingClientRect().top - words.bottom;
-  });
-  expect(gap).toBeGreaterThanOrEqual(0);
+  expect(Math.min(...seen.map(({ gap }) => gap))).toBeGreaterThanOrEqual(0);
   await app.saveScreenshots('catching-up');
 
   proxy.setFaults('back', { delayMs: 0 });
