@@ -210,7 +210,8 @@ test('a downloaded backup counts once the user has found it', async () => {
   await lastButton(english.saving.check.no).click();
   await lastButton(t.recovery.words.save).click();
   expect(await madeAt()).toBeNull();
-  await lastButton(english.saving.check.yes).click();
+  // Beside the last tap, which would make this one the second half of a double tap.
+  await lastButton(english.saving.check.yes).click({ position: { x: 190, y: 24 } });
   await page.getByText(t.backup.saved).waitFor();
   expect(await madeAt()).not.toBeNull();
 });
