@@ -37,8 +37,8 @@ export class CallPermissions {
     this.#onBypassed = onBypassed;
     session.setDevicePermissionHandler(() => false);
     // These checks reveal the names of the devices, and open none.
-    session.setPermissionCheckHandler(
-      (_page, permission) => permission === 'media' || permission === 'speaker-selection',
+    session.setPermissionCheckHandler((_page, permission) =>
+      ['media', 'speaker-selection'].includes(permission),
     );
     session.setPermissionRequestHandler((page, permission, answer, details) => {
       void this.#isGranted(page, permission, details).then(answer);

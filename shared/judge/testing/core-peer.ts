@@ -17,6 +17,7 @@ import { Disk } from '../../sim/disk.ts';
 import { memberFor } from '../../sim/machines.ts';
 import { base64Of, bytesOfBase64 } from '../../util/base64.ts';
 import { EventPeer } from '../event-peer.ts';
+import type { JsonObject } from '../lines.ts';
 
 const chainHash = cheapChainHash(32);
 const groupHash = cheapGroupHash(32, 1);
@@ -26,7 +27,7 @@ const member = (id) => memberFor(id, id);
 const uuid = (peer, count) =>
   `01890000-0000-7000-8000-${String(peer * 1e6 + count).padStart(12, '0')}`;
 
-export class CorePeer extends EventPeer<any, any> {
+export class CorePeer extends EventPeer<JsonObject, JsonObject> {
   disk = new Disk(groupHash);
   /** Each peer's connection: its process, the frames that it has not acknowledged, and the counts of both directions. */
   links = new Map();

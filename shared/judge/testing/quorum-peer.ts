@@ -1,7 +1,8 @@
 /** A peer that passes all stages: Multi-Paxos on whole logs, led by the highest peer that is heard. Its methods are small, so that a planted mistake can replace one. */
 import { EventPeer } from '../event-peer.ts';
+import type { JsonObject } from '../lines.ts';
 
-export class QuorumPeer extends EventPeer<any, any> {
+export class QuorumPeer extends EventPeer<JsonObject, JsonObject> {
   heardAt = new Map();
   promised = 0;
   accepted = { ballot: 0, log: [] };
