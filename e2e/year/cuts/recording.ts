@@ -26,6 +26,9 @@ import { isAlone, isJournalled, isOwing, isWarning, type Tap, type World } from 
 import { LOOK_MS, valueOf, Visit } from './visit.ts';
 import type { Scene } from './worlds.ts';
 
+/** How the answers end which say that a tap is not done yet, but will be. */
+const PROMISES = [t.errors.doneLater, t.devices.retire.failed(['|']).replace(/.*\|/, '')];
+
 const SEED = 3;
 /** How long the undisturbed app stays open after the tap. */
 export const UNDISTURBED_MS = 40_000;
@@ -233,7 +236,7 @@ export async function recordTap(setting: Setting, kill?: Kill): Promise<readonly
             answer = isOver ? undefined : valueOf(request, given);
           } catch (error) {
             const { message } = error as Error;
-            isPromised = message.endsWith(t.errors.doneLater);
+            isPromised = PROMISES.some((promise) => message.endsWith(promise));
             if (!isPromised) refusal = message;
           }
           trackScreen();

@@ -50,6 +50,12 @@ export function lossesOfRecovery(
   const device = scene.device(tap.by);
   const after = groupsAt(device, back.facts);
   const newer = after.length > before.length ? after.filter((one) => !before.includes(one)) : [];
+  // Nobody can admit the new device to a group that has no other member.
+  const isShared = (group: string): boolean =>
+    scene.devices.some(
+      (one) => one !== device && back.facts.has(`${one.name}${withoutDevice(group)}open`),
+    );
+  const unreachable = [...newer, ...after.filter((group) => !isShared(group))];
   const needsReturn = new Set(
     [...back.facts, ...never.facts]
       .filter((fact) => !fact.startsWith(`${device.name} `))
@@ -61,7 +67,7 @@ export function lossesOfRecovery(
     // No log has the read receipts that the lost device had got.
     !(fact.startsWith(`${device.name} `) && fact.includes(' read by ')) &&
     !needsReturn.has(withoutDevice(fact)) &&
-    !newer.some((group) => fact.startsWith(group)) &&
+    !unreachable.some((group) => fact.startsWith(group)) &&
     (looksDone
       ? back.facts.has(fact) || untapped.facts.has(fact)
       : back.facts.has(fact) && untapped.facts.has(fact));
