@@ -48,7 +48,7 @@ export type Tap = (Request | { readonly request: null }) & {
   readonly isRungFor?: true;
   /** It sends two things that each ring. */
   readonly ringsTwice?: true;
-  /** The device contacts no server afterwards. So offline, the others learn of it only when they meet the device, as the screen must say. */
+  /** Offline, the device has no mailbox afterwards. So the others learn of it only when they meet the device, as the screen must say. */
   readonly endsMail?: true;
   /** No recovery file from before it can apply: the person has no group yet, or the tap is about her devices and files. */
   readonly hasNoFile?: true;

@@ -37,6 +37,8 @@ export const REACH_TAPS = {
     ...onLaptop,
     by: 'Ada',
     prepare: inOneNetwork,
+    // Offline it finds no relay, so the group stays without a mailbox.
+    endsMail: true,
     request: 'setReach',
     args: inClub({ isAnywhere: true }),
   },
