@@ -61,7 +61,8 @@ export async function foundThrough(
   { begin, groupName, name, ref, title = groupName ?? '' }: Founding,
 ): Promise<Result<ActiveMembership, PeerError>> {
   const requested = identityIn(carrier, name);
-  const opening = foundParams({ ...requested, groupName: groupName ?? '' });
+  // The name is a step of its own: a peer writes it only into a new folder, and an earlier attempt may have left one.
+  const opening = foundParams({ ...requested, groupName: '' });
   const usesNatTraversal = carrier.status.natTraversal !== 'off' || null;
   const stayedOutAt = stayedOutAtIn(carrier);
   const options = {
@@ -80,10 +81,7 @@ export async function foundThrough(
   const { peer, status } = founded;
   const inheritsYes =
     groupName !== null && carrier.status.reach?.isAnywhere === true && stayedOutAt === undefined;
-  // A new peer names its group itself, but the app may have been closed before that record was stored.
-  if (groupName && status.groupName === '' && begun !== null) {
-    // The name may be among the pending records, which the founder alone makes final.
-    if (status.pendingCount > 0) return notReady(t.errors.notOpen);
+  if (groupName && status.groupName === '') {
     const named = await peer.info.renameGroup({ name: groupName });
     if (!named.ok) return notReady(t.errors.notOpen);
   }
@@ -91,7 +89,7 @@ export async function foundThrough(
   const copied =
     peer.mailbox.servers.relays.length > 0 ? ok(null) : await copyServers(peer, carrier.status);
   const written = copied.ok && begin !== undefined ? await begin(founded) : copied;
-  if (written.ok) return ok(founded);
+  if (written.ok) return ok(activeMembershipOf(founded.session) ?? founded);
   if (!isForGood(written.error)) return notReady(t.errors.notOpen);
   if (!manager.isShutDown) await leaving.leave(founded.session);
   return impossible(rejectionText(written.error));
