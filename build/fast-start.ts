@@ -66,15 +66,18 @@ export function importsOf(
   return found;
 }
 
-/** Gives each launcher its own copy of main/platform/environment.ts. Shared, these few lines would be one more file to load. */
+/**
+ * Gives each launcher its own copy of main/platform/environment.ts, and the WebRTC process one of rejections.ts. Shared, these few lines
+ * would be one more file to load.
+ */
 export function environmentInLaunchers(): Plugin {
   return {
     name: 'environment-in-launchers',
     enforce: 'pre',
     resolveId: {
-      filter: { id: /\/platform\/environment\.ts$/ },
+      filter: { id: /\/(?:platform\/environment|rejections)\.ts$/ },
       async handler(source, importer) {
-        const program = /\/(\w+)\/launcher\.ts$/.exec(importer ?? '')?.[1];
+        const program = /\/(\w+)(?:\/launcher|-process)\.ts$/.exec(importer ?? '')?.[1];
         const file = program === undefined ? null : await this.resolve(source, importer);
         return file === null ? null : `${file.id}?${program}`;
       },
