@@ -6,7 +6,7 @@ import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
+import { MAILBOX, REDUCED_PICTURE, TOPIC } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
 import type { GroupState } from '../../group/group-state.ts';
 import type { History } from '../../group/history.ts';
@@ -23,6 +23,8 @@ const NEWEST_BYTES = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
 /** The size limit of the bootstrap records: enough for about twenty members. */
 const DIRECTORY_BYTES_MAX = 16 * 1024;
+/** The share of the room that topics may take. A group's topics can be larger than a welcome, and must not displace its members. */
+const TOPIC_SHARE = 1 / 3;
 /** The maximum number of members whose addresses a welcome lists. */
 const ADDRESSES_MAX = 8;
 
@@ -126,7 +128,8 @@ interface Scope {
 
 /**
  * The records that define the roster, the names, the topics and the mailbox's directory, in log order. If they exceed `room`, the newest
- * members are left out first. Removals, and the admission chains of this peer and of `who`, have priority.
+ * members are left out first. Removals, and the admission chains of this peer and of `who`, have priority. Of the topics, the
+ * oldest records are kept that fit {@link TOPIC_SHARE}.
  */
 async function membershipRecords(
   { directories, group, history }: Pick<WelcomeDeps, 'directories' | 'group' | 'history'>,
@@ -151,7 +154,11 @@ async function membershipRecords(
     ...chains.flatMap((admission) => [admission.joiner, admission.invite.maker]),
   ]);
   const isNeeded = (record: Message): boolean => neededDevices.has(subjectOf(record) ?? who);
-  const all = [...latest.values()];
+  let topicBytes = 0;
+  const all = [...latest.values()].filter(
+    (record) =>
+      recordTypeOf(record.body) !== TOPIC || (topicBytes += sizeOf(record)) <= room * TOPIC_SHARE,
+  );
   let usedBytes = 0;
   const tryFit = (record: Message): boolean => (usedBytes += sizeOf(record)) <= room;
   const selected = new Set([

@@ -127,6 +127,25 @@ test('a newcomer sees the old description, pins and open lists, and picks before
   expect(infoAt(ben)).toEqual(info);
 });
 
+test('with more topics than fit a welcome, a newcomer’s mail reaches a member who joined after them', async () => {
+  const world = await World.create();
+  const people = [world.person(3, 'Ada'), world.person(1, 'Ben'), world.person(2, 'Cleo')] as const;
+  const ada = await found(people[0]);
+  const names = Array.from({ length: 200 }, (_, n) => `${n} `.padEnd(40, 'x'));
+  (await Promise.all(names.map((name) => ada.topics.getOrCreateTopic({ name })))).forEach(valueOf);
+  const cleo = await people[2].start({ inviteLink: await linkOf(ada), learner: true });
+  await finalAt(ada, cleo.messages.sendText({ text: 'hello' }));
+  await quit(cleo);
+  await bury(ada);
+
+  const ben = await admit(people[0], ada, people[1]);
+  expect(ben.status().topics.length).toBeGreaterThan(40);
+  valueOf(await ben.messages.sendText({ text: 'I am new' }));
+  await quit(ben);
+  const reader = await people[2].startAndRead({ learner: true });
+  await until(() => expect(pendingTexts(reader)).toContain('I am new'));
+});
+
 test('nothing counts as unposted for a newcomer if the host was killed before it saved its messages’ numbers', async () => {
   const world = await World.create();
   const host = world.person(2, 'Ada');
