@@ -13,21 +13,19 @@ export function StartPeople(props: {
 }) {
   const { openDirectChat } = useActions();
   const contacts = useContacts(null);
-  if (contacts === null || contacts.length === 0) return null;
+  if (contacts === null) return null;
+  if (contacts.length === 0) return <p className="field-hint">{t.contacts.nobodyYet}</p>;
   return (
-    <div className="field">
-      <span className="field-label">{t.contacts.tickOrWrite}</span>
-      <ContactPicker
-        {...props}
-        contacts={contacts}
-        actionOf={(contact) => (
-          <IconButton
-            Icon={MessageCircle}
-            label={t.direct.write(contact.name)}
-            onClick={() => void openDirectChat({ ...placeOf(contact), name: contact.name })}
-          />
-        )}
-      />
-    </div>
+    <ContactPicker
+      {...props}
+      contacts={contacts}
+      actionOf={(contact) => (
+        <IconButton
+          Icon={MessageCircle}
+          label={t.direct.write(contact.name)}
+          onClick={() => void openDirectChat({ ...placeOf(contact), name: contact.name })}
+        />
+      )}
+    />
   );
 }

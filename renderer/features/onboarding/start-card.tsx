@@ -245,9 +245,14 @@ function ModeFields(fields: ComponentProps<typeof InvitationField>) {
       )}
       {form.mode === 'address' && <CodeField {...fields} />}
       {form.mode === 'start' && isInGroup && (
-        <OnDemand>
-          <StartPeople ticked={tickedIn(form)} onChange={(people) => change({ people })} />
-        </OnDemand>
+        <div className="field">
+          <span className="field-label">{t.contacts.tickOrWrite}</span>
+          <div className="start-people">
+            <OnDemand>
+              <StartPeople ticked={tickedIn(form)} onChange={(people) => change({ people })} />
+            </OnDemand>
+          </div>
+        </div>
       )}
     </>
   );

@@ -26,6 +26,7 @@ export const people = {
     refusedIn: (groups: readonly string[]) => `Das ging nicht in ${and(groups)}.`,
     title: 'Leute aus deinen Gruppen',
     as: (group: string, name: string) => `${group} (als ${name})`,
+    nobodyYet: 'In deinen Gruppen ist noch niemand sonst.',
     tickOrWrite: 'Zum Einladen ankreuzen, oder jemandem schreiben',
     more: (n: number) => `Mehr zeigen (${count(n)})`,
     typeOn: (n: number) => `Noch ${count(n)}. Tippe mehr vom Namen.`,

@@ -24,6 +24,7 @@ export const people = {
     refusedIn: (groups: readonly string[]) => `That was not possible in ${and(groups)}.`,
     title: 'People from your groups',
     as: (group: string, name: string) => `${group} (as ${name})`,
+    nobodyYet: 'Nobody else is in your groups yet.',
     tickOrWrite: 'Tick people to invite, or write to one',
     more: (n: number) => `Show more (${count(n)})`,
     typeOn: (n: number) => `${count(n)} more. Type more of the name.`,
