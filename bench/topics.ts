@@ -3,7 +3,7 @@
  *
  *     rows     time to open and scroll a topic, measured alternately with the whole conversation. It builds the view database
  *              directly, without a log. Options: --messages N, --topics N
- *     topics   the app's work for each step, with 100 and with 1,000 topics (scale/steps.ts)
+ *     topics   the app's work for each step, with 10 and with 1,000 topics (scale/steps.ts)
  *     series   the same with 10 and with 100 series
  *     json     time to make, answer and read a series through the JSON interface, beside 10 and beside 100 series
  *
@@ -117,6 +117,6 @@ function measureRows(): void {
 }
 
 if (selected('rows')) measureRows();
-if (selected('topics')) for (const count of [100, 1_000]) await measureTopics(count, checkout);
+if (selected('topics')) for (const count of [10, 1_000]) await measureTopics(count, checkout);
 if (selected('series')) for (const count of [10, 100]) await measureSeries(count, checkout);
 if (selected('json')) for (const count of [10, 100]) await measureJson(count, checkout);

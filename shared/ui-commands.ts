@@ -16,6 +16,7 @@ const KEYS = {
   list: [],
   queue: [],
   topic: [],
+  topics: [],
   'next-unread': ['Alt+Shift+Down'],
   'next-group': ['Alt+Down'],
   'previous-group': ['Alt+Up'],

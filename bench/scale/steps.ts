@@ -21,10 +21,18 @@ export async function measureTopics(count: number, checkout?: string): Promise<v
   await TracedApp.measure(`${count} topics`, options, async (app) => {
     const [shown, other, topic] = [topicIdOf(0), topicIdOf(1), topicIdOf(2)];
     const send = () => app.request('sendText', { text: 'Hello', replyTo: null, topic });
-    // The first message also loads code.
+    const click = (name: string) =>
+      app.driver.page.evaluate((wanted) => {
+        const names = [...document.querySelectorAll<HTMLElement>('.topic > bdi')];
+        names.find(({ textContent }) => textContent === wanted)?.click();
+      }, name);
+    // The first message and the first switch also load code.
     await send();
-    await app.step('showing a topic', () => app.request('selectTopic', { topic: shown }));
-    await app.step('a message', send);
+    await app.request('selectTopic', { topic: shown });
+    for (const name of ['Topic 3', 'Topic 4', 'Topic 5']) {
+      await app.step('a switch', () => click(name));
+      await app.step('a message', send);
+    }
     await app.step('a read mark', () =>
       app.request('markRead', { topic: other, seq: 100 * count }),
     );

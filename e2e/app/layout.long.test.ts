@@ -39,7 +39,7 @@ const LARGE_TEXT = { width: 640, height: 400 };
 const SMALLEST = { width: 350, height: 220 };
 
 const AUDITED =
-  /^(opening|newcomer|electing|elections|catching-up|no-quorum|diverged|club|groups|joining(-written)?|port-in-use|ended|left)$/;
+  /^(opening|newcomer|electing|elections|catching-up|no-quorum|diverged|club|groups|many-topics|joining(-written)?|port-in-use|ended|left)$/;
 
 let gallery: Gallery;
 let page: Page;
@@ -149,6 +149,42 @@ test('in a narrow window nobody is let in who has not been on screen', async () 
     name: 'answerApplicants',
     args: expect.objectContaining({ applicants: 'abcde'.split('').map((name) => name.repeat(64)) }),
   });
+});
+
+test('in a narrow window the topics take one row, with the open one, and no count moves them', async () => {
+  await showAt('many-topics', { width: 480, height: 700 });
+  const row = page.getByRole('navigation', { name: t.topics.title });
+  const tabs = row.locator('.topic:visible');
+  const boxes = () =>
+    tabs.evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  await row.getByRole('button', { name: 'microscope', exact: true }).waitFor();
+  const before = await boxes();
+  expect(before.length).toBeGreaterThan(2);
+  expect(new Set(before.map(({ top }) => top)).size).toBe(1);
+  await page.evaluate(() => {
+    const { topics } = window.fake.answers.snapshot.status;
+    const all = (value: unknown) => Object.fromEntries(topics.map(({ id }) => [id, value]));
+    window.fake.emit('topics-changed', { unread: all(42), mentioned: all(true) });
+  });
+  await tabs.getByText('42').first().waitFor();
+  expect(await boxes()).toEqual(before);
+  expect(await faultsNow(page, 'topic-counts')).toEqual([]);
+  await resize(page, { width: 740, height: 700 });
+  await expect.poll(() => tabs.count()).toBeGreaterThan(before.length);
+});
+
+test('the start form stands still while its people arrive', async () => {
+  const chunk = Promise.withResolvers<void>();
+  await page.goto('about:blank');
+  await page.route('**/start-people-*.js', (route) => chunk.promise.then(() => route.continue()));
+  await showAt('start-people', WIDE);
+  const button = page.getByRole('button', { name: t.start.start.button, exact: true });
+  const before = await button.boundingBox();
+  expect(await page.getByRole('checkbox').count()).toBe(0);
+  chunk.resolve();
+  await page.getByRole('checkbox').first().waitFor();
+  await page.unrouteAll();
+  expect(await button.boundingBox()).toEqual(before);
 });
 
 test.each([0, 300])('a banner moves no row, %i px above the end', async (distance) => {

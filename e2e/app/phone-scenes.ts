@@ -106,7 +106,7 @@ export class PhoneScenes {
             : [];
           const sizes = [control, ...(control.labels ?? []), ...row].map(sizeOf);
           const { left, right } = control.getBoundingClientRect();
-          const isOutside = (left < -1 || right > innerWidth + 1) && !control.matches('.topic');
+          const isOutside = left < -1 || right > innerWidth + 1;
           if (!isOutside && sizes.some((size) => Math.min(...size) > 43.5)) return [];
           const fault = isOutside ? 'sticks out' : sizes[0]?.map(Math.round).join(' × ');
           return `${control.localName}.${control.className} ${fault}`;

@@ -15,7 +15,7 @@ const PHONES = [
 
 /** One scene of each layout. axe takes too long for all of them. */
 const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
+  /^(many-topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share|topics))$/;
 
 let gallery: Gallery;
 let phone: PhoneScenes;

@@ -1,4 +1,4 @@
-/** After its snapshot, a window is sent only the topics that change. */
+/** What a window is told of a group's topics. After its snapshot, it is sent only those that change. */
 import { expect, test, vi } from 'vitest';
 import { advance } from '../host/clock.ts';
 import { applyEvent, INITIAL_STATE } from '../../renderer/store/reducer.ts';
@@ -12,8 +12,8 @@ test('a change in one topic is counted for that topic alone, and sends no other 
   const [ada, ben] = await open('Ada', 'Ben');
   await meet('Club', ada, ben);
   const { messages, topics } = peerIn(ada, 'Club');
-  const say = async (name: string) =>
-    valueOf(await messages.sendText({ text: 'Hi', topic: { name } }));
+  const say = async (name: string, text = 'Hi') =>
+    valueOf(await messages.sendText({ text, topic: { name } }));
   for (const name of ['Trip', 'Food', 'Boats']) await say(name);
   await advance(2_000);
   const group = ben.group('Club');
@@ -36,6 +36,7 @@ test('a change in one topic is counted for that topic alone, and sends no other 
   const { state } = group.readTracker;
   for (const change of [
     () => say('Trip'),
+    () => say('Trip', '@Ben, hi'),
     () => state.markRead({ topic: trip.id, seq: group.lastStatus.commit }),
     () => topics.renameTopic({ topic: trip.id, name: 'Tour' }),
     () => state.muteTopic({ topic: trip.id, isMuted: true }),
@@ -59,4 +60,27 @@ test('a change in one topic is counted for that topic alone, and sends no other 
     expect(screen.status.topics[1]).toBe(food);
   }
   expect(counted).toContain(trip.id);
+});
+
+test('a topic is marked while a mention in it is unread, also if it is muted, and a hit names it', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const { messages } = peerIn(ada, 'Club');
+  const group = ben.group('Club');
+  const { state } = group.readTracker;
+  for (const name of ['Trip', 'Food'])
+    valueOf(await messages.sendText({ text: 'Hi', topic: { name } }));
+  await advance(2_000);
+  const [trip, food] = group.lastStatus.topics.map(({ id }) => id);
+  await state.muteTopic({ topic: food, isMuted: true });
+  valueOf(await messages.sendText({ text: '@Ben, soup?', topic: { name: 'Food' } }));
+  await advance(2_000);
+  const { mentioned, unread } = group.topicUnread;
+  expect([unread, mentioned]).toEqual([{ [trip]: 1, [food]: 2 }, { [food]: true }]);
+  const found = await ben.session.listings.searchAllGroups({ query: 'soup', limit: 10 });
+  expect(found.messages).toMatchObject([{ topicName: 'Food' }]);
+
+  state.markRead({ topic: food, seq: group.lastStatus.commit });
+  await advance(2_000);
+  expect(group.topicUnread.mentioned).toEqual({});
 });

@@ -63,7 +63,7 @@ export type DialogState =
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
   | { readonly kind: 'restore-passkey' }
   | { readonly kind: 'pins' | 'group-info' }
-  | { readonly kind: 'topic' }
+  | { readonly kind: 'topic' | 'topics' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | ({ readonly kind: 'add-option' | 'close-list' | 'list-result' } & ShownList)
   | ({ readonly kind: 'move-event' | 'cancel-event' } & ShownList)

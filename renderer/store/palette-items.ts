@@ -1,20 +1,31 @@
-/** The command palette's items for a query: groups, members, commands and a full-text search. Pure. */
+/** The command palette's items for a query: groups, topics, members, commands and a full-text search. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
-import type { PersonKey } from '../../shared/model.ts';
+import type { PersonKey, TopicId } from '../../shared/model.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { nameMatches } from '../../shared/view/search-text.ts';
 import type { ChatState } from './chat-state.ts';
 import { otherGroups, peopleOf, unreadIn } from './selectors.ts';
 import { counterpartOf } from './composer/typed-commands.ts';
+import { topicsIn, topicsMatching } from './topics.ts';
 import { isCommandEnabled } from './ui-commands.ts';
+
+/** More topics would push the people and commands out of sight. */
+const TOPIC_ITEMS_MAX = 8;
 
 export type PaletteItem =
   | {
       readonly kind: 'group';
       readonly label: string;
       readonly group: GroupRef;
+      readonly unread: number;
+    }
+  /** A topic of the selected group; null is the view of all topics. */
+  | {
+      readonly kind: 'topic';
+      readonly label: string;
+      readonly topic: TopicId | null;
       readonly unread: number;
     }
   /** Searches for this member's messages. */
@@ -38,12 +49,13 @@ export interface PaletteSection {
   readonly items: readonly PaletteItem[];
 }
 
-/** Members are listed only for a non-empty query, since there may be many. */
+/** Topics and members are listed only for a non-empty query, since there may be many. */
 export function paletteSectionsFor(state: ChatState, query: string): readonly PaletteSection[] {
   const matches = ({ label }: PaletteItem): boolean => nameMatches(label, query);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
   const sections: readonly PaletteSection[] = [
     { title: t.groups.title, items: groupItems(state, others).filter(matches) },
+    { title: t.topics.title, items: query.trim() === '' ? [] : topicItems(state, query.trim()) },
     { title: t.people.title, items: query.trim() === '' ? [] : personItems(state).filter(matches) },
     { title: t.palette.commands, items: commandsFor(state, query) },
     { title: t.conversation.title, items: searchItems(state, query.trim()) },
@@ -64,6 +76,17 @@ function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly Pa
     const unread = unreadIn(state, group);
     return { kind: 'group', label: sanitizeLine(group.name), group: group.ref, unread };
   });
+}
+
+function topicItems(state: ChatState, query: string): readonly PaletteItem[] {
+  const found = topicsMatching(topicsIn(state), query).slice(0, TOPIC_ITEMS_MAX);
+  const items = found.map(({ id, name }): PaletteItem => {
+    const unread = state.topicUnread.unread[id] ?? 0;
+    return { kind: 'topic', label: sanitizeLine(name), topic: id, unread };
+  });
+  const label = t.topics.everything;
+  if (state.conversation.topic === undefined || !nameMatches(label, query)) return items;
+  return [...items, { kind: 'topic', label, topic: null, unread: 0 }];
 }
 
 function personItems({ phase, status }: ChatState): readonly PaletteItem[] {

@@ -102,7 +102,7 @@ type PlainField =
 const NO_GROUP = {
   isCached: false,
   status: null,
-  topicUnread: { unread: {}, muted: {} },
+  topicUnread: { unread: {}, mentioned: {}, muted: {} },
   conversation: EMPTY_CONVERSATION,
   presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
@@ -364,7 +364,7 @@ function applySnapshot(
     phase,
     presence,
     status,
-    topicUnread: snapshot.topicUnread ?? NO_GROUP.topicUnread,
+    topicUnread: { ...NO_GROUP.topicUnread, ...snapshot.topicUnread },
     verifiedKeys,
     warning,
     attention: {
@@ -392,7 +392,10 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
   };
 }
 
-function applyTopics(state: ChatState, { list, muted, unread }: TopicsUpdate): ChatState {
+function applyTopics(
+  state: ChatState,
+  { list, mentioned, muted, unread }: TopicsUpdate,
+): ChatState {
   const { status, topicUnread } = state;
   const topics = list && Object.values(patched(byIndex(status?.topics), list));
   return {
@@ -400,6 +403,7 @@ function applyTopics(state: ChatState, { list, muted, unread }: TopicsUpdate): C
     status: status && topics ? { ...status, topics } : status,
     topicUnread: {
       unread: patched(topicUnread.unread, unread),
+      mentioned: patched(topicUnread.mentioned, mentioned),
       muted: patched(topicUnread.muted, muted),
     },
   };

@@ -1,6 +1,8 @@
 /** Selectors for the selected group's topics. Pure. */
+import type { TopicUnreadState } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import { mayWriteIn } from '../../shared/topic-rights.ts';
+import { NAME_MATCHES, nameMatchOf } from '../../shared/view/search-text.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
 import type { Place } from './composer/place.ts';
@@ -8,6 +10,28 @@ import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selector
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const NO_TOPICS: readonly TopicView[] = [];
+
+/** The most topics that the sidebar lists, so that the other groups stay in sight. */
+export const FEATURED_TOPICS_MAX = 12;
+
+const BY_NAME = new Intl.Collator('en', { numeric: true });
+
+/** Computes a value once for each list of topics. Every row asks for its topic at each change of the state. */
+function oncePerList<Value>(compute: (topics: readonly TopicView[]) => Value): typeof compute {
+  const known = new WeakMap<readonly TopicView[], Value>();
+  return (topics) => {
+    const value = known.get(topics) ?? compute(topics);
+    known.set(topics, value);
+    return value;
+  };
+}
+
+const indexOf = oncePerList((topics) => new Map(topics.map((topic) => [topic.id, topic])));
+
+/** The order of every list of topics. It is the same in English and German. */
+export const topicsByName = oncePerList<readonly TopicView[]>((topics) =>
+  topics.toSorted((a, b) => BY_NAME.compare(a.name, b.name)),
+);
 
 /** The selected group's topics, oldest first. */
 export function topicsIn({ status }: Pick<ChatState, 'status'>): readonly TopicView[] {
@@ -18,7 +42,55 @@ export function topicById(
   state: Pick<ChatState, 'status'>,
   topic: TopicId | undefined,
 ): TopicView | undefined {
-  return topic === undefined ? undefined : topicsIn(state).find(({ id }) => id === topic);
+  return topic === undefined ? undefined : indexOf(topicsIn(state)).get(topic);
+}
+
+/** A closed topic is only in the list of all topics. An announcement topic is closed too, but in use. */
+export function isFoldedAway({ isClosed, isForAnnouncements }: TopicView): boolean {
+  return isClosed && isForAnnouncements !== true;
+}
+
+/** Announcements pass a mute. */
+export function isTopicMuted(muted: TopicUnreadState['muted'], topic: TopicView): boolean {
+  return topic.id in muted && topic.isForAnnouncements !== true;
+}
+
+/**
+ * The topics that get a button of their own, by name. If there are too many, announcement topics are kept first and muted ones last. Neither
+ * a message nor an unread count changes the result. If `shown` is not among them it follows them, so that no other moves when it goes.
+ */
+export function featuredTopics(
+  topics: readonly TopicView[],
+  muted: TopicUnreadState['muted'],
+  shown: TopicView | undefined,
+): readonly TopicView[] {
+  const open = topicsByName(topics).filter((topic) => !isFoldedAway(topic));
+  const rank = (topic: TopicView): number =>
+    topic.isForAnnouncements === true ? 0 : topic.id in muted ? 2 : 1;
+  const kept = new Set(open.toSorted((a, b) => rank(a) - rank(b)).slice(0, FEATURED_TOPICS_MAX));
+  const featured = open.filter((topic) => kept.has(topic));
+  return shown === undefined || kept.has(shown) ? featured : [...featured, shown];
+}
+
+/** The topics whose name matches, the best match first. */
+export function topicsMatching(topics: readonly TopicView[], query: string): readonly TopicView[] {
+  const sorted = topicsByName(topics);
+  const matches = sorted.map(({ name }) => nameMatchOf(name, query));
+  return NAME_MATCHES.flatMap((match) => sorted.filter((_, at) => matches[at] === match));
+}
+
+/** The sum of these topics' unread messages. A muted topic counts only if it mentions the user. */
+export function unreadAmong(
+  { mentioned, muted, unread }: TopicUnreadState,
+  topics: readonly TopicView[],
+): { readonly unread: number; readonly isMentioned: boolean } {
+  const counted = topics.filter(
+    (topic) => topic.id in unread && (topic.id in mentioned || !isTopicMuted(muted, topic)),
+  );
+  return {
+    unread: counted.reduce((sum, { id }) => sum + (unread[id] ?? 0), 0),
+    isMentioned: counted.some(({ id }) => id in mentioned),
+  };
 }
 
 /** The visible topic; undefined in the view of all topics. */

@@ -23,7 +23,7 @@ import {
   selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
-import { isClosedToUser, shownTopic } from './topics.ts';
+import { isClosedToUser, shownTopic, topicsIn } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -87,6 +87,8 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       );
     case 'topic':
       return isOpen && canSendToGroup(state.status);
+    case 'topics':
+      return topicsIn(state).length > 0;
     case 'diagnostics':
       return app.capabilities.listens && (isOpen || phase.kind === 'joining');
     case 'forward':
@@ -169,6 +171,10 @@ export function createCommandRunner(
         return;
       case 'block':
         openDialog({ kind: 'block', who: null });
+        return;
+      case 'topic':
+      case 'topics':
+        openDialog({ kind: command });
         return;
       case 'new-group':
         show(null);

@@ -190,6 +190,39 @@ const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
   isClosed: false,
 }));
 
+/** A research group's twelve topics, beside other groups. The user has opened “microscope”. */
+function manyTopics(): Scene {
+  const names =
+    'general,paper-draft,microscope,data-analysis,journal-club,lunch,orders,cluster,Lab news,Conference in Lisbon next September,retreat-2025,random';
+  const topics = names.split(',').map((name, at) => ({
+    id: (16 + at).toString(16).repeat(8),
+    name,
+    by: keyOf(1),
+    isClosed: at === 8 || at === 10,
+    ...(at === 8 && { isForAnnouncements: true as const }),
+  }));
+  const idOf = (at: number): string => topics[at]?.id ?? '';
+  const topic = idOf(2);
+  const rows = TALK.slice(0, 5).map(([author, text], at) =>
+    textRow(at + 1, { author: keyOf(author), text, topic, writtenAt: Date.now() - 60_000 }),
+  );
+  const topicUnread = {
+    unread: { [idOf(0)]: 4, [idOf(1)]: 2, [idOf(7)]: 100, [idOf(8)]: 1 },
+    mentioned: { [idOf(1)]: true },
+    muted: { [idOf(7)]: true, [idOf(11)]: true },
+  } as const;
+  const groups = [
+    groupCard({ name: 'Optics lab', unread: 7, mentions: 1 }),
+    groupCard({ ref: 'choir', name: 'Choir', unread: 3 }),
+    groupCard({ ref: 'family', name: 'Family' }),
+  ];
+  const conversation = { ...conversationOf(rows), topic };
+  return {
+    app: appView({ groups }),
+    snapshot: snapshot({ status: { ...statusWithAdmin(1), topics }, conversation, topicUnread }),
+  };
+}
+
 /** An announcement topic with an event, in a group whose only admin has this id. The user's is 1. */
 function announcing(adminId: number): Scene {
   const topic = '0a'.repeat(8);
@@ -425,6 +458,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'close-list': () => over({ kind: 'close-list', messageId: 'm1' }, showing(pollRows())),
   'list-result': () => over({ kind: 'list-result', messageId: 'm2' }, showing(pollRows())),
   topic: () => over({ kind: 'topic' }),
+  topics: () => over({ kind: 'topics' }, sceneOf('many-topics')),
   'rename-topic': () => over({ kind: 'rename-topic', topic: '00'.repeat(8) }, sceneOf('topics')),
   details: () => fromMenu('m4', t.common.details),
   deletion: () => fromMenu('m2', t.message.delete),
@@ -516,6 +550,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
       { topics: TOPICS },
     ),
+  'many-topics': manyTopics,
   'long-topic': () =>
     showing(
       pollRows().map((row) => ({ ...row, topic: '00'.repeat(8) })),

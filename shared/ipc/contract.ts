@@ -191,6 +191,8 @@ export interface ChatColours {
 export interface TopicUnreadState {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
+  /** The topics in which an unread message mentions or answers the user. */
+  readonly mentioned: Readonly<Record<TopicId, true>>;
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
   readonly muted: Readonly<Record<TopicId, true>>;
 }
@@ -200,6 +202,7 @@ export interface TopicsUpdate {
   /** For `PeerStatus.topics`, by index. */
   readonly list?: Patch<TopicView>;
   readonly unread?: Patch<number>;
+  readonly mentioned?: Patch<true>;
   readonly muted?: Patch<true>;
 }
 

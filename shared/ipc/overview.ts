@@ -16,6 +16,8 @@ export interface ListedMessage {
   readonly id: MessageId;
   /** The author's display name in that group; empty if it is unknown. */
   readonly author: string;
+  /** The name of the message's topic; absent without one. */
+  readonly topicName?: string;
   readonly writtenAt: number;
   /** The message's current text, truncated after the first highlight and some context. */
   readonly text: string;

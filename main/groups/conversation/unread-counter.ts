@@ -103,6 +103,7 @@ export class UnreadCounter {
   readonly #list: UnreadList;
   /** The important messages at the last recount. */
   #mentions: ReadonlySet<MessageId> = new Set();
+  #mentionedIn: Readonly<Record<TopicId, true>> = {};
   readonly #recount = new Alarm(() => this.#source.guard(() => this.recount()));
   /** The number of view updates that added chat messages (`arrived`), and how many of them the last recount included (`counted`). */
   readonly #updates = { arrived: 0, counted: 0 };
@@ -217,6 +218,11 @@ export class UnreadCounter {
     return counts;
   }
 
+  /** The topics in which one of the newest {@link UNREAD_MAX} unread messages mentions or answers the user. */
+  get mentionedIn(): Readonly<Record<TopicId, true>> {
+    return this.#mentionedIn;
+  }
+
   get #unreadPending(): readonly PendingMessageRow[] {
     return this.#unreadAmong(this.#source.pending.folded.rows);
   }
@@ -305,6 +311,7 @@ export class UnreadCounter {
     ]);
     [this.#unread, this.#unreadInTopic] = [unread, unreadInTopic];
     this.#mentions = new Set(list.messages.flatMap(({ id, isMention }) => (isMention ? id : [])));
+    this.#mentionedIn = topicsWithMentions(list.messages, readState.announcements);
     this.#updates.counted = arrived;
     if (!this.#isClosed) this.#deps.listener.onCounted(list);
   }
@@ -337,6 +344,18 @@ export class UnreadCounter {
     this.#recount.clear();
     this.#isClosed = true;
   }
+}
+
+/** An announcement notifies like a mention, but is none. */
+function topicsWithMentions(
+  messages: readonly UnreadMessage[],
+  announcements: AnnouncementScope | undefined,
+): Record<TopicId, true> {
+  const topics: Record<TopicId, true> = {};
+  for (const { isMention, topic } of messages)
+    if (isMention && topic !== undefined && announcements?.topics.includes(topic) !== true)
+      topics[topic] = true;
+  return topics;
 }
 
 /** `readPending` has each author's newest message that the user has read. Ids are ordered by their authors' times. */

@@ -30,7 +30,7 @@ import type { GroupSession } from '../session/group-session.ts';
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<GroupSession, 'closing' | 'openGroup' | 'ref' | 'snapshot'>;
+type Source = Pick<GroupSession, 'closing' | 'lastStatus' | 'openGroup' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
@@ -111,12 +111,13 @@ function shownTextsIn(
 }
 
 function toListedMessage(
-  { ref }: Source,
+  { lastStatus, ref }: Source,
   names: DisplayNames,
   row: TextRow,
   hit: Pick<ListedMessage, 'marks' | 'text'> | null,
 ): ListedMessage {
   const { author, file, id, writtenAt } = row;
+  const topicName = lastStatus?.topics?.find((topic) => topic.id === row.topic)?.name;
   const marks = hit?.marks ?? [];
   const text =
     hit === null
@@ -126,6 +127,7 @@ function toListedMessage(
     group: ref,
     id,
     author: names.get(author) ?? '',
+    ...(topicName !== undefined && { topicName }),
     writtenAt,
     text,
     marks: marks.filter(([, to]) => to <= text.length),

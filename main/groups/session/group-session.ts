@@ -253,7 +253,8 @@ export class GroupSession {
     const { conversation, groupSettings, lastStatus } = this.#context;
     if (lastStatus?.topics === undefined) return null;
     const muted = groupSettings?.muted?.map((topic) => [topic, true] as const) ?? [];
-    return { unread: conversation?.unread.byTopic ?? {}, muted: Object.fromEntries(muted) };
+    const { byTopic = {}, mentionedIn = {} } = conversation?.unread ?? {};
+    return { unread: byTopic, mentioned: mentionedIn, muted: Object.fromEntries(muted) };
   }
 
   async selectTopic({ topic }: GroupArgs<'selectTopic'>): Promise<null> {

@@ -97,6 +97,7 @@ function mergeTopicChanges(first: RendererEvent, second: RendererEvent): Rendere
     ...after,
     ...merged('list'),
     ...merged('unread'),
+    ...merged('mentioned'),
     ...merged('muted'),
   };
   return { ...second, payload };

@@ -5,7 +5,7 @@ import { byIndex, patchBetween } from '../../../shared/util/patch.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 
-const NOTHING_UNREAD: TopicUnreadState = { unread: {}, muted: {} };
+const NOTHING_UNREAD: TopicUnreadState = { unread: {}, mentioned: {}, muted: {} };
 
 export class TopicDiffer {
   readonly session: GroupSession;
@@ -26,12 +26,14 @@ export class TopicDiffer {
     return list ? { list } : null;
   }
 
-  /** The same for their unread counts and mutes. */
+  /** The same for their unread counts, mentions and mutes. */
   takeUnreadChange(): TopicsUpdate | null {
     const [before, now] = [this.#unread, this.session.topicUnread ?? NOTHING_UNREAD];
     this.#unread = now;
     const unread = patchBetween(before.unread, now.unread);
     const muted = patchBetween(before.muted, now.muted);
-    return unread || muted ? { ...(unread && { unread }), ...(muted && { muted }) } : null;
+    const mentioned = patchBetween(before.mentioned, now.mentioned);
+    if (!unread && !muted && !mentioned) return null;
+    return { ...(unread && { unread }), ...(mentioned && { mentioned }), ...(muted && { muted }) };
   }
 }

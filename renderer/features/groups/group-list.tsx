@@ -1,4 +1,4 @@
-/** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
+/** The group list, with each group's last message and unread count, and the open group's topics. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { Archive, BellOff, ChevronDown, Clock, Pin, Plus, Settings } from 'lucide-react';
 import {
@@ -34,6 +34,7 @@ import { ReceivedInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { InvitationLine } from '../direct/chat-invitation.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
+import { TopicList } from '../topics/topic-list.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
 import { GroupListSearch } from './group-list-search.tsx';
@@ -100,7 +101,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         />
       </header>
       <GroupListSearch />
-      <ListContent onChoose={choose} onLeave={closeOverlay} />
+      <ListContent showsTopics={!isOverlay} onChoose={choose} onLeave={closeOverlay} />
       <footer className="groups-foot">
         <IconButton
           Icon={Settings}
@@ -116,6 +117,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
 
 /** The groups and the archive; during a search, the groups whose name or description matches, the people, and the hits. */
 function ListContent(props: {
+  /** Otherwise the topics are above the conversation. */
+  readonly showsTopics: boolean;
   readonly onChoose: (group: GroupCard['ref']) => void;
   readonly onLeave: () => void;
 }) {
@@ -127,6 +130,9 @@ function ListContent(props: {
       key={group.ref}
       group={group}
       isSelected={group.ref === selected}
+      showsTopics={
+        group.ref === selected && props.showsTopics && query === '' && group.isArchived !== true
+      }
       onChoose={onChoose}
     />
   );
@@ -164,11 +170,11 @@ function ListContent(props: {
   );
 }
 
-/** The arrow keys step from the search field through the groups and hits. Enter in the field opens the first. */
+/** The arrow keys step from the search field through the groups, topics and hits. Enter in the field opens the first. */
 function onListKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const { altKey, currentTarget, key, target } = event;
   if (altKey) return;
-  const lines = '.group, .groups-archive, .listed';
+  const lines = '.group, .topic, .topic-action, .groups-archive, .listed';
   moveFocusByArrow(event, `input, ${lines}`);
   if (key !== 'Enter' || !(target instanceof HTMLInputElement) || target.value === '') return;
   const first = currentTarget.querySelector<HTMLElement>(lines);
@@ -212,6 +218,7 @@ function ArchivedGroups(props: {
 const GroupLine = memo(function GroupLine(props: {
   readonly group: GroupCard;
   readonly isSelected: boolean;
+  readonly showsTopics: boolean;
   readonly onChoose: (group: GroupCard['ref']) => void;
 }) {
   const { group, isSelected } = props;
@@ -296,6 +303,7 @@ const GroupLine = memo(function GroupLine(props: {
           </ContextMenu.Positioner>
         </ContextMenu.Portal>
       </ContextMenu.Root>
+      {props.showsTopics && <TopicList />}
     </li>
   );
 });

@@ -18,7 +18,7 @@ import {
   Upload,
   UserPen,
 } from 'lucide-react';
-import { use } from 'react';
+import { lazy, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -35,7 +35,10 @@ import { MissingNotificationPermission } from '../settings/notification-permissi
 import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
 import '../../ui/menu/menu.css';
 import type { NotificationLevel } from '../../../shared/mute.ts';
-import { LeaveDialog } from './leave-dialog.tsx';
+
+const LeaveDialog = lazy(async () => ({
+  default: (await import('./leave-dialog.tsx')).LeaveDialog,
+}));
 
 /** Group actions that open a dialog first. */
 type GroupDialogKind = Exclude<

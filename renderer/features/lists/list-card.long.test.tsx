@@ -1,7 +1,7 @@
 /** UI tests of lists and topics. */
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey, TopicView } from '../../../shared/model.ts';
@@ -210,7 +210,7 @@ test.each([
   expect(offered.filter((label) => label !== t.events.addToCalendar)).toEqual(actions);
 });
 
-test('an announcement topic stays in the bar, unlike a closed one', async () => {
+test('an announcement topic stays in the sidebar, unlike a closed one', async () => {
   const news = { id: 'bb'.repeat(8), name: 'News', by: ben, ...ANNOUNCING };
   show({ status: status({ topics: [...withTrip(true).status.topics, news] }) });
   await screen.findByRole('button', { name: /^News/ });
@@ -250,33 +250,6 @@ test.each([
     expect(asked('reserveForAnnouncements')).toHaveLength(count);
   },
 );
-
-test('of many topics the bar has the shown one and a batch, and more as it is scrolled', async () => {
-  const watchers = new Map<Element, (entries: object[]) => void>();
-  vi.stubGlobal('IntersectionObserver', function (onChange) {
-    return { observe: (element) => watchers.set(element, onChange), disconnect: () => undefined };
-  });
-  onTestFinished(() => vi.unstubAllGlobals());
-  const topics = Array.from({ length: 1_000 }, (_, n) => ({
-    id: n === 999 ? TRIP : `t${n}`,
-    name: `Topic ${n}`,
-    by: ben,
-    isClosed: false,
-  }));
-  show({ status: status({ topics }), conversation: { ...conversationOf([]), topic: TRIP } });
-  const bar = await screen.findByRole('navigation', { name: t.topics.title });
-  const chips = () => [...bar.querySelectorAll('.topic:has(bdi)')];
-  expect([chips().length, chips()[0].textContent]).toEqual([51, 'Topic 999']);
-  act(() => watchers.get(chips().at(-1))([{ isIntersecting: true }]));
-  expect([chips().length, watchers.has(chips().at(-1))]).toEqual([101, true]);
-  act(() =>
-    fake.emit('topics-changed', {
-      list: { 0: { ...topics[0], name: 'Boats' } },
-      unread: { t0: 2 },
-    }),
-  );
-  expect(chips()[1].textContent).toBe(`Boats 2 ${t.topics.unreadAloud}`);
-});
 
 test('Lists loads only the rows that it lacks', async () => {
   show({});

@@ -65,13 +65,16 @@ export function MessageListingPanel(props: {
 }
 
 function ListedText({
-  message: { author, marks, media, text },
+  message: { author, marks, media, text, topicName },
 }: {
   readonly message: ListedMessage;
 }) {
   const Icon = media === undefined ? null : MEDIA_ICONS[media];
   return (
     <span className="hit-text listed-text">
+      {topicName !== undefined && (
+        <span className="hit-topic truncate">{t.topics.exported(sanitizeLine(topicName))} </span>
+      )}
       <span className="listed-author">
         {t.groups.says(author === '' ? t.people.newcomer : author)}
       </span>

@@ -2,7 +2,7 @@
  * A combobox that filters its options as the user types. The focus stays in the input; arrow keys move through the
  * options.
  */
-import { ChevronRight, Search } from 'lucide-react';
+import { ChevronRight, Hash, Search } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
@@ -124,7 +124,7 @@ function OptionContent({ item }: { readonly item: PaletteItem }) {
     <>
       <OptionIcon item={item} />
       <bdi className="offer-words truncate">{item.label}</bdi>
-      {item.kind === 'group' && item.unread > 0 && (
+      {'unread' in item && item.unread > 0 && (
         <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}
       {item.kind === 'person' && <span className="offer-more">{t.palette.writeTo}</span>}
@@ -140,6 +140,8 @@ function OptionIcon({ item }: { readonly item: PaletteItem }) {
       const group = groups.find(({ ref }) => ref === item.group);
       return group && <GroupAvatar group={group} size="small" />;
     }
+    case 'topic':
+      return <Hash size={16} aria-hidden />;
     case 'person':
       return <MemberAvatar who={item.who} size="small" />;
     case 'command':

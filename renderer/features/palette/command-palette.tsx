@@ -1,11 +1,12 @@
-/** The command palette: one search field for groups, members and commands. */
+/** The command palette: one search field for groups, topics, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { type PaletteItem, paletteSectionsFor } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Combobox } from './combobox.tsx';
 
 export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
-  const { openDirectChat, openSearch, run, selectGroup, setGroupListSearch } = useActions();
+  const { openDirectChat, openSearch, run, selectGroup, selectTopic, setGroupListSearch } =
+    useActions();
   const state = useChat((now) => now);
 
   function choose(item: PaletteItem): void {
@@ -14,6 +15,9 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
     switch (item.kind) {
       case 'group':
         void selectGroup({ group: item.group });
+        return;
+      case 'topic':
+        void selectTopic({ topic: item.topic });
         return;
       case 'person':
         void openDirectChat({ who: item.who, name: item.label });

@@ -6,13 +6,14 @@ import { CalendarDays, X } from 'lucide-react';
 import { type KeyboardEvent, type RefObject, useEffect, useId, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { plainHitOf } from '../../../shared/view/plain-hit.ts';
 import { parseSearch } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { shownTopic, topicsIn } from '../../store/topics.ts';
+import { shownTopic, topicById, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
 import { isoDateOf } from '../../text/month.ts';
@@ -188,6 +189,7 @@ function HitLine(props: {
   const { author: key, writtenAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
   const canSend = useChat(({ status }) => canSendToGroup(status));
+  const topic = useChat((state) => topicById(state, hit.row.topic)?.name);
   const hidesProtocolDetails = useHidesProtocolDetails();
   const today = useToday();
   return (
@@ -201,6 +203,9 @@ function HitLine(props: {
           </span>
         )}
       </span>
+      {topic !== undefined && (
+        <span className="hit-topic truncate">{t.topics.exported(sanitizeLine(topic))}</span>
+      )}
       <HitText hit={hit} query={props.query} />
       {hit.row.kind === 'text' && hit.row.list && (
         <span className="hit-head">{describeList(hit.row.list)}</span>

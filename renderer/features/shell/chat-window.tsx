@@ -66,6 +66,8 @@ export function ChatWindow(props: {
   const isSearching = useChat((state) => state.searchRequest !== null);
   const thread = useChat((state) => state.threadRoot);
   const hasThread = thread !== null;
+  // The sidebar folds an archived group away, and its topics with it.
+  const isListed = useChat(({ app }) => selectedGroup(app)?.isArchived !== true);
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
@@ -90,7 +92,7 @@ export function ChatWindow(props: {
         {sides.isStacked && detailsPanel}
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
-        <TopicBar />
+        <TopicBar hasSidebar={!sides.groups.isOverlay && isListed} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
           {isLoaded ? (

@@ -1,103 +1,123 @@
-/** The topic bar above the conversation. Hidden until the group has a topic. */
-import { Menu } from '@base-ui/react/menu';
-import { Bell, BellOff, Settings2, Lock, LockOpen, Megaphone, PenLine, Plus } from 'lucide-react';
-import { memo, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
-import { useShallow } from 'zustand/react/shallow';
-import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { must } from '../../../shared/util/assert.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+/** What the conversation says of its topics: one row above it, and a notice below. Neither shows until the group has a topic. */
+import { Plus } from 'lucide-react';
+import { memo, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
-import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
+import type { TopicView } from '../../../shared/model.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
-import type { ChatState } from '../../store/chat-state.ts';
-import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import {
-  hasHiddenDraft,
+  featuredTopics,
   isInClosedTopic,
-  mayManage,
+  isTopicMuted,
   shownTopic,
   topicsIn,
 } from '../../store/topics.ts';
+import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { MenuButton } from '../../ui/menu/menu-button.tsx';
-import { MenuItem } from '../../ui/menu/menu-item.tsx';
-import './topic-bar.css';
+import { AllTopicsButton, TopicButton, TopicName } from './topic-button.tsx';
+import { TopicMenu } from './topic-menu.tsx';
+import { EVERYTHING, stopProps, useTabStop } from './use-tab-stop.ts';
 
-export function TopicBar() {
-  const { run, selectTopic } = useActions();
+/** Beside the sidebar, which lists the topics, the row only names the open one. */
+export const TopicBar = memo(function TopicBar(props: { readonly hasSidebar: boolean }) {
+  useLanguage();
+  const hasTopics = useChat((state) => topicsIn(state).length > 0);
+  const shown = useChat(shownTopic);
+  if (!hasTopics) return null;
+  if (!props.hasSidebar) return <TopicTabs shown={shown} />;
+  return (
+    <h2 className="topic-heading" aria-live="polite">
+      <TopicName topic={shown} />
+    </h2>
+  );
+});
+
+/** The topics that are not muted and fit whole, and always the open one. The unread counts take no room, so they move nothing. */
+function TopicTabs({ shown }: { readonly shown: TopicView | undefined }) {
+  const { run } = useActions();
   const topics = useChat(topicsIn);
-  const shown = useChat(({ conversation }) => conversation.topic);
+  const muted = useChat(({ topicUnread }) => topicUnread.muted);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
-  const groupUnread = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
-  const closed = useChat(useShallow((state) => topics.filter((topic) => isPutAway(state, topic))));
-  const putAway = new Set(closed);
-  const { mounted, refAt } = useIncrementalList(topics.filter((topic) => !putAway.has(topic)));
-  if (topics.length === 0) return null;
-  const current = topics.find(({ id }) => id === shown);
-  // The shown topic comes first if its own place is not mounted yet.
-  const chips =
-    current === undefined || mounted.includes(current) ? mounted : [current, ...mounted];
+  const tabs = useMemo(
+    () =>
+      featuredTopics(topics, muted, shown).filter(
+        (topic) => topic === shown || !isTopicMuted(muted, topic),
+      ),
+    [muted, shown, topics],
+  );
+  const row = useRef<HTMLDivElement>(null);
+  const visible = useFittingTabs(row, tabs, shown);
+  const keys = ['all', EVERYTHING, ...visible.map(({ id }) => id), 'new'];
+  const { handlers, stop } = useTabStop(keys, shown?.id ?? EVERYTHING);
   return (
     <nav className="topics" aria-label={t.topics.title}>
-      <div className="topics-row">
-        <button
-          type="button"
-          className="topic"
-          aria-current={shown === undefined}
-          onClick={() => void selectTopic({ topic: null })}
-        >
-          {t.topics.everything}
-          <DraftMark topic={null} />
-          {shown !== undefined && <UnreadCount unread={groupUnread} />}
-        </button>
-        {chips.map((topic) => (
-          <TopicButton
-            key={topic.id}
-            ref={refAt(mounted.indexOf(topic))}
-            topic={topic}
-            isShown={topic.id === shown}
+      <div
+        role="toolbar"
+        aria-label={t.topics.title}
+        onKeyDown={(event) => moveFocusByArrow(event, 'button:not([inert])', 'horizontal')}
+        {...handlers}
+      >
+        <AllTopicsButton besides={visible} isIconOnly {...stopProps('all', stop)} />
+        <div ref={row} className="topics-row">
+          <TopicButton topic={undefined} {...stopProps(EVERYTHING, stop)} />
+          {tabs.map((topic) => (
+            <TopicButton
+              key={topic.id}
+              topic={topic}
+              inert={!visible.includes(topic)}
+              {...stopProps(topic.id, stop)}
+            />
+          ))}
+        </div>
+        {shown !== undefined && <TopicMenu topic={shown} />}
+        {shown === undefined && mayOpen && (
+          <IconButton
+            Icon={Plus}
+            size={16}
+            label={t.topics.open.title}
+            onClick={() => run('topic')}
+            {...stopProps('new', stop)}
           />
-        ))}
+        )}
       </div>
-      {closed.length > 0 && (
-        <MenuButton label={t.topics.closedOnes} icon={<Lock size={16} aria-hidden />}>
-          <ClosedTopics topics={closed} />
-        </MenuButton>
-      )}
-      {current !== undefined && <TopicMenu topic={current} />}
-      {mayOpen && (
-        <IconButton
-          Icon={Plus}
-          size={16}
-          label={t.topics.open.title}
-          onClick={() => run('topic')}
-        />
-      )}
     </nav>
   );
 }
 
-/** A closed topic leaves the bar for a menu, unless it needs the user's attention. */
-function isPutAway(state: ChatState, { id, isClosed, isForAnnouncements }: TopicView): boolean {
-  if (!isClosed || isForAnnouncements === true || id === state.conversation.topic) return false;
-  return state.topicUnread.unread[id] === undefined && !hasHiddenDraft(state, id);
-}
-
-function ClosedTopics({ topics }: { readonly topics: readonly TopicView[] }) {
-  const { selectTopic } = useActions();
-  const { mounted, refAt } = useIncrementalList(topics);
-  return mounted.map((topic, at) => (
-    <Menu.Item
-      key={topic.id}
-      ref={refAt(at)}
-      className="menu-item"
-      onClick={() => void selectTopic({ topic: topic.id })}
-    >
-      <bdi>{sanitizeLine(topic.name)}</bdi>
-    </Menu.Item>
-  ));
+/** The shown topic, and those of `tabs` that fit into the row beside it and the row's first child. A hidden tab keeps its width. */
+function useFittingTabs(
+  row: RefObject<HTMLElement | null>,
+  tabs: readonly TopicView[],
+  shown: TopicView | undefined,
+): readonly TopicView[] {
+  // Ids in a string, so that an equal result renders nothing.
+  const [hidden, setHidden] = useState('');
+  useLayoutEffect(() => {
+    const element = row.current;
+    if (element === null) return undefined;
+    const measure = (): void => {
+      const [room = 0, first = 0, ...widths] = [element, ...element.children].map(
+        (box) => box.getBoundingClientRect().width,
+      );
+      let free = room - first - (widths[tabs.findIndex((topic) => topic === shown)] ?? 0);
+      const tooWide = tabs.filter((topic, at) => {
+        const width = topic === shown ? 0 : (widths[at] ?? 0);
+        if (width > free) return true;
+        free -= width;
+        return false;
+      });
+      setHidden(tooWide.map(({ id }) => id).join());
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    for (const box of [element, ...element.children]) observer.observe(box);
+    return () => observer.disconnect();
+  }, [row, shown, tabs]);
+  return useMemo(
+    () => tabs.filter((topic) => topic === shown || !hidden.includes(topic.id)),
+    [hidden, shown, tabs],
+  );
 }
 
 /** Says who can write in the visible topic, unless everybody can. */
@@ -108,106 +128,4 @@ export function TopicNotice() {
   if (isClosed)
     return <p className="topic-closed">{isForAnnouncements ? forMembers : t.topics.isClosed}</p>;
   return isForAnnouncements ? <p className="field-hint topic-announcing">{forAdmins}</p> : null;
-}
-
-const TopicButton = memo(function TopicButton(props: {
-  readonly ref: Ref<HTMLButtonElement> | undefined;
-  readonly topic: TopicView;
-  readonly isShown: boolean;
-}) {
-  const { isShown, ref, topic } = props;
-  useLanguage();
-  const { selectTopic } = useActions();
-  const { isForAnnouncements = false } = topic;
-  const isMuted = useChat(
-    ({ topicUnread }) => !isForAnnouncements && topic.id in topicUnread.muted,
-  );
-  // For the visible topic, the renderer's own unread count is more current.
-  const unread = useChat((state) =>
-    isShown ? state.attention.unreadCount : (state.topicUnread.unread[topic.id] ?? 0),
-  );
-  const button = useRef<HTMLButtonElement>(null);
-  useImperativeHandle(ref, () => must(button.current, 'the button is mounted'), []);
-  useEffect(() => {
-    if (isShown) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [isShown]);
-  return (
-    <button
-      ref={button}
-      type="button"
-      className="topic"
-      aria-current={isShown}
-      data-muted={isMuted}
-      onClick={() => void selectTopic({ topic: topic.id })}
-    >
-      <bdi className="truncate">{sanitizeLine(topic.name)}</bdi>
-      {isForAnnouncements && <Megaphone size={12} aria-label={t.topics.announcements.label} />}
-      {topic.isClosed && !isForAnnouncements && <Lock size={12} aria-label={t.lists.closed} />}
-      {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
-      <DraftMark topic={topic.id} />
-      <UnreadCount unread={unread} />
-    </button>
-  );
-});
-
-function DraftMark({ topic }: { readonly topic: TopicId | null }) {
-  const hasDraft = useChat((state) => hasHiddenDraft(state, topic));
-  return hasDraft ? <PenLine size={12} role="img" aria-label={t.groups.draft} /> : null;
-}
-
-function UnreadCount({ unread }: { readonly unread: number }) {
-  if (unread === 0) return null;
-  return (
-    <span className="topic-count">
-      {' '}
-      {t.topics.unread(unread, TOPIC_UNREAD_MAX)}
-      <span className="sr-only"> {t.topics.unreadAloud}</span>
-    </span>
-  );
-}
-
-/** Menu for the visible topic. An announcement passes a topic's mute like a mention, so none is offered for it. */
-function TopicMenu(props: { readonly topic: TopicView }) {
-  const { by, id: topic, isClosed, isForAnnouncements = false, name } = props.topic;
-  const { closeTopic, muteTopic, openDialog, reserveForAnnouncements } = useActions();
-  const isMuted = useChat(({ topicUnread }) => topic in topicUnread.muted);
-  const mayChange = useChat(({ status }) => mayManage(status, by));
-  const mayReserve = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
-  if (isForAnnouncements && !mayChange) return null;
-  const reopenLabel = isForAnnouncements ? t.topics.announcements.end : t.topics.reopen;
-  return (
-    <MenuButton
-      label={t.topics.actions(sanitizeLine(name))}
-      icon={<Settings2 size={16} aria-hidden />}
-    >
-      {!isForAnnouncements && (
-        <MenuItem
-          Icon={isMuted ? Bell : BellOff}
-          label={isMuted ? t.topics.unmute : t.topics.mute}
-          onClick={() => void muteTopic({ topic, isMuted: !isMuted })}
-        />
-      )}
-      {!isForAnnouncements && mayReserve && (
-        <MenuItem
-          Icon={Megaphone}
-          label={t.topics.announcements.begin}
-          onClick={() => void reserveForAnnouncements({ topic })}
-        />
-      )}
-      {mayChange && (
-        <>
-          <MenuItem
-            Icon={PenLine}
-            label={t.topics.renameIt}
-            onClick={() => openDialog({ kind: 'rename-topic', topic })}
-          />
-          <MenuItem
-            Icon={isClosed ? LockOpen : Lock}
-            label={isClosed ? reopenLabel : t.topics.close}
-            onClick={() => void closeTopic({ topic, isClosed: !isClosed })}
-          />
-        </>
-      )}
-    </MenuButton>
-  );
 }

@@ -1,4 +1,4 @@
-/** Topic components outside the bar: a message's topic label, the menu that moves a message, and the naming dialogs. */
+/** Topic components outside their lists: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, FolderInput } from 'lucide-react';
 import { useState } from 'react';
@@ -12,11 +12,17 @@ import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isClosedToUser, mayManage, topicById, topicsIn } from '../../store/topics.ts';
+import {
+  isClosedToUser,
+  mayManage,
+  topicById,
+  topicsByName,
+  topicsIn,
+} from '../../store/topics.ts';
 import { Submenu } from '../../ui/menu/submenu.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
-import './topic-bar.css';
+import './topics.css';
 
 /** A click filters the conversation to this topic. Hidden while that filter is active. */
 export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable: boolean }) {
@@ -45,7 +51,9 @@ export function MoveToTopicMenu(props: { readonly message: ShownText }) {
   const { moveMessage, showWarning } = useActions();
   const topics = useChat(
     useShallow((state) =>
-      topicsIn(state).filter((one) => !isClosedToUser(state.status, one) || one.id === topic),
+      topicsByName(topicsIn(state)).filter(
+        (one) => !isClosedToUser(state.status, one) || one.id === topic,
+      ),
     ),
   );
   const mayMove = useChat(({ status }) => mayManage(status, author));

@@ -10,6 +10,8 @@ export function MenuButton(props: {
   readonly className?: string;
   /** Open above the button, aligned to its start. The default is below, aligned to its end. */
   readonly isAbove?: boolean;
+  /** -1 in a list whose arrow keys reach the button. */
+  readonly tabIndex?: -1;
   readonly children: ReactNode;
 }) {
   const place =
@@ -22,7 +24,12 @@ export function MenuButton(props: {
   return (
     <span ref={container} className={props.className}>
       <Menu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
-        <Menu.Trigger className="icon-button" aria-label={props.label} title={props.label}>
+        <Menu.Trigger
+          className="icon-button"
+          aria-label={props.label}
+          title={props.label}
+          tabIndex={props.tabIndex ?? 0}
+        >
           {props.icon}
         </Menu.Trigger>
         <Menu.Portal container={container}>

@@ -33,6 +33,7 @@ export const app = {
     list: 'Neue Liste …',
     queue: 'Neue Redeliste …',
     topic: 'Neues Thema …',
+    topics: 'Alle Themen …',
     import: 'Alten Chat importieren …',
     'next-unread': 'Nächste ungelesene Gruppe',
     'next-group': 'Nächste Gruppe',
@@ -97,7 +98,7 @@ export const app = {
 
   palette: {
     title: 'Gehe zu',
-    placeholder: 'Gruppen, Leute und Befehle',
+    placeholder: 'Gruppen, Themen, Leute und Befehle',
     offers: 'Vorschläge',
     nothing: 'Nichts gefunden.',
     commands: 'Befehle',

@@ -108,6 +108,9 @@ export const listsAndTopics = {
     mute: 'Stummschalten',
     unmute: 'Stummschaltung aufheben',
     muted: 'stumm',
+    filter: 'Thema suchen',
+    unreadOnes: 'Ungelesen',
+    otherOnes: 'Weitere Themen',
     closedOnes: 'Geschlossen',
     isClosed: 'Dieses Thema ist geschlossen. Seine Nachrichten bleiben.',
     announcements: {

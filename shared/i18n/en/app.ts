@@ -33,6 +33,7 @@ export const app = {
     list: 'New list…',
     queue: 'Take turns…',
     topic: 'New topic…',
+    topics: 'All topics…',
     import: 'Import an old chat…',
     'next-unread': 'Next unread group',
     'next-group': 'Next group',
@@ -99,7 +100,7 @@ export const app = {
 
   palette: {
     title: 'Go to',
-    placeholder: 'Groups, people and commands',
+    placeholder: 'Groups, topics, people and commands',
     offers: 'Offers',
     nothing: 'Nothing found.',
     commands: 'Commands',

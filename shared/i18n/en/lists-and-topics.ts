@@ -102,6 +102,9 @@ export const listsAndTopics = {
     mute: 'Mute',
     unmute: 'Unmute',
     muted: 'muted',
+    filter: 'Find a topic',
+    unreadOnes: 'Unread',
+    otherOnes: 'Other topics',
     closedOnes: 'Closed',
     isClosed: 'This topic is closed. Its messages stay.',
     announcements: {
