@@ -9,7 +9,7 @@ import type { Text } from '../../shared/record/contents.ts';
 import type { PictureFile } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
 import {
-  assignedTopicIn,
+  topicNamingIn,
   type Payload,
   payloadOf,
   type PayloadOfKind,
@@ -49,7 +49,7 @@ export function topicField(
   rulings: Rulings,
 ): string {
   if (entry.kind !== 'message') return '';
-  const assigned = topicOf(topicAssignments, entry, assignedTopicIn(entry.body));
+  const assigned = topicOf(topicAssignments, entry, topicNamingIn(entry.body));
   const topic = assigned && allowedTopicAt(rulings, entry, assigned);
   return topic === undefined ? '' : `,"topic":"${topic}"`;
 }
@@ -83,13 +83,17 @@ function mentionFields(mentions: readonly Mention[] | undefined): object | undef
   return mentions?.map(({ name, who }) => ({ name, who }));
 }
 
-function textFields({ file, list, mentions, replyTo, text }: Text): Record<string, unknown> {
+function textFields(payload: Text): Record<string, unknown> {
+  const { file, isThreadOnly, list, mentions, program, replyTo, text, thread } = payload;
   return {
     text,
     re: replyTo,
     mentions: mentionFields(mentions),
     file: fileFields(file),
     list: listFields(list),
+    thread,
+    threadOnly: isThreadOnly,
+    program,
   };
 }
 

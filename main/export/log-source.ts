@@ -182,8 +182,7 @@ class DirectoryFromLog {
     const ordered = orderDecodedBacklog(pending, { self: '', now: Infinity }).map((decoded) => {
       const message = { ...decoded, writtenAt: decoded.sentAt };
       const { author, payload } = message;
-      const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
-      const topic = topicOf(topicAssignments, message, assigned);
+      const topic = topicOf(topicAssignments, message, payload);
       if (payload.kind === 'member-name') {
         this.#pendingNames.set(author, payload.name);
         const first = firstDeviceOf(author);

@@ -5,11 +5,10 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { LIST } from '../../shared/record/record-types.ts';
 import { isAddition } from '../../shared/record/record.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ListChange, ListEvent, MemberLeftEvent } from '../../shared/view/seats.ts';
-import { AUTHOR, hasType, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
+import { AUTHOR, IS_LIST, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */
 export const LISTS_LAYOUT = `
@@ -24,11 +23,11 @@ CREATE TABLE steps (
 CREATE INDEX steps_of ON steps (list, seq);
 CREATE INDEX steps_by ON steps (author, list);
 CREATE TABLE gone (seq INTEGER PRIMARY KEY, step TEXT NOT NULL) STRICT;
-CREATE INDEX rows_lists ON rows (place) WHERE ${hasType(LIST)};
+CREATE INDEX rows_lists ON rows (place) WHERE ${IS_LIST};
 `;
 
 /** SQL for a message in `rows`: the option labels that its author has added, one per line; null if there are none. */
-export const ADDED_LABELS = `CASE WHEN ${hasType(LIST)} THEN (
+export const ADDED_LABELS = `CASE WHEN ${IS_LIST} THEN (
   SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = ${AUTHOR}) END`;
 
 /** The kind with which a `MemberLeftEvent` is stored. */
@@ -106,7 +105,7 @@ function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
       `INSERT INTO steps (seq, id, list, author, label, step)
-       SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND ${hasType(LIST)}`,
+       SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND ${IS_LIST}`,
     ),
     addDeparture: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
     inheritanceOf: db.prepare(`SELECT seq FROM gone WHERE step ->> 'heir' = ?`),
@@ -120,9 +119,7 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     rowIndexes: db
-      .prepare(
-        `SELECT place FROM rows WHERE ${hasType(LIST)} AND kind = ${TEXT_ROW} ORDER BY place DESC`,
-      )
+      .prepare(`SELECT place FROM rows WHERE ${IS_LIST} AND kind = ${TEXT_ROW} ORDER BY place DESC`)
       .pluck(),
     messageOf: db
       .prepare(`SELECT list FROM steps WHERE id = ? AND author = ?

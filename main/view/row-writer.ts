@@ -127,8 +127,9 @@ export class RowWriter {
       replyTo,
     );
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
-    if (row.topic !== undefined && entry.after !== null)
-      this.#tables.topics.add(row, row.topic, entry.after);
+    const namedBy = row.kind === 'text' && row.writtenIn !== undefined ? entry.id : entry.after;
+    if (row.topic !== undefined && namedBy !== null)
+      this.#tables.topics.add(row, row.topic, namedBy);
     const parent = replyTo === null ? null : this.#tables.replies.parentOf(id);
     if (parent !== null) return [parent];
     const leaver = memberLeftIn(row);
@@ -218,6 +219,8 @@ export class RowWriter {
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
     this.#tables.proofs.remove(rowIndex);
+    // A tombstone names no topic, and a rebuilt view must have the same rows.
+    this.#tables.topics.remove(id, author);
     this.#sql.erase.run(ERASED_ROW, rowIndex);
     return rowIndex;
   }

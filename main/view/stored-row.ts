@@ -8,8 +8,8 @@ import { readUuid, UUID_BYTES, writeUuid } from '../../shared/protocol/wire/uuid
 import type { Text } from '../../shared/record/contents.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import { decodeContent, type Payload } from '../../shared/record/payload.ts';
-import { FILE, LIST, TEXT } from '../../shared/record/record-types.ts';
-import { decodeRecord } from '../../shared/record/record.ts';
+import { LIST, PLACED_LIST, TEXT } from '../../shared/record/record-types.ts';
+import { decodeRecord, hasFile, hasList } from '../../shared/record/record.ts';
 import { must } from '../../shared/util/assert.ts';
 import { fromFormat, toFormat } from '../../shared/util/rename-keys.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -108,10 +108,13 @@ const MORE_NAMES = {
 /** SQL for a row's `writtenAt`. The column `sent_at` has the time that the author signed. */
 export const WRITTEN_AT = `coalesce(more ->> '${MORE_NAMES.writtenAt}', sent_at)`;
 
-/** SQL that is true for a row whose record has this type. */
-export function hasType(type: number): string {
-  return `substr(body, 1, 1) = x'${type.toString(16).padStart(2, '0')}'`;
+/** SQL that is true for a row whose record has one of these types. */
+export function hasType(...types: readonly number[]): string {
+  const bytes = types.map((type) => `x'${type.toString(16).padStart(2, '0')}'`);
+  return `substr(body, 1, 1) IN (${bytes.join()})`;
 }
+
+export const IS_LIST = hasType(LIST, PLACED_LIST);
 
 /** The stored keys of a `ProtocolSummary`. */
 export const SUMMARY_NAMES = { droppedVoters: 'away', returnedVoters: 'back' } as const;
@@ -193,7 +196,7 @@ export function textOf(body: Uint8Array): string {
 
 /** The file or the list attached to a message. */
 export function attachmentsInBody(body: Uint8Array): Pick<Text, 'file' | 'list'> {
-  const payload = body[0] === FILE || body[0] === LIST ? payloadIn(body) : null;
+  const payload = hasFile(body) || hasList(body) ? payloadIn(body) : null;
   return payload?.kind === 'text' ? payload : {};
 }
 

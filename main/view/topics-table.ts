@@ -14,7 +14,7 @@ import { idBytes, keyBytes } from './stored-row.ts';
 const BLOCK = 1_024;
 
 /**
- * Every record that puts a message into a topic or takes it out (a topic assignment, a move or a rewording) is stored, because its author can delete it, which restores
+ * Every record that puts a message into a topic or takes it out (the message itself, a topic assignment, a move or a rewording) is stored, because its author can delete it, which restores
  * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `

@@ -9,7 +9,6 @@ import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { LIST } from '../../shared/record/record-types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
 import { isCurrentList } from '../../shared/view/events.ts';
@@ -59,7 +58,7 @@ import {
   isBy,
   keyBytes,
   TEXT_ROW,
-  hasType,
+  IS_LIST,
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
@@ -520,7 +519,7 @@ function prepare(db: SqlDatabase) {
     read: rowsWhere('place BETWEEN ? AND ? ORDER BY place'),
     readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
-    list: rowsWhere(`place = ? AND ${hasType(LIST)}`),
+    list: rowsWhere(`place = ? AND ${IS_LIST}`),
     newest: rowsWhere(`kind IN (${TEXT_ROW}, ${CALL_ROW}) ORDER BY place DESC LIMIT 1`),
     seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db

@@ -1,7 +1,7 @@
 /** A text with what comes with it, and the rules for names and reactions. */
 import type { Attachment } from '../files/attachment.ts';
 import { graphemesOf } from '../markup/truncate.ts';
-import type { Mention, MessageId } from '../model.ts';
+import type { Mention, MessageId, TopicId } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { ValueOf } from './declaration.ts';
 import type { List } from './list.ts';
@@ -17,7 +17,17 @@ export interface Text {
   /** The message that this one replies to. */
   readonly replyTo?: MessageId;
   readonly mentions?: readonly Mention[];
+  /** The topic in which it was written. Its row has the topic in which it now stands (topic.ts). */
+  readonly writtenIn?: TopicId;
+  /** The first message of its thread. A reply in a stored log lacks it, and belongs to the thread of the message that it replies to. */
+  readonly thread?: MessageId;
+  /** It stands in its thread alone, and not in the conversation. */
+  readonly isThreadOnly?: true;
+  /** The name of the program that has posted it through its author's peer. */
+  readonly program?: string;
 }
+
+export const PROGRAM_NAME_BYTES_MAX = 128;
 
 /** The longest existing emoji takes 35 bytes. */
 const EMOJI_BYTES_MAX = 40;

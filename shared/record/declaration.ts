@@ -12,6 +12,13 @@ export type Permission =
   | 'custom';
 
 export type Trait =
+  /** It is a message with a file, or with a list. */
+  | 'file'
+  | 'list'
+  /** It is a message that can name its topic, its thread and a program. */
+  | 'placed'
+  /** It stands in its thread alone. The type says so, because a tombstone keeps its type and loses its content. */
+  | 'thread-only'
   /** It is deleted together with the message that it amends. */
   | 'deleted-with-message'
   /** An admin can delete it by itself, although it is an amendment. */

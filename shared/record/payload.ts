@@ -9,16 +9,23 @@ import {
   type PeerKey,
   type PersonKey,
   personKeyFrom,
-  type TopicId,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { declarationOf, type PayloadOf } from './declaration.ts';
 import { deletingAdminIn } from './erasure.ts';
-import { TEXT, TOPIC_ASSIGNMENT } from './record-types.ts';
+import { hasTrait, TEXT, TOPIC_ASSIGNMENT } from './record-types.ts';
 import type * as types from './record-types.ts';
-import { decodeRecord, isAmendment, isControlRecord, isErased, textIn, valueIn } from './record.ts';
+import {
+  decodeRecord,
+  isAmendment,
+  isControlRecord,
+  isErased,
+  recordTypeOf,
+  textIn,
+} from './record.ts';
+import type { TopicNaming } from './topic.ts';
 
 /** A message with its payload decoded, and its author resolved to a person. */
 export interface DecodedMessage {
@@ -122,7 +129,8 @@ export function decodeContent(type: number, content: Uint8Array): Payload {
   return { kind, ...((declared.fields?.(value) ?? value) as object) } as Payload;
 }
 
-/** The topic that a topic assignment assigns to its author's next record; null for other record types. */
-export function assignedTopicIn(body: Uint8Array): TopicId | null {
-  return valueIn(TOPIC_ASSIGNMENT, body)?.topic ?? null;
+/** The payload of a record that can name a topic. Any other record is not decoded. */
+export function topicNamingIn(body: Uint8Array): TopicNaming {
+  const type = recordTypeOf(body);
+  return type === TOPIC_ASSIGNMENT || hasTrait(type, 'placed') ? payloadOf(body) : OPAQUE;
 }

@@ -72,7 +72,14 @@ import {
   recordedInvite,
   sealedSubscription,
 } from './layouts/members.ts';
-import { attachment, linkPreview, reply, words } from './layouts/texts.ts';
+import {
+  attachment,
+  linkPreview,
+  placement,
+  placementInThread,
+  reply,
+  words,
+} from './layouts/texts.ts';
 import { openListOf, type OptionPick } from './list.ts';
 import { isRelayUrl, RELAYS_MAX } from './mailbox.ts';
 import { EVENT_TIME_MAX } from './schedule.ts';
@@ -128,6 +135,7 @@ export interface Deletion {
 type WithRole<Value> = Value & { readonly asAdmin: boolean };
 
 const asText = (value: Text): TextFields => value;
+const inThread = (value: Text): TextFields => ({ ...value, isThreadOnly: true });
 const asPick = (value: OptionPick): OptionPick => value;
 const asDeletion = ({ message }: Deletion): Deletion => ({ message });
 const byMember = <Value>(value: Value): WithRole<Value> => ({ ...value, asAdmin: false });
@@ -166,12 +174,14 @@ export const TEXT_WITH_REFERENCES = define(2, 'member', {
 });
 /** A file, with or without a text. */
 export const FILE = define(3, 'member', {
+  traits: ['file'],
   layout: merge(merge(reply, struct({ file: attachment })), words),
   kind: 'text',
   fields: asText,
 });
 /** A question with options that people can pick (list.ts). */
 export const LIST = define(4, 'member', {
+  traits: ['list'],
   layout: merge(struct({ list: newList }), words),
   kind: 'text',
   fields: (value) => asText({ ...value, list: openListOf(value.list) }),
@@ -180,6 +190,38 @@ export const LIST = define(4, 'member', {
 export const UPDATE_NOTICE = define(5, 'member', {
   traits: ['bookkeeping'],
   layout: struct({}) as Layout<never>,
+});
+/** Like {@link TEXT_WITH_REFERENCES}, {@link FILE} and {@link LIST}, for a message with a topic, a thread or a program. */
+export const PLACED_TEXT = define(6, 'member', {
+  traits: ['placed'],
+  layout: merge(placement, words),
+  kind: 'text',
+  fields: asText,
+});
+export const PLACED_FILE = define(7, 'member', {
+  traits: ['placed', 'file'],
+  layout: merge(merge(placement, struct({ file: attachment })), words),
+  kind: 'text',
+  fields: asText,
+});
+export const PLACED_LIST = define(8, 'member', {
+  traits: ['placed', 'list'],
+  layout: merge(merge(placement, struct({ list: newList })), words),
+  kind: 'text',
+  fields: (value) => asText({ ...value, list: openListOf(value.list) }),
+});
+/** Like {@link PLACED_TEXT} and {@link PLACED_FILE}, for an answer that stays in its thread. */
+export const THREAD_TEXT = define(9, 'member', {
+  traits: ['placed', 'thread-only'],
+  layout: merge(placementInThread, words),
+  kind: 'text',
+  fields: inThread,
+});
+export const THREAD_FILE = define(10, 'member', {
+  traits: ['placed', 'thread-only', 'file'],
+  layout: merge(merge(placementInThread, struct({ file: attachment })), words),
+  kind: 'text',
+  fields: inThread,
 });
 
 // Types 32 to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that does
@@ -208,7 +250,7 @@ export const LIST_OPTION = define(35, 'member', {
   layout: merge(struct({ message: messageId, option: optionNumber }), listOption),
   kind: 'option',
 });
-/** The author's next record belongs to a topic (topic.ts). */
+/** In stored logs: the author's next record belongs to a topic (topic.ts). */
 export const TOPIC_ASSIGNMENT = define(36, 'member', {
   layout: struct({ topic: topicId }),
   kind: 'topic-assignment',

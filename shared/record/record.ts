@@ -186,6 +186,16 @@ export function isAddition(bytes: Uint8Array): boolean {
   return hasTrait(bytes[0], 'deleted-with-message');
 }
 
+/** True for a message with a file, unless it is erased. */
+export function hasFile(bytes: Uint8Array): boolean {
+  return hasTrait(bytes[0], 'file');
+}
+
+/** True for a message with a list, unless it is erased. */
+export function hasList(bytes: Uint8Array): boolean {
+  return hasTrait(bytes[0], 'list');
+}
+
 /** True for the admission of a person or of a linked device. */
 export function isAdmission(bytes: Uint8Array): boolean {
   return bytes[0] === ADMISSION || bytes[0] === DEVICE_ADMISSION;

@@ -1,8 +1,6 @@
 /**
- * A message in a topic is an ordinary text, which every version can show. A separate record
- * before it, a *topic assignment*, names the topic.
- *
- * The topic assignment comes first so that a message never appears without its topic.
+ * A message names its topic in its own record, so deleting it takes it out of the topic. In stored logs a separate record before it,
+ * a *topic assignment*, names the topic.
  */
 import {
   type DeviceOrPersonKey,
@@ -35,21 +33,28 @@ interface AuthoredRecord {
   readonly device?: PeerKey;
 }
 
+/** The part of a payload that can name a topic. */
+export interface TopicNaming {
+  readonly kind: string;
+  readonly topic?: TopicId | null;
+  readonly writtenIn?: TopicId;
+}
+
 /**
- * Returns a record's topic; call it for each of an author's records in order. `assignedTopic` is the topic that the record
- * names, if it is a topic assignment. A message's signature covers the previous record's id, so its topic assignment cannot be forged.
+ * Returns the topic in which a record was written; call it for each of an author's records in order. A message's signature covers the
+ * previous record's id, so its topic assignment cannot be forged.
  */
 export function topicOf(
   topicAssignments: TopicAssignments,
   record: AuthoredRecord,
-  assignedTopic: TopicId | null,
+  { kind, topic, writtenIn }: TopicNaming,
 ): TopicId | undefined {
   const { after, id } = record;
   const signer = signerOf(record);
   const before = topicAssignments[signer];
-  if (assignedTopic !== null) topicAssignments[signer] = { id, topic: assignedTopic };
+  if (kind === 'topic-assignment' && topic) topicAssignments[signer] = { id, topic };
   else if (before !== undefined) delete topicAssignments[signer];
-  return after === undefined || after === before?.id ? before?.topic : undefined;
+  return writtenIn ?? (after === undefined || after === before?.id ? before?.topic : undefined);
 }
 
 /** The topic id at the start of these bytes. */

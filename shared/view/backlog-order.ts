@@ -210,6 +210,8 @@ function* neededBy(item: BacklogItem): Generator<string> {
   yield `member ${signerOf(item)}`;
   if ('message' in payload) yield payload.message;
   if (kind === 'text' && payload.replyTo !== undefined) yield payload.replyTo;
+  if (kind === 'text' && payload.thread !== undefined) yield payload.thread;
+  if (kind === 'text' && payload.writtenIn !== undefined) yield `topic ${payload.writtenIn}`;
   if (kind === 'pick') yield `option ${payload.message} ${payload.option}`;
   if (kind === 'admission') yield `member ${payload.invite.maker}`;
   if (kind === 'admission' && payload.invite.device === 'recovery')

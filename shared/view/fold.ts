@@ -16,7 +16,7 @@ import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { isInfoChangePermitted } from '../record/group-info.ts';
 import {
-  assignedTopicIn,
+  topicNamingIn,
   type SignatureCheck,
   type PayloadOfKind,
   verifiedPayloadOf,
@@ -198,9 +198,12 @@ function foldMessage(
 ): FoldUpdate | null {
   const { adminRecordSeqs, members, deviceOnlyDepartures } = rulings;
   const entry = withPersonAsAuthor(signed, rulings);
-  const assignedTopic = assignedTopicIn(entry.body);
-  const topic = topicOf(state.topicAssignments, signed, assignedTopic);
-  if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
+  const naming = topicNamingIn(entry.body);
+  const topic = topicOf(state.topicAssignments, signed, naming);
+  if (
+    naming.kind === 'topic-assignment' ||
+    (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq))
+  )
     return null;
   // A retired device's key may be stolen, so its signatures prove nothing.
   const isRetired = isRetiredAt(rulings, signed.author, signed.seq);

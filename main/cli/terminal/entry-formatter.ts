@@ -5,7 +5,7 @@ import { english } from '../../../shared/i18n/en.ts';
 import { type MessageId, personKeyFrom, type Seq, type TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import {
-  assignedTopicIn,
+  topicNamingIn,
   type DecodedMessage,
   type Payload,
   type PayloadOfKind,
@@ -40,10 +40,10 @@ export class EntryFormatter {
   entryLine(entry: Entry, peer: Peer, topicAssignments: TopicAssignments): string | null {
     const { body, id, kind, seq } = entry;
     if (kind !== 'message') return `#${seq} -- ${this.#describeProtocolEntry(entry)}`;
-    const assignedTopic = assignedTopicIn(body);
-    const assigned = topicOf(topicAssignments, entry, assignedTopic);
+    const naming = topicNamingIn(body);
+    const assigned = topicOf(topicAssignments, entry, naming);
     const topic = assigned && allowedTopicAt(peer.rulingsFrom(seq), entry, assigned);
-    if (assignedTopic !== null) return null;
+    if (naming.kind === 'topic-assignment') return null;
     this.#trackSeq(id, seq);
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
     return `#${seq} ${label}${this.#lineOfFinal(entry, peer)}`;

@@ -2,8 +2,7 @@
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf, type DecodedMessage } from '../../../shared/record/payload.ts';
-import { LIST } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { hasList } from '../../../shared/record/record.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ListResult } from '../../peer/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -146,5 +145,5 @@ export class TerminalTranscript {
 }
 
 function isList({ body, kind }: Entry): boolean {
-  return kind === 'message' && recordTypeOf(body) === LIST;
+  return kind === 'message' && hasList(body);
 }

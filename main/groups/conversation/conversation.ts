@@ -225,12 +225,7 @@ export class Conversation {
 
   /** Corrects a newly seen message's time and assigns its topic. */
   #registerArrival(message: DecodedMessage): PendingMessage {
-    const { payload } = message;
-    const topic = topicOf(
-      this.#topicAssignments,
-      message,
-      payload.kind === 'topic-assignment' ? payload.topic : null,
-    );
+    const topic = topicOf(this.#topicAssignments, message, message.payload);
     const corrected = {
       ...this.#withWrittenAt(message),
       ...(topic !== undefined && { topic }),

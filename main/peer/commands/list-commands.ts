@@ -14,16 +14,14 @@ import {
   ADMIN_LIST_CLOSING,
   ADMIN_RESCHEDULE,
   ADMIN_SERIES_END,
-  LIST,
   LIST_CLOSING,
   LIST_OPTION,
   LIST_PICK,
   SCHEDULE,
   SERIES,
   STANDING_PICK,
-  TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { hasList } from '../../../shared/record/record.ts';
 import {
   type CalendarEvent,
   isSameSchedule,
@@ -56,6 +54,7 @@ import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult, OccurrenceFilter } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
+import { messageRecordOf } from './message-record.ts';
 
 export type { ListResult };
 
@@ -65,7 +64,7 @@ export interface ListCommandsDeps extends Pick<
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
-  readonly topics: Pick<TopicCommands, 'enqueueTopicAssignment' | 'rewordingError'>;
+  readonly topics: Pick<TopicCommands, 'rewordingError' | 'topicForMessage'>;
 }
 
 /** Of a series, the next occurrence unless one is named. */
@@ -168,7 +167,7 @@ export class ListCommands {
   async closeList({ message, tap }: Closing & Tapped): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
-    if (found === null || recordTypeOf(found.body) !== LIST) return NO_LIST;
+    if (found === null || !hasList(found.body)) return NO_LIST;
     const isOwn = group.isSelfPerson(found.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can close a list');
@@ -229,16 +228,16 @@ export class ListCommands {
       // A schedule never affects who is on the list: only a closing ends the picks.
       ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
-    const record = recordOf(
-      TEXT_WITH_REFERENCES,
-      changeNoticeOf(
+    // If the topic is closed, the notice has none.
+    const open = this.#deps.topics.topicForMessage(topic);
+    const record = messageRecordOf({
+      ...changeNoticeOf(
         change,
         { affected, event, before: list.event },
         { members, selfPerson: group.selfPerson },
       ),
-    );
-    // If the topic is closed, the notice has none.
-    this.#deps.topics.enqueueTopicAssignment(topic);
+      writtenIn: open.ok ? open.value : undefined,
+    });
     return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
   }
 

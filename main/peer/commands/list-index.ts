@@ -13,7 +13,6 @@ import {
   DEPARTURE,
   DEVICE_DELETION,
   HIDING,
-  LIST,
   LIST_CLOSING,
   LIST_OPTION,
   LIST_PICK,
@@ -23,7 +22,7 @@ import {
   SERIES,
   STANDING_PICK,
 } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { hasList, recordTypeOf } from '../../../shared/record/record.ts';
 import { titleOf } from '../../../shared/record/schedule.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
@@ -294,8 +293,7 @@ export class ListIndex implements MessageListener {
   async #find(messageId: MessageId): Promise<Entry | Message | null> {
     const { history, status } = this.#deps;
     const found = await history.find(messageId);
-    if (found === null || recordTypeOf(found.body) !== LIST || history.hiderOf(messageId) !== null)
-      return null;
+    if (found === null || !hasList(found.body) || history.hiderOf(messageId) !== null) return null;
     const [entry] = await history.read({ only: { message: messageId }, from: 1, to: Infinity });
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }

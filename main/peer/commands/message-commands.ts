@@ -24,23 +24,26 @@ import {
   TEXT_BYTES_MAX,
 } from '../../../shared/model.ts';
 import type { CallSummary } from '../../../shared/calls/call-summary.ts';
-import { isEmoji, isOneEmoji, type Text } from '../../../shared/record/contents.ts';
+import {
+  isEmoji,
+  isName,
+  isOneEmoji,
+  PROGRAM_NAME_BYTES_MAX,
+  type Text,
+} from '../../../shared/record/contents.ts';
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
   CALL,
   CUT_RING,
   EDIT,
-  FILE,
   hasTrait,
   HIDING,
   LINK_PREVIEW,
-  LIST,
   REACTION,
   SCHEDULE,
   SERIES,
   TEXT,
-  TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
 import {
   isAmendment,
@@ -52,7 +55,7 @@ import { type Schedule, scheduleProblem } from '../../../shared/record/schedule.
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
-import { type EncodedRecord, plainTextRecordOf, recordOf } from '../record/encoded-record.ts';
+import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { CLOSED_REJECTION } from './list-commands.ts';
@@ -61,6 +64,8 @@ import type { AdminDeletions } from './admin-deletions.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
+import { messageRecordOf, type NewMessage } from './message-record.ts';
+import { TOPIC_ID_BYTES } from '../../../shared/record/topic.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
@@ -77,13 +82,17 @@ export interface MessagePlacement {
   /** The message that this one replies to. */
   readonly replyTo?: MessageId | undefined;
   readonly topic?: TopicRef | undefined;
+  /** See `Text`. */
+  readonly thread?: MessageId | undefined;
+  readonly isThreadOnly?: boolean | undefined;
+  readonly program?: string | undefined;
 }
 
 interface NewText extends MessagePlacement {
   readonly text: string;
 }
 
-interface NewListMessage extends NewList, Omit<NewText, 'replyTo'> {
+interface NewListMessage extends NewList, Pick<NewText, 'text' | 'topic'> {
   readonly schedule?: Schedule | undefined;
 }
 
@@ -103,6 +112,8 @@ const NOT_ERASABLE = badCommand(
 );
 const DELETED_REJECTION = badCommand('message-deleted', 'that message is deleted');
 
+const ANY_TOPIC = '00'.repeat(TOPIC_ID_BYTES);
+
 type EncodeResult = Result<EncodedRecord, PeerError>;
 
 /** Commands resolve when their record is durable or rejected. */
@@ -114,19 +125,16 @@ export class MessageCommands {
   }
 
   /** `@name` mentions are resolved against the current names. */
-  sendText({ replyTo, tap, text, topic }: NewText & Tapped): Promise<SendOutcome> {
+  sendText({ tap, ...text }: NewText & Tapped): Promise<SendOutcome> {
     return this.#deps.outbox.once(
       tap,
-      () =>
-        new Promise((settle) =>
-          this.#enqueue(this.#encodeText(text, replyTo), topic, { settle, tap }),
-        ),
+      () => new Promise((settle) => this.#enqueue(this.#encodeText(text), { settle, tap })),
     );
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
-  enqueueText({ replyTo, text, topic }: NewText, settle: (outcome: SendOutcome) => void): void {
-    this.#enqueue(this.#encodeText(text, replyTo), topic, { settle });
+  enqueueText(text: NewText, settle: (outcome: SendOutcome) => void): void {
+    this.#enqueue(this.#encodeText(text), { settle });
   }
 
   /** Sends a list; the text is its question. With a schedule it is an event, and the text is its title. */
@@ -136,26 +144,44 @@ export class MessageCommands {
       const change = { message, schedule, isCancelled: false, notice: null };
       return [recordOf(schedule.rule ? SERIES : SCHEDULE, change)];
     };
-    const encoded = this.#encodeList(text, list, schedule);
-    return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle, tap }));
+    const encoded = this.#encodeList({ text, topic }, list, schedule);
+    return new Promise((settle) => this.#enqueue(encoded, { followUps, settle, tap }));
   }
 
-  #encodeList(text: string, list: NewList, schedule: Schedule | undefined): EncodeResult {
-    const checked = this.#nonEmptyText(text);
+  #encodeList(question: NewText, list: NewList, schedule: Schedule | undefined): EncodeResult {
+    const checked = this.#nonEmptyText(question.text);
     const problem = listProblem(list) ?? (schedule ? scheduleProblem(schedule) : null);
     if (!checked.ok) return checked;
     if (problem !== null) return badCommand('invalid-argument', problem);
     const dated = datedText(checked.value, schedule);
     if (dated === null) return LONG_TITLE_REJECTION;
-    return withinSizeLimit(recordOf(LIST, { ...dated, list }), 'these options');
+    return this.#place({ ...dated, list }, question, 'these options');
   }
 
-  /** A message's topic is a separate record that precedes it. */
-  #enqueue(encoded: EncodeResult, topic: TopicRef | undefined, completion: SendCompletion): void {
-    if (!encoded.ok) return completion.settle(encoded);
-    const assigned = this.#deps.topics.enqueueTopicAssignment(topic);
-    if (!assigned.ok) return completion.settle(assigned);
-    this.#deps.outbox.enqueue(encoded.value, completion);
+  /** Encodes a checked message with its placement. A topic that doesn't exist is opened, so this is the last step before the outbox. */
+  #place(content: NewMessage, placement: MessagePlacement, sentWith: string): EncodeResult {
+    const { isThreadOnly, program, replyTo, thread, topic } = placement;
+    if (
+      program !== undefined &&
+      !(isName(program) && runtime.utf8Length(program) <= PROGRAM_NAME_BYTES_MAX)
+    )
+      return badCommand('invalid-argument', 'a program can’t have this name');
+    const message = { ...content, isThreadOnly, program, replyTo, thread };
+    // Any id is as long as the topic's.
+    const record = withinSizeLimit(
+      messageRecordOf({ ...message, writtenIn: topic && ANY_TOPIC }),
+      sentWith,
+    );
+    if (!record.ok || topic === undefined) return record;
+    const writtenIn = this.#deps.topics.topicForMessage(topic);
+    return writtenIn.ok
+      ? ok(messageRecordOf({ ...message, writtenIn: writtenIn.value }))
+      : writtenIn;
+  }
+
+  #enqueue(encoded: EncodeResult, completion: SendCompletion): void {
+    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, completion);
+    else completion.settle(encoded);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
@@ -164,13 +190,11 @@ export class MessageCommands {
   }
 
   async #sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
-    const { files, outbox, topics } = this.#deps;
+    const { files, outbox } = this.#deps;
     const reject = (rejection: SendOutcome): Promise<SendOutcome> =>
       files.dropUnsent(file.digest).then(() => rejection);
     const encoded = this.#encodeFile(file, caption);
     if (!encoded.ok) return reject(encoded);
-    const assigned = topics.enqueueTopicAssignment(caption.topic);
-    if (!assigned.ok) return reject(assigned);
     const sent = await outbox.sendEncoded(encoded.value, caption.tap);
     if (sent.ok && caption.reducedPicture !== undefined)
       await this.#deps.reducedPictures.sendIfNeeded({
@@ -180,10 +204,8 @@ export class MessageCommands {
     return sent;
   }
 
-  #encodeFile(
-    file: Attachment,
-    { withoutMentions = false, replyTo, reducedPicture, text }: FileCaption,
-  ): EncodeResult {
+  #encodeFile(file: Attachment, caption: FileCaption): EncodeResult {
+    const { withoutMentions = false, reducedPicture, text } = caption;
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
     if (!isFileName(file.name))
@@ -195,12 +217,7 @@ export class MessageCommands {
       !(file.media === 'picture' && isValidReducedPicture(reducedPicture))
     )
       return badCommand('invalid-argument', 'a reduced picture is a small WebP copy of a picture');
-    const record = recordOf(FILE, {
-      ...checked.value,
-      file,
-      ...(replyTo !== undefined && { replyTo }),
-    });
-    return withinSizeLimit(record, 'a file');
+    return this.#place({ ...checked.value, file }, caption, 'a file');
   }
 
   /** The message that a tap has written; null if there is none. */
@@ -290,29 +307,22 @@ export class MessageCommands {
     return outbox.send(HIDING, { isHidden, message }, tap);
   }
 
-  /** A text without a reply or mentions uses the shorter record type. */
-  #encodeText(text: string, replyTo?: MessageId): EncodeResult {
-    const checked = this.#nonEmptyText(text);
-    if (!checked.ok) return checked;
-    if (replyTo === undefined && checked.value.mentions === undefined) {
-      return ok(plainTextRecordOf(text));
-    }
-    return ok(
-      recordOf(TEXT_WITH_REFERENCES, {
-        ...checked.value,
-        ...(replyTo !== undefined && { replyTo }),
-      }),
-    );
+  #encodeText(text: NewText): EncodeResult {
+    const checked = this.#nonEmptyText(text.text);
+    return checked.ok ? this.#place(checked.value, text, 'its mentions') : checked;
   }
 
   /** Unlike a caption, a text must not be empty. */
-  #nonEmptyText(text: string): Result<Omit<Text, 'replyTo'>, PeerError> {
+  #nonEmptyText(text: string): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
     if (text !== '') return this.#checkedText(text);
     return badCommand('invalid-argument', 'there is no text in it');
   }
 
   /** Resolves the mentions, and checks the length. */
-  #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 'replyTo'>, PeerError> {
+  #checkedText(
+    text: string,
+    withoutMentions = false,
+  ): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
     const isPlain = withoutMentions || !hasAtSign(text) || text.length > TEXT_BYTES_MAX;
     const resolved = isPlain ? null : resolveMentions(text, this.#labelledMembers());
     const checked = resolved?.mentions.length ? resolved : { text };

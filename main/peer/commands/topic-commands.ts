@@ -9,12 +9,7 @@ import type {
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import {
-  ADMIN_TOPIC_MOVE,
-  TOPIC_ASSIGNMENT,
-  TOPIC_MOVE,
-  TOPIC,
-} from '../../../shared/record/record-types.ts';
+import { ADMIN_TOPIC_MOVE, TOPIC_MOVE, TOPIC } from '../../../shared/record/record-types.ts';
 import {
   findTopicByName,
   normalizeTopicName,
@@ -89,12 +84,9 @@ export class TopicCommands {
     }
   }
 
-  /** Assigns the user's next record to a topic. The caller must enqueue that record synchronously. */
-  enqueueTopicAssignment(wanted: TopicRef | undefined): Result<unknown, PeerError> {
-    if (wanted === undefined) return ok(null);
-    const topic = this.#resolveOpenTopic(wanted);
-    if (topic.ok) void this.#deps.outbox.send(TOPIC_ASSIGNMENT, { topic: topic.value });
-    return topic;
+  /** The id of the topic for the user's next message, which the caller must enqueue synchronously. A new name opens a topic. */
+  topicForMessage(wanted: TopicRef | undefined): Result<TopicId | undefined, PeerError> {
+    return wanted === undefined ? ok(undefined) : this.#resolveOpenTopic(wanted);
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */

@@ -6,8 +6,7 @@ import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
-import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
+import { hasFile, decodeRecord } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -74,7 +73,7 @@ export class FileIndex {
 
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
   add(message: Message): IndexedRecord | null {
-    if (recordTypeOf(message.body) !== FILE || this.#digests.has(message.id)) return null;
+    if (!hasFile(message.body) || this.#digests.has(message.id)) return null;
     // A peer that lacks the deletion may deliver the whole message again.
     if (this.#deleted.has(message.id)) return null;
     const payload = payloadOf(message.body);

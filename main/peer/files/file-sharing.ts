@@ -9,8 +9,7 @@ import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { SignatureCheck } from '../../../shared/record/payload.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
-import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
+import { hasFile, deletedIdIn } from '../../../shared/record/record.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
 import type { FileState } from '../../../shared/status/peer.ts';
 import { wallNow, yieldToEventLoop } from '../../util/clock.ts';
@@ -250,7 +249,7 @@ export class FileSharing implements QuotaTenant {
 
   /** Handles a new message, pending or final. */
   apply(message: Message): void {
-    if (recordTypeOf(message.body) !== FILE && deletedIdIn(message.body) === null) return;
+    if (!hasFile(message.body) && deletedIdIn(message.body) === null) return;
     this.#afterLoad(({ downloads, exchange, holders, preferences }) => {
       const record = this.#applyRecord(message);
       if (record === null) return;

@@ -228,12 +228,12 @@ export class PushRecordTracker {
 
   #alertOf(
     record: Message,
-    { file, mentions = [], replyTo, text }: Text,
+    { file, mentions = [], replyTo, text, writtenIn }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
     const { directories, group, history } = this.#deps;
     const { after, author, id, sentAt } = record;
-    const topic = this.#tracked.get(after ?? '')?.topic ?? '';
+    const topic = writtenIn ?? this.#tracked.get(after ?? '')?.topic ?? '';
     let isTrusted: boolean | undefined;
     const alert: TextAlert = {
       kind: 'text',

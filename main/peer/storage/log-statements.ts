@@ -2,7 +2,7 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { LOG_COLUMNS, storedId } from './log-row.ts';
-import { IS_FILE } from './migrations/0006-indexes.ts';
+import { IS_FILE } from './migrations/0019-placed-files.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
 import { IS_TOMBSTONE } from './migrations/0014-tombstones.ts';
 import { IS_REPLAYED } from './migrations/0016-replayed-records.ts';
@@ -68,7 +68,7 @@ export function prepareLogStatements(db: SqlDatabase) {
         "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'2a', x'3f', x'4e', x'5b', x'64')",
       ),
       'lists-and-changes': select(
-        "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25', x'28', x'2a')",
+        "kind = 0 AND substr(body, 1, 1) IN (x'04', x'08', x'20', x'23', x'25', x'28', x'2a')",
       ),
     },
     readAdditions: select(`${IS_ADDITION} AND author = ?`, 'log_edits'),

@@ -5,7 +5,7 @@ import { isFileName } from '../../files/names.ts';
 import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../../mentions.ts';
 import type { Mention } from '../../model.ts';
 import { KEY_BYTES } from '../../protocol/wire/key.ts';
-import type { Text } from '../contents.ts';
+import { isName, PROGRAM_NAME_BYTES_MAX, type Text } from '../contents.ts';
 import {
   bytes,
   key,
@@ -23,7 +23,7 @@ import {
   where,
 } from './combinators.ts';
 import { isLinkPreview, type LinkPreview } from '../link-preview.ts';
-import { messageId, personKey } from './fields.ts';
+import { messageId, personKey, topicId } from './fields.ts';
 
 /** The key that stands for a mention of the whole group. */
 const EVERYBODY = '00'.repeat(KEY_BYTES);
@@ -57,6 +57,16 @@ export const words = where(
 );
 
 export const reply = struct({ replyTo: optional(messageId) }) as Layout<Pick<Text, 'replyTo'>>;
+
+/** Where a message stands, and which program has posted it. */
+export const placement = struct({
+  writtenIn: optional(topicId),
+  thread: optional(messageId),
+  replyTo: optional(messageId),
+  program: optional(where(text(u8, PROGRAM_NAME_BYTES_MAX), isName)),
+}) as Layout<Pick<Text, 'program' | 'replyTo' | 'thread' | 'writtenIn'>>;
+
+export const placementInThread = where(placement, ({ thread }) => thread !== undefined);
 
 export const attachment: Layout<Attachment> = struct({
   size: range(u53, 0, FILE_BYTES_MAX),

@@ -19,8 +19,8 @@ import {
   type MessageId,
 } from '../../../shared/protocol/types.ts';
 import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
-import { DELETION, FILE } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { DELETION } from '../../../shared/record/record-types.ts';
+import { hasFile, recordTypeOf } from '../../../shared/record/record.ts';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
@@ -152,7 +152,7 @@ export class MembershipTracker {
     this.#ownMessages.set(id, {
       message,
       seq,
-      isPinned: this.#pinsFiles && recordTypeOf(body) === FILE,
+      isPinned: this.#pinsFiles && hasFile(body),
     });
     if (recordTypeOf(body) === DELETION) this.erase(message);
     this.hasChanged = true;

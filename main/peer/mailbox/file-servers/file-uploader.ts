@@ -7,8 +7,8 @@ import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import { BLOB_POINTER, FILE } from '../../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../../shared/record/record.ts';
+import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
+import { hasFile } from '../../../../shared/record/record.ts';
 import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { concatBytes } from '../../../util/bytes.ts';
@@ -152,9 +152,7 @@ export class FileUploader {
   async #isObsolete(messageId: MessageId): Promise<boolean> {
     const { files, history } = this.#deps;
     const record = await history.find(messageId);
-    return (
-      record !== null && recordTypeOf(record.body) !== FILE && !files.index.sent.has(messageId)
-    );
+    return record !== null && !hasFile(record.body) && !files.index.sent.has(messageId);
   }
 
   #discard(messageId: MessageId): void {

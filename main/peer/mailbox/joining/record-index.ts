@@ -6,12 +6,12 @@ import type { Text } from '../../../../shared/record/contents.ts';
 import type { InfoChange } from '../../../../shared/record/group-info.ts';
 import type { List } from '../../../../shared/record/list.ts';
 import {
-  assignedTopicIn,
+  topicNamingIn,
   type SignatureCheck,
   payloadOf,
 } from '../../../../shared/record/payload.ts';
-import { LIST, LIST_PICK, STANDING_PICK } from '../../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../../shared/record/record.ts';
+import { LIST_PICK, STANDING_PICK } from '../../../../shared/record/record-types.ts';
+import { hasList, recordTypeOf } from '../../../../shared/record/record.ts';
 import type { Rulings } from '../../../../shared/record/roster/rulings.ts';
 import type { DescriptionView } from '../../../../shared/status/group-info.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
@@ -89,7 +89,7 @@ export class RecordIndex {
 
   #add(record: Message): void {
     const payload = payloadOf(record.body);
-    if (recordTypeOf(record.body) === LIST) this.#lists.push(record);
+    if (hasList(record.body)) this.#lists.push(record);
     else if (payload.kind === 'group-info') this.#info.push({ change: payload.change, record });
     else if (payload.kind === 'departure' || payload.kind === 'removal')
       this.#leavers.push(...this.#changesMadeBy(record));
@@ -168,7 +168,7 @@ export class RecordIndex {
       group.roster.isAuthorised(record.author) && history.isTrusted(record);
     if (!records.every((record) => isPick(record.body) || isEffective(record))) return [];
     const before = message.after === null ? undefined : await this.find(message.after);
-    return before !== undefined && assignedTopicIn(before.body) !== null
+    return before !== undefined && topicNamingIn(before.body).kind === 'topic-assignment'
       ? [before, ...records]
       : records;
   }

@@ -22,6 +22,7 @@ import { spareStateMigration } from './0015-spare-state.ts';
 import { replayedRecordsMigration } from './0016-replayed-records.ts';
 import { spareEntriesMigration } from './0017-spare-entries.ts';
 import { seriesMigration } from './0018-series.ts';
+import { placedFilesMigration } from './0019-placed-files.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -43,6 +44,7 @@ const migrations: readonly string[] = [
   replayedRecordsMigration,
   spareEntriesMigration,
   seriesMigration,
+  placedFilesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
