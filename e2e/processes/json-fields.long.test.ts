@@ -24,7 +24,7 @@ const RARE_EVENTS = [
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
-  final: ['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole'],
+  final: ['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole', 'nextTopic'],
   history: ['cut'],
   error: ['outcome'],
   invite: ['asks'],

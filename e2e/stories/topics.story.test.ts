@@ -2,7 +2,14 @@
 import { expect, test, vi } from 'vitest';
 import { advance } from '../host/clock.ts';
 import { applyEvent, INITIAL_STATE } from '../../renderer/store/reducer.ts';
-import { valueOf } from '../../main/peer/testing/peers.ts';
+import { expectFile, sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
+import {
+  finalAt,
+  joinPeer,
+  startPeer,
+  temporaryFolder,
+  valueOf,
+} from '../../main/peer/testing/peers.ts';
 import { UnreadRows } from '../../main/view/unread.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { open } from '../../main/user/people/testing/people.ts';
@@ -59,4 +66,39 @@ test('a change in one topic is counted for that topic alone, and sends no other 
     expect(screen.status.topics[1]).toBe(food);
   }
   expect(counted).toContain(trip.id);
+});
+
+test('a text, a list and a file in a topic take one number each, and work after a restart', async () => {
+  const data = temporaryFolder();
+  const first = await startPeer(1, { data });
+  const { lists, messages, topics } = first.peer;
+  const topic = valueOf(await topics.getOrCreateTopic({ name: 'Trip' }));
+  await finalAt(first.peer, messages.sendText({ text: 'Before' }));
+  const before = first.peer.status().commit;
+  const bytes = Buffer.from('The plan');
+  const poll = { style: 'poll', isSingle: true, options: [{ label: 'Yes', seats: 0 }] };
+  await finalAt(first.peer, messages.sendText({ text: 'Hi', topic }));
+  const list = await finalAt(first.peer, messages.sendList({ ...poll, text: 'Go?', topic }));
+  const files = [];
+  for (const placement of [{ topic }, { topic, thread: list, isThreadOnly: true }])
+    files.push(
+      await finalAt(
+        first.peer,
+        await sendFile(
+          first.peer,
+          Buffer.concat([bytes, Buffer.from([files.length])]),
+          {},
+          placement,
+        ),
+      ),
+    );
+  expect(first.peer.status().commit).toBe(before + 4);
+  await finalAt(first.peer, lists.checkedPick({ message: list, option: 1, isOn: true }));
+  await first.peer.close();
+
+  const { peer } = await startPeer(1, { data });
+  expect((await peer.lists.resultOf(list)).list.options[0].by).toHaveLength(1);
+  const ben = await joinPeer(2, peer);
+  for (const [index, file] of files.entries())
+    await expectFile(ben.peer, file, Buffer.concat([bytes, Buffer.from([index])]));
 });

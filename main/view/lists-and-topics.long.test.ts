@@ -422,3 +422,16 @@ test('a pick gives only its list a new version', () => {
     [first.id, false],
   ]);
 });
+
+test('a message that names its topic can be moved, and leaves the topic when it is deleted, as its tombstone does', () => {
+  const [kept, moved, deleted] = ['kept', 'moved', 'deleted'].map((text) =>
+    ann.writes(types.PLACED_TEXT, encodeValue(types.PLACED_TEXT, { text, writtenIn: TRIP })),
+  );
+  const view = viewOf([kept, moved, deleted, ann.moves(moved.id, FOOD), ann.deletes(deleted)]);
+  expect([TRIP, FOOD].map((topic) => textsOf(view.rowsIn(topic, 1, 9)))).toEqual([
+    ['1 kept'],
+    ['1 moved'],
+  ]);
+  expect(view.rows(1, 9).at(-1)).toMatchObject({ kind: 'erased' });
+  expect(view.rows(1, 9).at(-1)).not.toHaveProperty('topic');
+});

@@ -112,7 +112,9 @@ test("a topic assignment applies to its author's next record, if that names it a
     topicOf(
       topicAssignments,
       { id: idOf(n), author: keyOf(author), after: idOf(after) },
-      assignedTopic,
+      assignedTopic === null
+        ? { kind: 'text' }
+        : { kind: 'topic-assignment', topic: assignedTopic },
     );
   take(2, BEN, 1, topic);
   expect([take(3, CLEO, 2), take(4, BEN, 2), take(5, BEN, 4)]).toEqual([

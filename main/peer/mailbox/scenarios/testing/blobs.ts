@@ -14,13 +14,14 @@ export async function sendFile(
   peer: Peer,
   bytes: Uint8Array,
   given: Partial<Attachment> = {},
+  placement = {},
 ): Promise<string> {
   const intake = must(await peer.files.startImport(), 'the group is open');
   for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
     await intake.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
   const plain = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
   const file = { ...plain, ...given, digest: await intake.end(), size: bytes.length };
-  return valueOf(await peer.messages.sendFile(file, { text: '' }));
+  return valueOf(await peer.messages.sendFile(file, { text: '', ...placement }));
 }
 
 export async function postFile(sender: Person, bytes: Buffer): Promise<string> {
