@@ -99,6 +99,8 @@ const STATE = v.object({
       pushedAt: v.optional(count),
     }),
   ),
+  /** When this peer began to join; no welcome for it is older. 0 if that is unknown. It outlasts `joining`, for {@link MailStore.rewind}. */
+  joinBegunAt: v.optional(count, 0),
   /** See {@link MailStore.postedJoinPushes}. */
   teasers: v.optional(v.record(key, v.object({ digest: hex, writtenAt: count })), () => ({})),
   /** The evidence of a fork that a member has announced. */
@@ -169,6 +171,7 @@ function fresh(groupId: string): MailData {
     leftOutAt: 0,
     leftOutBy: {},
     joining: null,
+    joinBegunAt: 0,
     teasers: {},
     fork: '',
     hasAnnouncedFork: false,
@@ -455,6 +458,7 @@ export class MailStore {
   /** Resumes the request with this invite, or begins one. */
   beginJoin(invite: InviteKey, relays: readonly string[]): void {
     const resumed = this.#data.joining?.invite === invite && this.#data.joining;
+    this.#data.joinBegunAt ||= wallNow();
     this.#update({ joining: { requestedAt: 0, ...resumed, invite, relays: [...relays] } });
   }
 

@@ -5,6 +5,7 @@
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { invitingPersonOf } from '../../../../shared/mailbox/server-member.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
@@ -131,9 +132,14 @@ export class MailJoiner {
     return this.#isUnanswered;
   }
 
-  /** Whether this peer was admitted before its last restart, and the relays no longer have its welcome. */
+  /**
+   * Whether this peer is admitted, and its welcome may have expired on the relays. That they have none does not show it: a peer that was
+   * admitted over a connection has never had one.
+   */
   get hasMissedWelcome(): boolean {
-    return this.#isUnanswered && this.#deps.stage.kind === 'admitted';
+    const { mailStore, stage } = this.#deps;
+    const isOverdue = wallNow() - mailStore.data.joinBegunAt > RETENTION_MS;
+    return this.#isUnanswered && stage.kind === 'admitted' && isOverdue;
   }
 
   /** Posts a due join request and sends the join push without the usual delays, since this peer may be about to stop. */

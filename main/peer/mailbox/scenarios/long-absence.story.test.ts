@@ -1,6 +1,7 @@
 /** A member who returns after weeks. */
 import { openLocalStore } from '../../storage/testing/local-store.ts';
-import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
+import { createRelayPool } from '../nostr/pool.ts';
+import { finalAt, linkOf, SILENT, until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,
@@ -9,11 +10,12 @@ import {
   numberedTexts,
   quit,
   requestToJoin,
+  urlsOf,
   World,
 } from './testing/world.ts';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 async function benHasMissed(text) {
   const world = await World.withFileServers();
@@ -81,17 +83,42 @@ test.each([
   await until(() => expect(peer.status().mailbox.isFetching).toBeUndefined());
 });
 
-/** The guest's page is closed after it has stored the group's identity, and before it has stored any entry. */
-async function closeWhileJoining(guest, invite) {
+/** Resolves once the guest has stored the group's identity. It stores no entry. */
+async function joinHalfway(guest, inviteLink, given = {}) {
   const openStore = async (options) => {
     const opened = await openLocalStore(options);
     opened.value.write = () => undefined;
     return opened;
   };
-  const peer = await guest.start({ inviteLink: invite, openStore });
+  const peer = await guest.start({ inviteLink, openStore, ...given });
   await until(() => expect(guest.events.map(({ kind }) => kind)).toContain('ready'));
-  await peer.close();
+  return peer;
 }
+
+async function closeWhileJoining(guest, invite) {
+  await (await joinHalfway(guest, invite)).close();
+}
+
+test('who joins by a connection is not warned, if the mailbox starts late or after a restart', async () => {
+  const world = await World.create();
+  const [ada, ben] = [await world.person(2, 'Ada').start(), world.person(1, 'Ben')];
+  await until(() => expect(ada.status().mailbox?.state).toBe('on'));
+  const pool = createRelayPool({ allowed: urlsOf(world.relays), logger: SILENT });
+  onTestFinished(() => pool.close());
+  const loading = Promise.withResolvers();
+  const mailbox = { relays: () => loading.promise };
+  let peer = await joinHalfway(ben, await linkOf(ada), { mailbox });
+  await ada.close();
+  loading.resolve(pool);
+  await until(() => expect(peer.status().mailbox.isUnanswered).toBe(true));
+  expect.soft(peer.status().mailbox.mayLackExpiredMail).toBeUndefined();
+
+  await peer.close();
+  letPass(DAY_MS);
+  peer = await ben.start();
+  await until(() => expect(peer.status().mailbox.isUnanswered).toBe(true));
+  expect(peer.status().mailbox.mayLackExpiredMail).toBeUndefined();
+});
 
 test.each(['mail', 'a connection'])(
   'who was admitted by %s and has stored no history asks for a welcome again',
