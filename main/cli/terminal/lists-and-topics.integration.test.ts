@@ -92,6 +92,12 @@ test('a user creates a list in a topic, picks an option, and finds the result in
     expect(printed.slice(0, 3).join('\n')).toMatch(
       /^-- Training · Weekly until .*\n.*25 Mar 2127, 18:00.*Hall\n +1. Going \(1 of 6 seats\): Ann$/,
     );
+    expect(await type(`/pick-every-time ${series}`, /^!!/)).toMatch(/no option 1 without a limit/);
+    const [choir] = (await type('/weekly Choir | 2127-03-19 19:00', /Ann: Choir/)).split(' ');
+    expect(await type(`/pick-every-time ${choir} on 2127-03-26`, /^!!/)).toMatch(/takes no date/);
+    await type(`/pick-every-time ${choir}`, /picked option 1 of every date of/);
+    await type(`/result ${choir}`, /1\. Going .*: Ann/);
+    await type(`/unpick-every-time ${choir}`, /gave back option 1 of every date of/);
     await type('/rename-topic Lake', /renamed/);
     await type('/close-topic', /closed the topic Lake/);
     expect(await type('Too late', /^!!|Too late/)).toBe('!! that topic is closed [BAD_COMMAND]');

@@ -30,6 +30,7 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /end-series #SEQ   cancels its next date and all later ones; "#SEQ on 2027-03-30" names a date, also in the commands below
   /move-event #SEQ START[/END] [| PLACE]   gives it another time and place; /cancel-event #SEQ cancels it
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
+  /pick-every-time #SEQ [N]   does that for all coming dates of a series; /unpick-every-time ends it
   /result #SEQ       who is on that list
   /option #SEQ TEXT  adds an option to that list of yours; /close #SEQ closes the list
   /topic [NAME]      what you write goes into that topic from now on, or into none; /topics lists them
@@ -41,6 +42,8 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
 const MESSAGE_COMMANDS: readonly TerminalCommand[] = [
   '/pick',
   '/unpick',
+  '/pick-every-time',
+  '/unpick-every-time',
   '/result',
   '/option',
   '/close',
@@ -152,10 +155,14 @@ export class TerminalListsAndTopics {
     }
     if (name === '/move')
       return report(topics.moveMessage({ message, topic: rest === '' ? null : { name: rest } }));
-    if (name === '/pick' || name === '/unpick') {
+    if (name.startsWith('/pick') || name.startsWith('/unpick')) {
       if (!/^\d*$/.test(rest)) return usageError(`${name} takes the number of an option`);
-      const pick = { option: rest === '' ? 1 : Number(rest), isOn: name === '/pick' };
-      return run((list) => lists.checkedPick({ ...list, ...pick }));
+      const pick = { option: rest === '' ? 1 : Number(rest), isOn: name.startsWith('/pick') };
+      if (!name.endsWith('-every-time'))
+        return run((list) => lists.checkedPick({ ...list, ...pick }));
+      return date === undefined
+        ? report(lists.pickEveryTime({ message, ...pick }))
+        : usageError(`${name} takes no date: it holds from now on`);
     }
     const result = await lists.resultOf(message);
     if (result === null) return [errorLine(NO_LIST.error)];
