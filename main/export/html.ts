@@ -42,7 +42,7 @@ export function markupToHtml({
 
 function htmlOf(node: TextNode): string {
   if (typeof node === 'string') return escapeExportHtml(node);
-  const { align, children, href = '', language, seq, tag } = node;
+  const { align, children, href = '', language, level = 0, seq, tag } = node;
   const inner = children.map(htmlOf).join('');
   switch (tag) {
     case 'a':
@@ -60,6 +60,13 @@ function htmlOf(node: TextNode): string {
     case 'omitted':
     case 'item':
       return `<p>${inner}</p>`;
+    case 'heading': {
+      // The page's own headings are its title and the days.
+      const heading = level > 2 ? 'h4' : 'h3';
+      return `<${heading} dir="auto">${inner}</${heading}>`;
+    }
+    case 'checkbox':
+      return inner;
     case 'pre':
       return `<pre dir="ltr">${language === undefined ? '' : `<small>${escapeExportHtml(language)}</small>`}<code>${inner}</code></pre>`;
     case 'blockquote':

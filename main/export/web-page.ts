@@ -34,7 +34,7 @@ body { max-width: 720px; margin: 0 auto; padding: 32px 24px; background: light-d
 h1 { font-size: 22px; line-height: 32px; overflow-wrap: anywhere; }
 h2 { margin: 32px 0 8px; color: var(--quiet); font-size: 12px; text-align: center; }
 section { content-visibility: auto; contain-intrinsic-size: auto 1000px; }
-p, pre, blockquote { margin: 0; }
+p, pre, blockquote, h3, h4 { margin: 0; }
 .text { overflow-wrap: anywhere; white-space: pre-wrap; }
 table { display: block; overflow-x: auto; border-collapse: collapse; }
 th, td { padding: 2px 8px; border: 1px solid var(--line); text-align: start; overflow-wrap: normal; }

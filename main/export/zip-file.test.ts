@@ -2,6 +2,7 @@
 import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { ExportSource } from '../view/export-source.ts';
+import { markupToHtml } from './html.ts';
 import { unzipped } from './testing/unzipped.ts';
 import { zipOf } from './zip-file.ts';
 import { buffer } from 'node:stream/consumers';
@@ -97,6 +98,12 @@ test('a missing file is marked, and a reduced picture stands in for its original
   expect(lake).toContain(t.exported.reduced);
   expect(lake).toContain('src="files/lake%20(smaller%20copy).webp"');
   expect(here).not.toContain('class="missing"');
+});
+
+test('headings and tasks are shown as in the app', () => {
+  expect(markupToHtml({ text: '## <Plan>\n- [ ] boats\n- [x] oars' })).toBe(
+    '<h3 dir="auto">&lt;Plan&gt;</h3><p>☐ boats</p><p>☑ oars</p>',
+  );
 });
 
 test('formulas are MathML with one style sheet, and their text stays text', async () => {

@@ -5,6 +5,7 @@
  */
 import { TEXT_BYTES_MAX } from '../model.ts';
 import { BLOCK_CANDIDATE, formulaEndAt, isBlockFormula, keepsSingleMarks } from './formulas.ts';
+import { headingLevelAt, TASK } from './headings.ts';
 import {
   cellCountOf,
   CELL_ESCAPE,
@@ -177,7 +178,7 @@ block.State = class extends block.State {
   }
 };
 
-// Not `heading`, `lheading`, `hr`, `reference`, `html_block`: their markers would be lost. Not `code` and
+// Not `heading`: it takes comments too. Not `lheading`, `hr`, `reference`, `html_block`: their markers would be lost. Not `code` and
 // `list`: they drop spaces and renumber. `table`, `fence` and `blockquote` are offered only the lines that qualify.
 block.ruler.enableOnly(['table', 'fence', 'blockquote']);
 const [table, fence, blockquote] = block.ruler.getRules('');
@@ -186,6 +187,8 @@ block.ruler.at('paragraph', (state, start, end) => {
   const kind = kindOf(state, start, end);
   if (kind === 'table') return pushTable(state, start, end);
   if (kind === 'formula') return pushFormula(state, start, end);
+  if (kind === 'heading') return pushHeading(state, start);
+  if (kind === 'task') return pushTask(state, start);
   if (kind === 'fence') return fence?.(state, start, end, false) === true;
   let until = start + 1;
   while (kind !== 'item' && until < end && kindOf(state, until, end) === kind) until += 1;
@@ -195,9 +198,7 @@ block.ruler.at('paragraph', (state, start, end) => {
   state.push('paragraph_open', kind, 1).meta = { indent };
   for (; state.line < until; state.line += 1) {
     if (state.line > start) state.push('text', '', 0).content = '\n';
-    const line = state.push('inline', '', 0);
-    line.content = lineOf(state, state.line);
-    line.children = [];
+    pushInline(state, lineOf(state, state.line));
   }
   // Browsers render no empty line for a block's trailing newline.
   if (lineOf(state, until - 1) === '') state.push('text', '', 0).content = '\n';
@@ -205,7 +206,7 @@ block.ruler.at('paragraph', (state, start, end) => {
   return true;
 });
 
-type BlockKind = 'fence' | 'blockquote' | 'table' | 'formula' | 'item' | 'p';
+type BlockKind = 'fence' | 'blockquote' | 'table' | 'formula' | 'heading' | 'task' | 'item' | 'p';
 
 function kindOf(state: StateBlock, line: number, end: number): BlockKind {
   const text = lineOf(state, line);
@@ -213,7 +214,41 @@ function kindOf(state: StateBlock, line: number, end: number): BlockKind {
   if (QUOTE.test(text) && state.level < QUOTES_MAX) return 'blockquote';
   if (text.includes('|') && startsTable(state, line, end)) return 'table';
   if (formulaLinesAt(state, line, end) !== null) return 'formula';
-  return ITEM.test(text) ? 'item' : 'p';
+  if (text.startsWith('#') && levelAt(state, line) > 0) return 'heading';
+  return TASK.test(text) ? 'task' : ITEM.test(text) ? 'item' : 'p';
+}
+
+function pushInline(state: StateBlock, content: string): void {
+  Object.assign(state.push('inline', '', 0), { content, children: [] });
+}
+
+function levelAt(state: StateBlock, line: number): number {
+  const lineAt = (at: number): string | undefined =>
+    at >= 0 && at < state.lineMax ? lineOf(state, at) : undefined;
+  return headingLevelAt(line, lineAt, state.src);
+}
+
+function pushHeading(state: StateBlock, line: number): true {
+  const level = levelAt(state, line);
+  state.push('paragraph_open', 'heading', 1).meta = { level };
+  pushInline(state, lineOf(state, line).slice(level + 1));
+  state.push('paragraph_close', 'heading', -1);
+  state.line = line + 1;
+  return true;
+}
+
+/** The box replaces a bullet, and follows a number. */
+function pushTask(state: StateBlock, line: number): true {
+  const text = lineOf(state, line);
+  const [marker = '', indent = '', number = ''] = TASK.exec(text) ?? [];
+  const kept = indent + number;
+  state.push('paragraph_open', 'item', 1).meta = { indent: kept.length + 3 };
+  state.push('text', '', 0).content = kept;
+  state.push('checkbox', '', 0).content = marker.slice(kept.length);
+  pushInline(state, text.slice(marker.length));
+  state.push('paragraph_close', 'item', -1);
+  state.line = line + 1;
+  return true;
 }
 
 /** A table needs a header and a row, and room for both. */

@@ -178,7 +178,7 @@ describe('stays as typed', () => {
     expect(show(nodes)).toBe(`p(${visible(nodes)})`);
   });
 
-  test.each(['3. c\n5. e\n1. a', '1986. What a year', '+ 1 for me', '- [ ] todo', '007) Bond'])(
+  test.each(['3. c\n5. e\n1. a', '1986. What a year', '+ 1 for me', '- [?] todo', '007) Bond'])(
     'numbers and bullets: %j',
     (text) => {
       const nodes = parseText(text);
@@ -205,6 +205,9 @@ describe('nothing that was written is lost', () => {
           case 'a':
             if (node.href === inner || node.href === `https://${inner}`) return inner;
             return `[${inner}](${node.href ?? ''})`;
+          case 'heading':
+            return '#'.repeat(node.level) + inner;
+          case 'checkbox':
           case 'table':
             return node.source;
           case 'omitted':
@@ -245,6 +248,8 @@ describe('nothing that was written is lost', () => {
       'ä',
       '🎉',
       '#',
+      '## ',
+      '- [ ] ',
     ],
   );
   const texts = fc.oneof(

@@ -84,6 +84,8 @@ function toElement(token: Token, children: readonly TextNode[]): TextNode {
   if (align === 'center' || align === 'right') return { ...node, align };
   const source = token.meta?.['source'];
   if (typeof source === 'string') return { ...node, source };
+  const level = token.meta?.['level'];
+  if (typeof level === 'number') return { ...node, level };
   const indent = token.meta?.['indent'];
   return typeof indent === 'number' ? { ...node, indent } : node;
 }
@@ -94,6 +96,10 @@ function toLeafNodes({ children, content, info, type }: Token): readonly TextNod
     case 'formula':
     case 'omitted':
       return [{ tag: type, children: [content] }];
+    case 'checkbox': {
+      const isChecked = !content.endsWith(' ]');
+      return [{ tag: type, children: [isChecked ? '☑' : '☐'], isChecked, source: content }];
+    }
     case 'cell':
     case 'inline':
       return toNodes((children ?? []).values());

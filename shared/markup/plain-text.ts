@@ -6,6 +6,7 @@ import type { TextNode, TextTag } from './text-node.ts';
 /** Block-level elements. */
 const BLOCKS: ReadonlySet<TextTag> = new Set([
   'p',
+  'heading',
   'item',
   'pre',
   'blockquote',
@@ -20,16 +21,16 @@ export function plainText(text: string): string {
   return textOf(parseText(text));
 }
 
-/** Plain text for the clipboard: a table is copied as its source, so that it can be pasted again. */
+/** Plain text for the clipboard: a table or a checkbox is copied as its source, so that it can be pasted again. */
 export function copiedText(text: string): string {
-  return textOf(withTableSources(parseText(text)));
+  return textOf(withSources(parseText(text)));
 }
 
-function withTableSources(nodes: readonly TextNode[]): readonly TextNode[] {
+function withSources(nodes: readonly TextNode[]): readonly TextNode[] {
   return nodes.flatMap((node): readonly TextNode[] => {
     if (typeof node === 'string') return [node];
     if (node.tag === 'omitted') return [];
-    const children = node.source === undefined ? withTableSources(node.children) : [node.source];
+    const children = node.source === undefined ? withSources(node.children) : [node.source];
     return [{ ...node, children }];
   });
 }
@@ -57,6 +58,8 @@ function textOf(nodes: readonly TextNode[]): string {
 function textOfNode(node: TextNode): string {
   if (typeof node === 'string') return node;
   if (node.tag === 'tr') return node.children.map(textOfNode).join(' | ');
+  // A paragraph that ends in an empty line has one more newline, for browsers.
+  if (node.tag === 'p') return textOf(node.children).replace(/\n$/, '');
   return node.tag === 'spoiler' ? CONCEALED : textOf(node.children);
 }
 

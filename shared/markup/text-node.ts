@@ -3,8 +3,10 @@
 import type { PersonKey, Seq } from '../model.ts';
 
 export type TextTag =
-  | ('p' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
+  | ('p' | 'heading' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
   | ('table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td')
+  /** Starts a task item, and holds the character that stands for it in plain text. */
+  | 'checkbox'
   /** Holds its source, delimiters included. */
   | 'formula'
   /** Follows a table, and holds the source of the rows beyond its limits. */
@@ -21,9 +23,12 @@ export type TextNode =
       readonly href?: string;
       /** List items: the number of characters before the first word, including the marker. */
       readonly indent?: number;
+      /** Headings: the number of `#`. */
+      readonly level?: number;
+      readonly isChecked?: boolean;
       /** Code blocks: the info string after the opening fence. */
       readonly language?: string;
-      /** Tables: the lines as typed, with spoilers concealed. */
+      /** Tables and checkboxes: what was typed, with spoilers concealed. */
       readonly source?: string;
       /** Table cells that are not aligned to the start. */
       readonly align?: 'center' | 'right';

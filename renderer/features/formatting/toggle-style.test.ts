@@ -19,6 +19,7 @@ test.each([
   ['bold', 'well-‹known› fact', '**‹well-known›** fact'],
   ['bold', '今日は‹晴れ›です', '今日は**‹晴れ›**です'],
   ['bold', '‹• one\n\n> two›', '• **‹one**\n\n> **two›**'],
+  ['bold', '‹## Plan\n- [ ] boats›', '## **‹Plan**\n- [ ] **boats›**'],
   ['italic', '**‹b›**', '**_‹b›_**'],
   ['bold', '**_‹b›_**', '_‹b›_'],
   ['strike', '||‹b›||', '||~~‹b›~~||'],

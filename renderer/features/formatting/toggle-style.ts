@@ -53,7 +53,7 @@ export function toggleStyle(text: string, selection: Range, style: TextStyle): S
   return { from, to: at, text: result, selection: { from: start, to: end } };
 }
 
-/** The selected part of each line, without blanks at its ends and without quote and list markers. */
+/** The selected part of each line, without blanks at its ends and without the markers of quotes, lists, tasks and headings. */
 function lineRanges(text: string, selection: Range): readonly Range[] {
   const lines = wholeLines(text, selection);
   let at = lines.from;
@@ -61,8 +61,8 @@ function lineRanges(text: string, selection: Range): readonly Range[] {
     .slice(lines.from, lines.to)
     .split('\n')
     .flatMap((line) => {
-      const markers = LINE_PARTS.exec(line)?.[1] ?? '';
-      const from = Math.max(selection.from, at + markers.length);
+      const rest = (LINE_PARTS.exec(line)?.[2] ?? '').replace(/^(?:#{1,6}|\[[ xX]\]) /, '');
+      const from = Math.max(selection.from, at + line.length - rest.length);
       const part = text.slice(from, Math.min(selection.to, at + line.length));
       at += line.length + 1;
       if (part.trim() === '') return [];

@@ -1,4 +1,4 @@
-/** Copies the tables and formulas in a text selection as their source, which they have in `data-source`. */
+/** Copies the tables, formulas and checkboxes in a text selection as their source, which they have in `data-source`. */
 import type { ClipboardEvent } from 'react';
 
 /** Leaves a selection without any, or within one cell, to the browser. */
@@ -21,5 +21,7 @@ function textOf(node: Node): string {
   const element = node instanceof Element ? node : null;
   if (element?.matches('button, .table-note, .code-language') === true) return '';
   const text = element?.getAttribute('data-source') ?? Array.from(node.childNodes, textOf).join('');
-  return element?.matches('p, div, pre') === true && !text.endsWith('\n') ? `${text}\n` : text;
+  return element?.matches('p, div, pre, h2, h3') === true && !text.endsWith('\n')
+    ? `${text}\n`
+    : text;
 }

@@ -157,6 +157,25 @@ function render(node: TextNode, key: number): ReactNode {
           {children}
         </div>
       );
+    case 'heading': {
+      const Heading = (node.level ?? 0) > 2 ? 'h3' : 'h2';
+      return (
+        <Heading key={key} dir="auto">
+          {children}
+        </Heading>
+      );
+    }
+    case 'checkbox':
+      return (
+        <span
+          key={key}
+          className="task-box"
+          role="img"
+          aria-label={node.isChecked === true ? t.formatting.done : t.formatting.notDone}
+          data-checked={node.isChecked}
+          data-source={node.source}
+        />
+      );
     case 'formula':
       return <Formula key={key} source={plainTextOf(node)} />;
     case 'table':

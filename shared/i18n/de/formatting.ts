@@ -12,6 +12,8 @@ export const formatting = {
       list: 'Aufzählung',
     },
     help: 'Markiere Text zum Formatieren, oder tippe **fett**  _kursiv_  ~~gestrichen~~  ||Spoiler||  - Liste',
+    done: 'Erledigt',
+    notDone: 'Offen',
     reveal: 'Spoiler zeigen',
   },
 };

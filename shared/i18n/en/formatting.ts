@@ -12,6 +12,8 @@ export const formatting = {
       list: 'Bulleted list',
     },
     help: 'Select text to format it, or type **bold**  _italic_  ~~struck~~  ||spoiler||  - list',
+    done: 'Done',
+    notDone: 'To do',
     reveal: 'Show spoiler',
   },
 };

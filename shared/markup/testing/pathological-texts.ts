@@ -32,6 +32,9 @@ export function pathologicalTexts(length: number): readonly (readonly [string, s
     ['a table of all columns', `${'|a'.repeat(length / 4)}\n${'|-'.repeat(length / 4)}\n|`],
     ['table rules', '-|-\n'.repeat(length / 4)],
     ['small tables', 'a|b\n-|-\nc|d\n\n'.repeat(length / 13)],
+    ['headings far apart', `## a${'\n'.repeat(500)}`.repeat(length / 504)],
+    ['comments', '## a\n# b -\n'.repeat(length / 11)],
+    ['a heading of hashes', `## a${' #'.repeat(length / 4)}${' '.repeat(length / 2)}a`],
     ['empty lines', '\n'.repeat(length)],
     ['empty quotes', '>\n'.repeat(length / 2)],
   ];
