@@ -9,6 +9,7 @@ import { truncateToLength } from './markup/truncate.ts';
 import { isMentioned } from './mentions.ts';
 import type { MessageId, PersonKey } from './model.ts';
 import { type NotificationLevel, notifies } from './mute.ts';
+import { withDateLineBelowTitle } from './record/schedule.ts';
 import { bidiIsolate, sanitizeLine } from './util/sanitize-line.ts';
 
 /** The most important messages of one group that have a notification of their own. Older ones are counted with the chatter. */
@@ -96,5 +97,6 @@ export function notificationsFor(
 
 /** The beginning of a text, without its markup. */
 export function previewOf(text: string): string {
-  return bidiIsolate(plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim());
+  const beginning = truncateToLength(withDateLineBelowTitle(text), PREVIEW_LENGTH);
+  return bidiIsolate(plainOwnText(beginning).trim());
 }

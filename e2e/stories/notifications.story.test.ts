@@ -1,6 +1,7 @@
 /** What an app's notifications show while messages come, change and are read. */
 import { expect, test } from 'vitest';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { eventListOf } from '../../shared/i18n/event-text.ts';
 import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { startClub } from '../../main/peer/push/testing/club.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
@@ -37,6 +38,14 @@ test('a mention outlasts any chatter, and follows its edit and its hiding', asyn
   await untilShowing(ben, '49 new messages\nAda: Chatter 49');
   ben.read('Club');
   await untilShowing(ben);
+});
+
+test('a new event tells its time before its agenda', async () => {
+  const { ben, messages } = await club();
+  const schedule = { isAllDay: true, start: Date.UTC(2127, 0, 7), end: null, place: 'Hall' };
+  valueOf(await messages.sendList({ ...eventListOf(0), text: 'Meeting\n\nBoats', schedule }));
+  await until(() => expect(ben.texts('Club')).toEqual(['Meeting\n\nBoats']));
+  await untilShowing(ben, expect.stringMatching(/^Ada: Meeting · .*2127 · Hall\n\nBoats$/));
 });
 
 test.each(['unread', 'read'])(

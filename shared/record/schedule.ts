@@ -136,6 +136,13 @@ export function withDateLine(title: string, timeAndPlace: string): string {
   return `${title}${DATE_LINE_MARK}${timeAndPlace}`;
 }
 
+/** Moves the date line up to the title, for a notification, which shows only a text's beginning. */
+export function withDateLineBelowTitle(text: string): string {
+  const undated = withoutDateLine(text);
+  if (undated === text) return text;
+  return withAgenda(titleOf(undated) + text.slice(undated.length), agendaOf(undated));
+}
+
 export function withoutDateLine(text: string): string {
   const at = text.lastIndexOf('\n');
   return at > 0 && text.startsWith(DATE_LINE_MARK, at) ? text.slice(0, at) : text;

@@ -1,4 +1,5 @@
 /** Lists the unread messages that may notify, as they read now, and tells which of them are new since the last list. */
+import { textWithSchedule } from '../../../shared/i18n/event-text.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { Mention, MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
@@ -109,7 +110,7 @@ export class UnreadList {
       if (isExcluded === true) return [];
       const isNew = this.#isNew(row, isMention);
       const wasSentWhileOffline = writtenAt <= this.#missedUntil && !(isMention && row.isEdited);
-      const text = messageSummaryOf(row);
+      const text = textWithSchedule(row, 'here') || messageSummaryOf(row);
       return {
         id,
         author,
