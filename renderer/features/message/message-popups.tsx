@@ -22,6 +22,7 @@ import {
 } from 'lucide-react';
 import {
   createContext,
+  lazy,
   type MouseEvent,
   type ReactNode,
   type RefObject,
@@ -65,8 +66,12 @@ import { ReactionItems } from './reaction-items.tsx';
 import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
-import { MessageDetailsPanel } from './message-details.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import '../../ui/menu/menu.css';
+
+const MessageDetailsPanel = lazy(async () => ({
+  default: (await import('./message-details.tsx')).MessageDetailsPanel,
+}));
 
 /** A virtual anchor at the position of a click. */
 interface VirtualAnchor {
@@ -179,7 +184,12 @@ function OpenedPopup(props: PopupProps) {
   if (opened.kind === 'deletion')
     return <DeletionDialog messages={[opened.message]} onClose={onClose} />;
   const { message } = opened;
-  if (opened.kind === 'details') return <MessageDetailsPanel message={message} onClose={onClose} />;
+  if (opened.kind === 'details')
+    return (
+      <OnDemand onClose={onClose}>
+        <MessageDetailsPanel message={message} onClose={onClose} />
+      </OnDemand>
+    );
   if (opened.kind === 'hiding') return <HidingDialog message={message} onClose={onClose} />;
   if (opened.kind === 'last-copy') return <LastCopyDialog message={message} onClose={onClose} />;
   const { anchor } = opened;
