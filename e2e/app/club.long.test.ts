@@ -197,7 +197,9 @@ async function admit(ada, ben) {
 
   await ben.open();
   await expect.poll(() => ben.app.conversation.innerText()).toMatch(/Hello from Mia.*The plan/s);
-  await expect.poll(() => ben.textsOf('.file-size')).toContain(t.files.size(8));
+  await expect
+    .poll(() => ben.textsOf('.file-size'))
+    .toContain(`${t.files.kinds.pdf} · ${t.files.size(8)}`);
   await ben.look('unread');
   expect((await ada.snapshot()).status.mailbox.phonesNeedComputer).toBeUndefined();
 }

@@ -146,6 +146,9 @@ test('a table and formulas are shown and copied as their source, and their threa
   await page.getByText('run.csv').waitFor();
   await ada.say('The data');
   await message('The data').getByRole('columnheader', { name: 'Größe' }).waitFor();
+  await message('The data')
+    .getByText(`${t.files.kinds.table} · ${t.files.size(buffer.length)}`)
+    .waitFor();
 
   // Many cells are pasted in two edits, not line by line.
   const cells = Array.from({ length: 40 }, (_, row) => `<b>&amp;\t${row}`).join('\n');

@@ -41,8 +41,10 @@ import {
   eventRows,
   fileRows,
   formulaRows,
+  planRows,
   pollRows,
   SAMPLE_CSV,
+  SAMPLE_SCRIPT,
   seriesRows,
   tableRows,
   taskRows,
@@ -549,6 +551,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   announcements: () => announcing(1),
   'announcements-member': () => announcing(2),
   tables: () => ({ ...showing(tableRows()), fileText: SAMPLE_CSV }),
+  plan: () => ({ ...showing(planRows()), fileText: SAMPLE_SCRIPT }),
   formulas: () => showing(formulaRows()),
   replies: () => showing(threadRows()),
   'album-replies': () =>

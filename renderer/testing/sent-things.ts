@@ -151,6 +151,31 @@ export function tableRows(): readonly Row[] {
   ]);
 }
 
+export const SAMPLE_SCRIPT = `import numpy as np
+
+def fit(masses, yields):
+    """Fits a line through the yields of all runs, and returns its slope and its intercept."""
+    return np.polyfit(masses, yields, 1)
+
+print(fit([1, 2], [3, 4]))`;
+
+/** Headings, tasks, the user's code, and files of several kinds. The script has {@link SAMPLE_SCRIPT}. */
+export function planRows(): readonly Row[] {
+  const sent = (name: string): Said => ({ text: '', file: fileOf(name, 'file') });
+  return rowsOf([
+    sent('paper.pdf'),
+    sent('setup.svg'),
+    sent('fit.py'),
+    {
+      text: '## Plan\n- [x] Weigh the samples\n- [ ] Repeat the second run with water, and compare it with the first\n### Later\nWrite it up.',
+    },
+    {
+      author: keyOf(1),
+      text: 'Try this:\n```python\nslope = fit(masses, yields)[0]\n```\nIt worked here.',
+    },
+  ]);
+}
+
 /** Formulas in a line and on their own, an invalid one, and prices. */
 export function formulaRows(): readonly Row[] {
   return rowsOf([

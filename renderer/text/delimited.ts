@@ -1,6 +1,7 @@
 /** Reads the first rows of a CSV file, with Papa Parse. Loaded on demand. */
 import Papa from 'papaparse';
 import { TABLE_COLUMNS_MAX } from '../../shared/markup/tables.ts';
+import { textOfStart } from './first-lines.ts';
 
 type Rows = readonly (readonly string[])[];
 
@@ -21,11 +22,8 @@ export function csvPreviewOf(
   bytes: Uint8Array,
   isWholeFile: boolean,
 ): CsvPreview | 'not-utf-8' | null {
-  // As a stream, since the bytes may end within a character.
-  const decoded = new TextDecoder()
-    .decode(bytes, { stream: !isWholeFile })
-    .replaceAll(/\r\n?/g, '\n');
-  if (decoded.includes('\0') || decoded.includes('\ufffd')) return 'not-utf-8';
+  const decoded = textOfStart(bytes, isWholeFile);
+  if (decoded === null) return 'not-utf-8';
   // Excel's line that names the separator.
   const [hint = '', named] = /^sep=([^ \n"])\n/i.exec(decoded) ?? [];
   const text = decoded.slice(hint.length);

@@ -3,6 +3,7 @@
  * thumbnail until it is downloaded. Audio and video get players; any other file is a line with its name.
  */
 import { ImageIcon } from 'lucide-react';
+import { type ReactNode, useCallback } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -27,7 +28,7 @@ import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { ArchiveCard } from '../archive/archive-card.tsx';
-import { CsvRows } from './csv-rows.tsx';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import './attachment.css';
 
 export function AttachedFile(props: AttachmentProps) {
@@ -36,13 +37,24 @@ export function AttachedFile(props: AttachmentProps) {
   const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
   if (title !== null) return <ArchiveCard {...props} state={state} title={title} />;
   const View = VIEWS[file.media];
-  const hasRows = /\.[ct]sv$/i.test(file.name) && file.size > 0 && isDownloaded(state);
+  const isReadable = file.media === 'file' && file.size > 0 && isDownloaded(state);
   return (
     <>
       <View {...props} state={state} />
-      {hasRows && <CsvRows messageId={messageId} size={file.size} />}
+      {isReadable && <FileStart {...props} />}
     </>
   );
+}
+
+function FileStart({ file: { name, size }, messageId }: AttachmentProps): ReactNode {
+  const { readFilePart } = useActions();
+  const load = useCallback(async () => {
+    const view = await import('./file-start.tsx').catch(() => null);
+    return view?.fileStartOf({ name, size }, (length) =>
+      readFilePart({ message: messageId, at: 0, length }),
+    );
+  }, [messageId, name, readFilePart, size]);
+  return useAsyncValue(load);
 }
 
 const VIEWS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };

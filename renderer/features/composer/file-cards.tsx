@@ -12,6 +12,7 @@ import { belongsTo, type Place } from '../../store/composer/place.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
+import { useFileKind } from '../files/use-file-kind.ts';
 import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
 
@@ -177,6 +178,7 @@ function FileCard({ attachment }: { readonly attachment: DraftAttachment }) {
 }
 
 function CardBody({ fileMetadata, file, isLost }: DraftAttachment) {
+  const Icon = useFileKind(file.name)?.Icon ?? FileIcon;
   const metadata = isLost ? null : fileMetadata;
   if (metadata?.media === 'sound') return <DraftAudio metadata={metadata} file={file} />;
   if (metadata !== null && metadata.thumbnail.length > 0) {
@@ -188,7 +190,7 @@ function CardBody({ fileMetadata, file, isLost }: DraftAttachment) {
   }
   return (
     <>
-      <FileIcon size={20} aria-hidden />
+      <Icon size={20} aria-hidden />
       <span className="file-words">
         <FileName name={file.name} />
         <span className="file-size">{isLost ? t.files.isLost : t.files.size(file.size)}</span>

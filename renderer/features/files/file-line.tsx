@@ -1,4 +1,4 @@
-/** A file as one line: name, size and actions. */
+/** A file as one line: name, kind, size and actions. */
 import { File, Film, Music } from 'lucide-react';
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -13,6 +13,7 @@ import {
   SaveButton,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
+import { useFileKind } from './use-file-kind.ts';
 
 const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
@@ -22,7 +23,9 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
   const { openFileOf } = useActions();
   const { opensFiles } = useCapabilities();
   const dragOut = useDragOut(props);
-  const Icon = ICONS[file.media];
+  const kind = useFileKind(file.name);
+  const Icon = kind?.Icon ?? ICONS[file.media];
+  const size = (kind === null ? '' : `${kind.word} · `) + t.files.size(file.size);
   return (
     <div
       className="file"
@@ -44,7 +47,7 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
       <div className="file-words">
         <FileName name={file.name} />
         <span className="file-size">
-          {state?.isWanted === true ? <DownloadStatus state={state} /> : t.files.size(file.size)}
+          {state?.isWanted === true ? <DownloadStatus state={state} /> : size}
         </span>
       </div>
       {isDownloaded(state) && <SaveButton {...props} />}

@@ -274,6 +274,17 @@ export const conversation = {
 
   files: {
     media: { file: 'Datei', picture: 'Foto', sound: 'Audio', video: 'Video' },
+    kinds: {
+      pdf: 'PDF',
+      document: 'Dokument',
+      table: 'Tabelle',
+      slides: 'Folien',
+      drawing: 'Zeichnung',
+      archive: 'Archiv',
+      text: 'Text',
+      code: 'Code',
+    },
+    firstLines: 'Erste Zeilen der Datei',
     named: (media: string, name: string) => `${media}: ${name}`,
     size: (bytes: number) => (bytes === 0 ? 'Leer' : fileSize(bytes)),
     choose: 'Fotos oder Dateien hinzufügen',

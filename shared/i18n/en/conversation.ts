@@ -286,6 +286,17 @@ export const conversation = {
   /** Photos and other files. */
   files: {
     media: { file: 'File', picture: 'Photo', sound: 'Sound', video: 'Video' },
+    kinds: {
+      pdf: 'PDF',
+      document: 'Document',
+      table: 'Table',
+      slides: 'Slides',
+      drawing: 'Drawing',
+      archive: 'Archive',
+      text: 'Text',
+      code: 'Code',
+    },
+    firstLines: 'First lines of the file',
     /** The accessible name. */
     named: (media: string, name: string) => `${media}: ${name}`,
     size: (bytes: number) => (bytes === 0 ? 'Empty' : fileSize(bytes)),
