@@ -856,7 +856,7 @@ describe('the details panel', () => {
     await userEvent.click(
       await screen.findByRole('button', { name: 'What if they never come back?' }),
     );
-    screen.getByRole('dialog', { name: 'Go on without Ben Okafor and Chiara?' });
+    await screen.findByRole('dialog', { name: 'Go on without Ben Okafor and Chiara?' });
     await userEvent.click(screen.getByRole('button', { name: 'Go on' }));
     fake.answers.snapshot = { ...lone, phase: { ...openPhase(), forkedBy: keyOf(2) } };
     act(() => fake.emit('phase-changed', fake.answers.snapshot.phase));
@@ -875,7 +875,7 @@ describe('the details panel', () => {
     const fake = show({ snapshot: { ...conversation(), status: stale } });
     await screen.findByText(t.fork.oldCopy);
     await userEvent.click(screen.getByRole('button', { name: t.fork.alone }));
-    screen.getByRole('dialog', { name: t.fork.oldCopyTitle });
+    await screen.findByRole('dialog', { name: t.fork.oldCopyTitle });
     await userEvent.click(screen.getByRole('button', { name: t.fork.goOn }));
     expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'create' }]);
   });
@@ -1314,7 +1314,7 @@ describe('global navigation', () => {
     expect(screen.queryByRole('dialog')).toBeNull();
     screen.getByRole('log').focus();
     await userEvent.keyboard('?');
-    const list = screen.getByRole('dialog', { name: 'Keyboard shortcuts' });
+    const list = await screen.findByRole('dialog', { name: 'Keyboard shortcuts' });
     expect(within(list).getByText('Search the conversation').parentElement?.textContent).toMatch(
       /CtrlF$/,
     );

@@ -7,7 +7,6 @@ import { OnDemand } from '../../ui/on-demand.tsx';
 import { DiscardEditDialog } from '../composer/discard-edit-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
-import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
@@ -15,7 +14,6 @@ import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
-import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
 import { StatusDialog } from '../status/status-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
@@ -66,12 +64,14 @@ const SIMPLE_DIALOGS = {
     default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
   })),
   status: StatusDialog,
-  fork: ForkDialog,
+  fork: lazy(async () => ({ default: (await import('../groups/fork-dialog.tsx')).ForkDialog })),
   reach: lazy(async () => ({
     default: (await import('../reach/reach-dialog.tsx')).ReachDialog,
   })),
   palette: CommandPalette,
-  shortcuts: ShortcutsDialog,
+  shortcuts: lazy(async () => ({
+    default: (await import('../settings/shortcuts-dialog.tsx')).ShortcutsDialog,
+  })),
   topic: NewTopicDialog,
   'always-on': lazy(async () => ({
     default: (await import('../status/always-on-dialog.tsx')).AlwaysOnDialog,
