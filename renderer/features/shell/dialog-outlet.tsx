@@ -6,7 +6,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { DiscardEditDialog } from '../composer/discard-edit-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
-import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
@@ -68,7 +67,7 @@ const SIMPLE_DIALOGS = {
     default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
   })),
   status: StatusDialog,
-  fork: ForkDialog,
+  fork: lazy(async () => ({ default: (await import('../groups/fork-dialog.tsx')).ForkDialog })),
   reach: lazy(async () => ({
     default: (await import('../reach/reach-dialog.tsx')).ReachDialog,
   })),
