@@ -54,6 +54,7 @@ function TopicTabs({ shown }: { readonly shown: TopicView | undefined }) {
     <nav className="topics" aria-label={t.topics.title}>
       <div
         role="toolbar"
+        tabIndex={-1}
         aria-label={t.topics.title}
         onKeyDown={(event) => moveFocusByArrow(event, 'button:not([inert])', 'horizontal')}
         {...handlers}
