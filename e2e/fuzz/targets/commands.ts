@@ -109,6 +109,7 @@ function fakePeer(shown: JsonInterface): Peer {
       enqueueText: accept,
       deleteMessage: act,
       hideMessage: act,
+      isOwn: () => true,
     },
     info: {
       renameSelf: act,

@@ -87,18 +87,19 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
     enqueueText: say('send'),
     react: say('react'),
     deleteMessage: say('delete'),
+    isOwn: ({ author }) => author === keyOf(1),
   };
-  const lookedUp = new Set<string>();
+  const lookedUp: string[] = [];
   const peer = {
     messages,
-    status: () => ({ members: [], key: keyOf(1) }),
     history: {
       find: async (id: string) => {
-        lookedUp.add(id);
+        lookedUp.push(id);
         return [messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null;
       },
-      // Message 9 arrives while the disk is read.
-      mayStillArrive: (id: string) => id === idOf(9) && !lookedUp.has(id),
+      // Message 9 arrives while the disk is read for its command, after the read ahead.
+      mayStillArrive: (id: string) =>
+        id === idOf(9) && lookedUp.filter((one) => one === id).length < 2,
     },
   } as unknown as Peer;
   const output = {

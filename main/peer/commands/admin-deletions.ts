@@ -11,7 +11,7 @@ import {
   ADMIN_RESCHEDULE,
   DELETED_ADDITIONS_MAX,
 } from '../../../shared/record/record-types.ts';
-import { isErased, recordTypeOf } from '../../../shared/record/record.ts';
+import { isAddition, isErased, recordTypeOf } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -39,8 +39,8 @@ export class AdminDeletions implements MessageListener {
   /** The additions that this device's deletions name, while those may still be pending. */
   readonly #named = new Set<MessageId>();
   readonly #indexes = new Map<PeerKey, Promise<AdditionIndex>>();
-  /** The devices whose next read waits for the one before it. */
-  readonly #queued = new Set<PeerKey>();
+  /** The devices of which no addition has arrived since their index was last asked for. */
+  readonly #unchanged = new Set<PeerKey>();
   /** The admins' final changes of each event. */
   readonly #reschedules = new Map<MessageId, Set<MessageId>>();
 
@@ -89,17 +89,16 @@ export class AdminDeletions implements MessageListener {
     return found.flatMap((change) => (change === null || isErased(change.body) ? [] : change));
   }
 
-  /** Reads the device's additions that the index lacks. The calls that come during a read share the next one. */
+  /** Reads the device's additions that the index lacks. */
   #indexOf(device: PeerKey): Promise<AdditionIndex> {
     const { history, lifecycle, runner } = this.#deps;
     const before = this.#indexes.get(device);
-    if (before !== undefined && this.#queued.has(device)) return before;
-    this.#queued.add(device);
+    if (before !== undefined && this.#unchanged.has(device)) return before;
+    this.#unchanged.add(device);
     if (before === undefined)
       lifecycle.timeouts.after(INDEX_LIFETIME_MS, () => this.#indexes.delete(device));
     const extend = async (): Promise<AdditionIndex> => {
       const index = (await before) ?? { byMessage: new Map(), to: 0 };
-      this.#queued.delete(device);
       const { commitIndex } = runner;
       for await (const entries of history.all({ additionsBy: device }, Infinity, index.to + 1))
         for (const { body, id, seq } of entries) {
@@ -117,6 +116,7 @@ export class AdminDeletions implements MessageListener {
   apply(message: Message, { isReplay, stage }: MessageArrival): void {
     const { erasures, files, group } = this.#deps;
     const deletion = adminDeletionIn(message.body);
+    if (isAddition(message.body)) this.#unchanged.delete(message.author);
     if (message.author === group.self && stage !== 'final')
       for (const id of deletion?.additions ?? []) this.#named.add(id);
     if (stage === 'final') this.#trackReschedules(message);

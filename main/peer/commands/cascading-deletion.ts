@@ -153,8 +153,8 @@ export class CascadingDeletion implements MessageListener {
     tap: TapId | undefined,
   ): Promise<SendOutcome> {
     const { outbox } = this.#deps;
-    // Flush first, because a queued edit has no id yet and could not be deleted.
-    outbox.flush();
+    // A queued addition has no id yet, and could not be deleted. A queued list or notice gets its schedule in the flush.
+    outbox.flushIfAny((type) => type !== DELETION && type !== DEVICE_DELETION);
     this.#deleted.add(messageId);
     const deleted = outbox.sendEncoded(deletion, tap);
     for (const addition of this.#takeUndeletedAdditions(messageId))

@@ -111,7 +111,7 @@ export class ListCommands {
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
-  async checkedPick(pick: OptionPick): Promise<SendOutcome> {
+  async checkedPick(pick: OptionPick, onQueued?: () => void): Promise<SendOutcome> {
     const whole = await this.outlineOf(pick.message);
     if (whole === undefined) return NO_LIST;
     if (whole.isClosed) return CLOSED_REJECTION;
@@ -125,10 +125,11 @@ export class ListCommands {
         'invalid-argument',
         'you are going every time: pick another option for that date',
       );
-    const hasOption = list.options.some(({ number }) => number === pick.option);
-    return hasOption
-      ? this.pick({ ...pick, occurrence })
-      : badCommand('invalid-argument', `that list has no option ${pick.option}`);
+    if (!list.options.some(({ number }) => number === pick.option))
+      return badCommand('invalid-argument', `that list has no option ${pick.option}`);
+    const picked = this.pick({ ...pick, occurrence });
+    onQueued?.();
+    return picked;
   }
 
   /** Whether a standing pick would put the user back on this option. */

@@ -31,6 +31,7 @@ import {
   PROGRAM_NAME_BYTES_MAX,
   type Text,
 } from '../../../shared/record/contents.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
@@ -232,8 +233,11 @@ export class MessageCommands {
     return checked.ok ? this.#deps.outbox.send(TEXT, { text }, tap) : Promise.resolve(checked);
   }
 
-  /** Edits one of the user's messages. */
-  async editMessage({ message, tap, text }: Omit<Edit, 'mentions'> & Tapped): Promise<SendOutcome> {
+  /** Edits one of the user's messages. For `onQueued`, see {@link deleteMessage}. */
+  async editMessage(
+    { message, tap, text }: Omit<Edit, 'mentions'> & Tapped,
+    onQueued?: () => void,
+  ): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const barred = await this.#deps.topics.rewordingError(message);
@@ -243,21 +247,27 @@ export class MessageCommands {
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
     const dated = datedText(checked.value, listState?.list.event);
     if (dated === null) return LONG_TITLE_REJECTION;
-    // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
-    this.#deps.outbox.flush();
+    // Queued link previews need their ids for `deleteOutdatedLinkPreviews`.
+    this.#deps.outbox.flushIfAny((type) => type === LINK_PREVIEW);
     const edited = this.#deps.outbox.send(EDIT, { message, ...dated }, tap);
     this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
+    onQueued?.();
     return edited;
   }
 
   /** Attaches a link preview to one of the user's messages. */
-  async addLinkPreview({ tap, ...added }: AddedLinkPreview & Tapped): Promise<SendOutcome> {
+  async addLinkPreview(
+    { tap, ...added }: AddedLinkPreview & Tapped,
+    onQueued?: () => void,
+  ): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
     const barred = await this.#deps.topics.rewordingError(added.message);
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
-    return this.#deps.outbox.send(LINK_PREVIEW, added, tap);
+    const sent = this.#deps.outbox.send(LINK_PREVIEW, added, tap);
+    onQueued?.();
+    return sent;
   }
 
   /** Adds or removes a reaction. */
@@ -267,6 +277,14 @@ export class MessageCommands {
     if (!isAllowed(reaction.emoji))
       return badCommand('invalid-argument', 'a reaction is one emoji');
     return this.#deps.outbox.send(REACTION, reaction, tap);
+  }
+
+  isOwn({ author }: Pick<Message, 'author'>): boolean {
+    return this.#deps.group.isSelfPerson(author);
+  }
+
+  get mayDeleteAny(): boolean {
+    return this.#deps.group.isAdmin;
   }
 
   /**
@@ -280,7 +298,7 @@ export class MessageCommands {
   ): Promise<SendOutcome> {
     const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
     const message = await history.find(id);
-    const isOwn = message !== null && group.isSelfPerson(message.author);
+    const isOwn = message !== null && this.isOwn(message);
     if (isOwn && isControlRecord(message.body)) return NOT_ERASABLE;
     if (message === null || isOwn || !group.roster.wasEverAdmin(group.self))
       return cascadingDeletion.deleteWithAdditions(id, tap, onQueued);

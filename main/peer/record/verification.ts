@@ -116,6 +116,8 @@ export class RecordVerifier {
   readonly #origin: Uint8Array;
   /** Results of signature checks, by author, root and signature. */
   readonly #signatureCache = new Map<string, boolean>();
+  /** Several listeners ask about the same message, and each check hashes its Merkle path. */
+  readonly #signed = new WeakSet<object>();
   readonly #checkLimit = TokenBucket.perSecond(SIGNATURE_CHECKS_PER_SECOND, performance.now());
 
   constructor(origin: Uint8Array) {
@@ -200,16 +202,20 @@ export class RecordVerifier {
   }
 
   /** Whether the message has a valid signature by its author. */
-  isSignedByAuthor({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
+  isSignedByAuthor(message: Omit<Message, 'id'>): boolean {
+    if (this.#signed.has(message)) return true;
+    const { after, author, body, sentAt } = message;
     const record = decodeRecord(body);
     const digest = digestOf(sha256, { origin: this.#origin, author, after, sentAt }, body);
     if (record === null || digest === null) return false;
     const { proof } = record;
     const root = merkleRootOf(sha256, digest, proof);
     const cacheKey = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
-    return this.#cached(cacheKey, () =>
+    const isSigned = this.#cached(cacheKey, () =>
       verifySignature(author, recordSignedBytes(root), proof.signature),
     );
+    if (isSigned) this.#signed.add(message);
+    return isSigned;
   }
 
   #cached(cacheKey: string, verify: () => boolean): boolean {

@@ -48,6 +48,8 @@ export class Outbox {
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendCompletion>();
   #queue: { readonly record: RecordRequest; readonly completion: SendCompletion }[] = [];
+  /** Has the types in `#queue`, and perhaps those of rejected records. */
+  readonly #queuedTypes = new Set<number>();
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   readonly #onDrained: (() => void)[] = [];
   /** The latest taps that are under way or durable, oldest first. */
@@ -113,6 +115,7 @@ export class Outbox {
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { sentAt, type, content, salt, formerId }, completion });
+    this.#queuedTypes.add(type);
     this.#owner.onQueued();
   }
 
@@ -176,6 +179,7 @@ export class Outbox {
     if (this.#sign === null || this.#queue.length === 0) return;
     const queued = this.#queue;
     this.#queue = [];
+    this.#queuedTypes.clear();
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const completion = queued[i]?.completion;
       if (completion !== undefined) this.#submitted.set(submission.id, completion);
@@ -189,6 +193,11 @@ export class Outbox {
       }
     }
     this.flush();
+  }
+
+  /** Flushes if a record of such a type is queued. Records that stay queued share a signature. */
+  flushIfAny(isWanted: (type: number) => boolean): void {
+    if ([...this.#queuedTypes].some(isWanted)) this.flush();
   }
 
   /** Called when a submitted message is durable. */

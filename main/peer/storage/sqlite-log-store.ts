@@ -35,6 +35,7 @@ import {
   packOps,
   unpackEntries,
 } from './write-codec.ts';
+import { RecentLookups } from './recent-lookups.ts';
 
 /** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;
@@ -75,6 +76,7 @@ class SqliteLogStore implements LogStore {
   readonly #handlers: LogStoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #pendingRequests = new Map<number, (bytes: Uint8Array) => void>();
+  readonly #lookups = new RecentLookups();
   #lastToken = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
@@ -118,6 +120,7 @@ class SqliteLogStore implements LogStore {
     recovery?: Recovery,
   ): Promise<void> {
     const ops = packOps(changes);
+    this.#lookups.clear();
     await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops, recovery }));
   }
 
@@ -127,7 +130,10 @@ class SqliteLogStore implements LogStore {
 
   write({ number, ops, urgent }: StoreWrite): void {
     if (!this.#isOpen) return;
-    for (const op of ops) packOp(this.#packer, op);
+    for (const op of ops) {
+      packOp(this.#packer, op);
+      this.#lookups.onWrite(op);
+    }
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
     this.#lastWrite = number;
     if (urgent) this.#flush();
@@ -137,18 +143,21 @@ class SqliteLogStore implements LogStore {
   erase(deletion: Message): void {
     if (!this.#isOpen) return;
     packErasure(this.#packer, deletion);
+    this.#lookups.onStored(deletion);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 
   restore(message: Message): void {
     if (!this.#isOpen) return;
     packRestoration(this.#packer, message);
+    this.#lookups.onStored(message);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 
   async replace(entries: readonly Entry[]): Promise<void> {
     if (!this.#isOpen) return;
     packReplacement(this.#packer, entries);
+    this.#lookups.clear();
     this.write({ number: this.#lastWrite, ops: [], urgent: true });
     // A read waits for the writes before it.
     await this.findIds([]);
@@ -162,7 +171,13 @@ class SqliteLogStore implements LogStore {
   }
 
   async readEntries(range: EntryRange): Promise<readonly Entry[]> {
-    return unpackEntries(await this.readPacked(range));
+    const read = async (wanted: EntryRange) => unpackEntries(await this.readPacked(wanted));
+    const { from, only, to } = range;
+    if (typeof only !== 'object' || !('message' in only) || !this.#isOpen) return read(range);
+    const found = await this.#lookups.get(only.message, () =>
+      read({ ...range, from: 1, to: Infinity }),
+    );
+    return found.filter(({ seq }) => seq >= from && seq <= to);
   }
 
   readPacked(range: EntryRange): Promise<Uint8Array> {
@@ -254,6 +269,7 @@ class SqliteLogStore implements LogStore {
   /** Stops accepting writes, and resolves all outstanding requests with empty results. */
   #end(): void {
     this.#ended = true;
+    this.#lookups.clear();
     for (const resolve of this.#pendingRequests.values()) resolve(new Uint8Array(0));
     this.#pendingRequests.clear();
   }

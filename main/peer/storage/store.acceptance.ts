@@ -363,6 +363,20 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     await store.close();
   });
 
+  test('a lookup by id sees every write since the same lookup was last made', async () => {
+    const log = makeLog(2);
+    const { store, write } = await openFounded(fresh(), log);
+    const only = { message: log[1].id };
+    const lookUp = async (to = Infinity) =>
+      (await store.readEntries({ from: 1, to, only, bytesMax: 1 })).map(({ seq }) => seq);
+    expect(await lookUp()).toEqual([]);
+    write({ kind: 'append', entries: log.slice(1) });
+    expect([await lookUp(), await lookUp(1)]).toEqual([[2], []]);
+    write({ kind: 'cut', after: 1 });
+    expect(await lookUp()).toEqual([]);
+    await store.close();
+  });
+
   test('a write that is not urgent is flushed by itself', async () => {
     const open = fresh();
     const log = makeLog(2);

@@ -14,7 +14,10 @@ export type CommandFields = Readonly<Record<string, unknown>>;
 export interface JsonCommandContext {
   readonly peer: Peer;
   readonly headless: HeadlessActions;
-  readonly events: JsonEventWriter;
+  /** `answerPick` is like `answerLater`, but keeps the order of the answers to overlapping picks. */
+  readonly events: JsonEventWriter & {
+    readonly answerPick: (outcome: Promise<CommandOutcome>, id: CorrelationId) => void;
+  };
   readonly correlationId: CorrelationId;
 }
 
@@ -43,19 +46,38 @@ export function jsonCommand<Fields>(
   };
 }
 
+/** `onQueued` must be called once the record has its place in the outbox, unless the command is refused. */
 export type SubmitRecord<Fields> = (
   fields: Fields,
   context: JsonCommandContext,
+  onQueued: () => void,
 ) => Promise<SendOutcome>;
 
 /** A {@link jsonCommand} that submits a record. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: SubmitRecord<Fields>,
+  submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
 ): JsonCommand {
   return jsonCommand(schema, (fields, context) =>
     context.events.answerLater(submit(fields, context), context.correlationId),
   );
+}
+
+/** Like {@link recordCommand}, for one that may read the disk first. Later commands wait until its record is queued, but not for the disk. */
+export function queuingCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  submit: SubmitRecord<Fields>,
+): JsonCommand {
+  return (fields, context) => {
+    let queued: Promise<void> | null = null;
+    void jsonCommand(schema, (valid) => {
+      queued = new Promise((resolve) => {
+        const outcome = submit(valid, context, resolve);
+        context.events.answerLater(outcome, context.correlationId).then(resolve, resolve);
+      });
+    })(fields, context);
+    return queued;
+  };
 }
 
 /** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
@@ -63,18 +85,35 @@ export function blockingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   run: (fields: Fields, context: JsonCommandContext) => Promise<CommandOutcome>,
 ): JsonCommand {
-  return async (fields, context) => {
-    const parsed = v.safeParse(schema, fields, { abortEarly: true });
-    const outcome = parsed.success
-      ? run(parsed.output, context)
-      : Promise.resolve(
-          badCommand(
-            'invalid-argument',
-            `"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`,
-          ),
-        );
-    await context.events.answerLater(outcome, context.correlationId);
-  };
+  return (fields, context) =>
+    context.events.answerLater(
+      runChecked(schema, fields, (valid) => run(valid, context)),
+      context.correlationId,
+    );
+}
+
+/** Like {@link blockingCommand}, but the next pick waits only until this one's record is queued. */
+export function pickCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  submit: SubmitRecord<Fields>,
+): JsonCommand {
+  return (fields, context) =>
+    new Promise((resolve) => {
+      const outcome = runChecked(schema, fields, (valid) => submit(valid, context, resolve));
+      context.events.answerPick(outcome, context.correlationId);
+      void outcome.then(() => resolve());
+    });
+}
+
+async function runChecked<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  fields: CommandFields,
+  run: (fields: Fields) => Promise<CommandOutcome>,
+): Promise<CommandOutcome> {
+  const { issues, output, success } = v.safeParse(schema, fields, { abortEarly: true });
+  return success
+    ? run(output)
+    : badCommand('invalid-argument', `"${v.getDotPath(issues[0])}" ${issues[0].message}`);
 }
 
 /** A command that takes no fields. */

@@ -21,7 +21,12 @@ import { NO_LIST, NO_OCCURRENCE, targetIn } from '../../../peer/commands/list-co
 import { NO_TOPIC } from '../../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { onList } from '../../list-target.ts';
-import { blockingCommand, type JsonCommandTable, type JsonCommandContext } from './command.ts';
+import {
+  blockingCommand,
+  pickCommand,
+  type JsonCommandTable,
+  type JsonCommandContext,
+} from './command.ts';
 import { message, MISSING, on, topicRefOf } from './fields.ts';
 
 const text = v.pipe(
@@ -60,10 +65,12 @@ const newList = v.object(
 export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
-    pick: blockingCommand(
+    pick: pickCommand(
       v.object({ ...target, option: v.optional(integer, 1), on }, MISSING),
-      ({ on, option, ...fields }, { peer }) =>
-        onList(peer, fields, (list) => peer.lists.checkedPick({ ...list, option, isOn: on })),
+      ({ on, option, ...fields }, { peer }, onQueued) =>
+        onList(peer, fields, (list) =>
+          peer.lists.checkedPick({ ...list, option, isOn: on }, onQueued),
+        ),
     ),
     'pick-every-time': blockingCommand(
       v.object({ message, option: v.optional(integer, 1), on }, MISSING),

@@ -1,15 +1,13 @@
 /** JSON commands that change or annotate an earlier message. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
-import { selfMemberOf } from '../../../../shared/persons.ts';
 import { LIST_OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
-  jsonCommand,
   type JsonCommand,
   type JsonCommandTable,
   recordCommand,
-  type SubmitRecord,
+  queuingCommand,
 } from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
@@ -20,24 +18,27 @@ const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
 const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
 
 const deletable: TargetCheck = (target, peer) =>
-  (selfMemberOf(peer.status())?.admin === true ? null : authorOnly(target, peer)) ??
+  (peer.messages.mayDeleteAny ? null : authorOnly(target, peer)) ??
   (recordTypeOf(target.body) === LIST_OPTION
     ? badCommand('wrong-kind', 'an option goes only with its list: people may be on it')
     : null);
 
 export function jsonMessageCommands(): JsonCommandTable {
   return {
-    edit: messageCommand(
-      v.object({
-        message: messageField('edit'),
-        text: v.pipe(
-          stringField('"edit" needs a "text"'),
-          v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
-        ),
-        format: v.optional(v.boolean(BAD_FORMAT), false),
-      }),
-      ({ format, message, text }, { peer }) =>
-        peer.messages.editMessage({ message, text: format ? storedText(text) : text }),
+    edit: withTarget(
+      'message',
+      queuingCommand(
+        v.object({
+          message: messageField('edit'),
+          text: v.pipe(
+            stringField('"edit" needs a "text"'),
+            v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
+          ),
+          format: v.optional(v.boolean(BAD_FORMAT), false),
+        }),
+        ({ format, message, text }, { peer }, onQueued) =>
+          peer.messages.editMessage({ message, text: format ? storedText(text) : text }, onQueued),
+      ),
       authorOnly,
     ),
     react: messageCommand(
@@ -49,7 +50,14 @@ export function jsonMessageCommands(): JsonCommandTable {
       ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
     ),
     preview: previewCommand(),
-    delete: withTarget('message', deleteCommand, deletable),
+    delete: withTarget(
+      'message',
+      queuingCommand(
+        v.object({ message: messageField('delete') }),
+        (deletion, { peer }, onQueued) => peer.messages.deleteMessage(deletion, onQueued),
+      ),
+      deletable,
+    ),
     hide: messageCommand(
       v.object({ message: messageField('hide'), on: onField() }),
       ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
@@ -57,32 +65,14 @@ export function jsonMessageCommands(): JsonCommandTable {
   };
 }
 
-/** A {@link recordCommand} about the message in its `message` field, which must pass `check`. */
-function messageCommand<Fields>(
-  schema: v.GenericSchema<unknown, Fields>,
-  submit: SubmitRecord<Fields>,
-  check?: TargetCheck,
-): JsonCommand {
-  return withTarget('message', recordCommand(schema, submit), check);
+/** A {@link recordCommand} about the message in its `message` field. */
+function messageCommand<Fields>(...command: Parameters<typeof recordCommand<Fields>>): JsonCommand {
+  return withTarget('message', recordCommand(...command));
 }
-
-const deletionSchema = v.object({ message: messageField('delete') });
-
-/** A deletion may read the disk before it is queued, so later commands wait until then. */
-const deleteCommand: JsonCommand = (fields, context) => {
-  let queued: Promise<void> | null = null;
-  void jsonCommand(deletionSchema, (deletion, { correlationId, events, peer }) => {
-    queued = new Promise((resolve) => {
-      const deleted = peer.messages.deleteMessage(deletion, resolve);
-      events.answerLater(deleted, correlationId).then(resolve, resolve);
-    });
-  })(fields, context);
-  return queued;
-};
 
 /** The program supplies the link preview; the headless peer fetches no web page. */
 function previewCommand(): JsonCommand {
-  return messageCommand(
+  const command = queuingCommand(
     v.pipe(
       v.object({
         message: messageField('preview'),
@@ -92,12 +82,12 @@ function previewCommand(): JsonCommand {
       }),
       v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
     ),
-    ({ address, message, site, title }, { peer }) => {
+    ({ address, message, site, title }, { peer }, onQueued) => {
       const preview = { address, site, title, picture: new Uint8Array(0) };
-      return peer.messages.addLinkPreview({ message, preview });
+      return peer.messages.addLinkPreview({ message, preview }, onQueued);
     },
-    authorOnly,
   );
+  return withTarget('message', command, authorOnly);
 }
 
 function messageField(cmd: string): v.GenericSchema<unknown, MessageId> {

@@ -1,5 +1,4 @@
 /** Looks up the earlier message that a command refers to, before the command's other fields are validated. */
-import { personOf, personKeyOf } from '../../../../shared/persons.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
@@ -11,7 +10,7 @@ import { isMessageIdField } from './fields.ts';
 export type TargetCheck = (target: Message, peer: Peer) => Rejected | null;
 
 export const authorOnly: TargetCheck = ({ author }, peer) =>
-  personOf(author, peer.status().members) === personKeyOf(peer.status())
+  peer.messages.isOwn({ author })
     ? null
     : badCommand('not-owner', 'somebody else has written that message');
 
