@@ -2,7 +2,7 @@
  * Packs the headless peer as an npm package for servers. The program is bundled; npm fetches its native addons,
  * whose binaries are prebuilt.
  */
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest } from './files.mjs';
 import { licencesOfServer } from './licences.mjs';
@@ -10,8 +10,21 @@ import { root } from './paths.mjs';
 import { runNpm } from './processes.mjs';
 import { UserError } from './terminal.mjs';
 
-/** The pages of docs/ that the package's README links to, and the judge's assignment. */
-const PAGES = ['phone.md', 'using.md', 'reference.md', 'limits.md', 'assignment.md'];
+/** The pages of docs/ that ship: those that the package's README links to, the rest of the users' manual, and the judge's assignment. */
+export const PAGES = [
+  'using.md',
+  'chat.md',
+  'organise.md',
+  'anywhere.md',
+  'devices.md',
+  'members.md',
+  'backups.md',
+  'problems.md',
+  'phone.md',
+  'reference.md',
+  'limits.md',
+  'assignment.md',
+];
 
 /** Makes the package and returns its path. */
 export async function packServer() {
@@ -40,11 +53,26 @@ export function makeServerFolder({ hasPage }) {
     cpSync(join(root, 'dist', page), join(folder, page), { recursive: true });
   cpSync(join(root, 'build', 'server'), folder, { recursive: true });
   cpSync(join(root, 'docs', 'server.md'), join(folder, 'README.md'));
-  for (const page of PAGES) cpSync(join(root, 'docs', page), join(folder, page));
+  for (const page of PAGES) writeFileSync(join(folder, page), shippedPage(page));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));
   writeFileSync(join(folder, 'licences.txt'), licencesOfServer(hasPage));
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(serverManifest(), null, 2)}\n`);
   return folder;
+}
+
+/**
+ * A page of docs/ with the links that work in the package. There `server.md` is the README, and a link to a file that
+ * does not ship becomes its text.
+ * @param {string} page
+ */
+export function shippedPage(page) {
+  return readFileSync(join(root, 'docs', page), 'utf8').replaceAll(
+    /!?\[([^\]]*)\]\((?!https?:)([^)#]+)(#[^)]*)?\)/g,
+    (link, text, file, anchor = '') => {
+      if (file === 'server.md') return `[${text}](README.md${anchor})`;
+      return PAGES.includes(file) ? link : text;
+    },
+  );
 }
 
 function serverManifest() {
