@@ -51,7 +51,7 @@ test('member search ignores accents, works by keyboard, and reports no match', a
   await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowDown}');
   expect(document.activeElement?.textContent).toBe('Ben (id 2)');
   await userEvent.type(search, 'zoe{Enter}');
-  expect(screen.getByRole('dialog', { name: 'Zoë' })).toBeTruthy();
+  expect(await screen.findByRole('dialog', { name: 'Zoë' })).toBeTruthy();
 });
 
 test('a small group has no search field', async () => {
