@@ -438,7 +438,12 @@ function openGroups(
 
 /** The HTTP server that serves the web client to phones. It does not start until it is needed. */
 function openPages(settingsStore: SettingsStore, manager: () => GroupManager): WebClientHosting {
-  const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
+  const host = new PageHost({
+    folder: join(dist, 'web'),
+    mayBeUnbuilt: !app.isPackaged,
+    publicOrigin: null,
+    logger,
+  });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
     manager().get(group)?.peerHandle?.status().members ?? [];
   return new WebClientHosting({ host, settingsStore, membersOf, logger });

@@ -10,7 +10,11 @@ import { pathToFileURL } from 'node:url';
 import { withLock } from './lib/lock.mjs';
 import { nodePackage } from './lib/paths.mjs';
 import { UserError, runScript, say } from './lib/terminal.mjs';
-import { dependenciesArePresent, installDependencies } from './set-up/dependencies.mjs';
+import {
+  dependenciesArePresent,
+  installDependencies,
+  installForApp,
+} from './set-up/dependencies.mjs';
 import {
   findElectron,
   installOfficialElectron,
@@ -41,6 +45,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
 
 /**
  * @typedef {object} Wanted
+ * @property {boolean} [withoutTools] only the npm packages of which the app is made
  * @property {boolean} [electron] an Electron and the libraries it links to
  * @property {boolean} [displayServer] Xvfb, where there is no display
  * @property {boolean} [sleep] the packages that tests need to simulate system sleep, if they can be installed
@@ -85,7 +90,7 @@ function requireNode() {
 
 /** @param {Wanted} wanted */
 async function isReady(wanted) {
-  if (!dependenciesArePresent()) return false;
+  if (!dependenciesArePresent(wanted.withoutTools)) return false;
   const runtime = wanted.electron ? findElectron() : null;
   if (wanted.electron && !runtime) return false;
   if (runtime && signatureIsMissing(runtime)) return false;
@@ -112,7 +117,8 @@ async function missingAddon(wanted, hasStandIn) {
  * @param {Wanted} wanted
  */
 async function install(wanted) {
-  if (!dependenciesArePresent()) await installDependencies();
+  if (!dependenciesArePresent(wanted.withoutTools))
+    await (wanted.withoutTools ? installForApp() : installDependencies());
   const found = wanted.electron ? findElectron() : null;
   const needsStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
   const addon = await missingAddon(wanted, needsStandIn || found?.kind === 'stand-in');

@@ -1,25 +1,30 @@
 /**
- * `npm start`: runs set-up, builds stale targets, and opens the app with the given arguments. Without a display it
- * prints a notice and starts the headless peer instead.
+ * `npm start`: runs set-up, builds stale targets, and opens the app with the given arguments. The phones' page is built
+ * while the app is open. Without a display it prints a notice and starts the headless peer instead.
  */
+import { programs } from './lib/freshness.mjs';
 import { becomePeer } from './lib/headless.mjs';
 import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { runScript, say } from './lib/terminal.mjs';
-import { buildIfStale } from './build.mjs';
+import { buildIfStale, buildInBackground } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
 runScript(async () => {
   const args = process.argv.slice(2);
   const windows = hasDisplay();
-  await setUp({ electron: windows, meanwhile: buildIfStale });
+  const first = programs.filter((target) => !windows || target !== 'web');
+  await setUp({ electron: windows, withoutTools: true, meanwhile: () => buildIfStale(first) });
   if (!windows) {
     say('There is no display here, so this is the terminal peer (/help says what it can do).');
     return becomePeer(peerArguments(args));
   }
   sayIfUnsandboxed();
   const { command, args: all, env } = appCommandOf(args, { usesPublicRelays: true });
-  return passThrough(command, all, { env });
+  const page = buildInBackground('web');
+  const code = await passThrough(command, all, { env });
+  await page;
+  return code;
 });
 
 /**

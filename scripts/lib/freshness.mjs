@@ -3,7 +3,7 @@
  * build counts as stale.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { readIfPresent } from './files.mjs';
 import { root } from './paths.mjs';
@@ -53,6 +53,11 @@ export function staleTargets(wanted) {
 /** @param {Target} target @param {string} builtFrom the fingerprint taken before the build */
 export function markBuilt(target, builtFrom) {
   writeFileSync(stampFileOf(target), builtFrom);
+}
+
+/** @param {Target} target */
+export function markUnbuilt(target) {
+  rmSync(stampFileOf(target), { force: true });
 }
 
 /** @param {Target} target */

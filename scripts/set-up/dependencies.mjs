@@ -19,17 +19,49 @@ import { UserError, step } from '../lib/terminal.mjs';
 
 /** @typedef {{ version?: string, optional?: boolean }} Locked */
 
-/** Whether every locked package is installed in its locked version, and the bundled Node is complete. */
-export function dependenciesArePresent() {
+/** The devDependencies of the tests, the checks and the installers. `npm start` leaves them out, and the first script that needs them adds them. */
+export const toolPackages = [
+  '@axe-core/playwright',
+  '@mdn/browser-compat-data',
+  '@nostr-relay/core',
+  '@playwright/test',
+  '@testing-library/dom',
+  '@testing-library/react',
+  '@testing-library/user-event',
+  'electron-33',
+  'electron-builder',
+  'fast-check',
+  'happy-dom',
+  'knip',
+  'oxfmt',
+  'oxlint',
+  'oxlint-tsgolint',
+  'typescript',
+];
+
+/** @param {string} name */
+function isOfApp(name) {
+  return !toolPackages.includes(name) && !name.startsWith('@types/');
+}
+
+/**
+ * Whether the locked packages are installed in their locked versions, and the bundled Node is complete.
+ * @param {boolean} [withoutTools] whether the app's packages are enough
+ */
+export function dependenciesArePresent(withoutTools = false) {
   const wanted = packagesOf(join(root, 'package-lock.json'));
   const installed = packagesOf(join(nodeModules, '.package-lock.json'));
   if (!wanted || !installed || !existsSync(projectNode)) return false;
+  const { dependencies, devDependencies } = readManifest();
+  const ofApp = Object.keys({ ...dependencies, ...devDependencies }).filter(isOfApp);
   return Object.entries(wanted).every(([path, locked]) => {
     if (path === '') return true;
     const found = installed[path];
-    // Packages for other platforms are in the lock file but never on this disk.
-    if (!found) return locked.optional === true;
-    return found.version === locked.version && existsSync(join(root, path, 'package.json'));
+    if (found)
+      return found.version === locked.version && existsSync(join(root, path, 'package.json'));
+    // Packages for other platforms are in the lock file but never on this disk. What an installed package needs has come with it.
+    const isNeeded = !withoutTools || ofApp.includes(path.slice('node_modules/'.length));
+    return locked.optional === true || !isNeeded;
   });
 }
 
@@ -81,19 +113,29 @@ export function serverCanBeBuilt() {
   return packagesOfServer.every(isThere) && existsSync(projectNode);
 }
 
+export function installForServer() {
+  return installSome('the headless peer', (name) => packagesOfServer.includes(name));
+}
+
+export function installForApp() {
+  return installSome('the app', isOfApp);
+}
+
 /**
- * Installs the packages needed to build the headless peer. If no packages are installed yet, it installs only those, in the locked
- * versions.
+ * Installs the packages of one program. If no packages are installed yet, it installs only those, in the locked versions.
+ * @param {string} program
+ * @param {(name: string) => boolean} isNeeded selects among the devDependencies
  */
-export async function installForServer() {
+async function installSome(program, isNeeded) {
   if (existsSync(nodeModules)) return installDependencies();
   const folder = join(root, 'release', 'packages');
-  await step('Installing the packages of which the headless peer is made', async () => {
+  await step(`Installing the packages of which ${program} is made`, async () => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
     const wanted = readManifest();
-    const isOfServer = (/** @type {[string, unknown]} */ [name]) => packagesOfServer.includes(name);
-    const devDependencies = Object.entries(wanted.devDependencies).filter(isOfServer);
+    const devDependencies = Object.entries(wanted.devDependencies).filter(([name]) =>
+      isNeeded(name),
+    );
     writeFileSync(
       join(folder, 'package.json'),
       JSON.stringify({ ...wanted, devDependencies: Object.fromEntries(devDependencies) }),

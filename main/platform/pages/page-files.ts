@@ -1,11 +1,13 @@
 /** The static files of the web client. They are listed once up front, so a request's path never reaches the file system. */
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { pageEditsFor } from '../../../shared/page-settings.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
+import { sleep } from '../../util/clock.ts';
 
 /** Files of other kinds, such as source maps, are not served. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -38,6 +40,16 @@ export interface PageFile {
 
 /** The page's files by URL path. Each is read and compressed at its first request, and again if its settings change. */
 export type PageFiles = ReadonlyMap<string, () => Promise<PageFile>>;
+
+const BUILD_MS_MAX = 120_000;
+const BUILD_POLL_MS = 250;
+
+/** Waits for the stamp that a build writes last (scripts/lib/freshness.mjs). The build deletes the folder, so nothing can be watched. */
+export async function whenBuilt(folder: string): Promise<void> {
+  const stamp = join(folder, '.built-from');
+  for (let ms = 0; ms < BUILD_MS_MAX && !existsSync(stamp); ms += BUILD_POLL_MS)
+    await sleep(BUILD_POLL_MS);
+}
 
 /** Null if `folder` has no page. */
 export async function listPageFiles(

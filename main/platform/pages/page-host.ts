@@ -17,6 +17,8 @@ export interface PageServices {
 export interface PageHostOptions {
   /** The folder with the built web client. */
   readonly folder: string;
+  /** Whether the folder may still be being built: `npm start` does that while the app is open. */
+  readonly mayBeUnbuilt?: boolean;
   /** The origin of a proxy in front of the server; null without one. */
   readonly publicOrigin: string | null;
   readonly logger: Logger;
@@ -50,8 +52,10 @@ export class PageHost {
 
   /** Resolves with the port. Call it again only after a failure. */
   async start(at: Address): Promise<Result<number, PageHostFailure>> {
-    const { folder, logger, publicOrigin, services } = this.#options;
-    const files = await (await import('./page-files.ts')).listPageFiles(folder, services?.settings);
+    const { folder, logger, mayBeUnbuilt, publicOrigin, services } = this.#options;
+    const { listPageFiles, whenBuilt } = await import('./page-files.ts');
+    if (mayBeUnbuilt === true) await whenBuilt(folder);
+    const files = await listPageFiles(folder, services?.settings);
     if (files === null) return err({ kind: 'no-page', why: `${folder} has no page` });
     const { accepted, enter } = this.#listener;
     const failed = (why: string): void => logger.error('page-server-failed', { why });

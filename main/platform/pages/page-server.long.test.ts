@@ -264,6 +264,18 @@ describe('the page server', () => {
   });
 });
 
+test('a page that is still being built is served once it is whole', async () => {
+  const unbuilt = join(root, 'unbuilt');
+  const pages = new PageHost({ folder: unbuilt, mayBeUnbuilt: true, publicOrigin: null, logger });
+  onTestFinished(() => pages.close());
+  const started = pages.start({ host: HOST, port: 0 });
+  // This start takes as long as the other would without waiting.
+  await serve();
+  mkdirSync(unbuilt);
+  for (const name of ['index.html', '.built-from']) writeFileSync(join(unbuilt, name), name);
+  expect(await get((await started).value, '/')).toMatchObject({ status: 200 });
+});
+
 test('an invitation whose # was percent-encoded is redirected to the page', async () => {
   const { headers } = await get((await serve()).port, '/join/%23lockstep://join?invite=x');
   expect(headers.location).toBe('/#lockstep://join?invite=x');
