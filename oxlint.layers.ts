@@ -28,7 +28,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['holes/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],
-    ['notifications.ts', 'reminders.ts'],
+    ['notifications.ts', 'reminders.ts', 'sender.ts'],
     ['diagnostics/', 'push/', 'event-records.ts'],
     ['application.ts', 'mailbox/'],
     ['ipc/', 'sim/'],

@@ -6,7 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { LIMITATION } from '../shared/features.ts';
+import type { PeerError } from '../shared/model.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { printCoturnConfig } from './cli/commands/coturn.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
@@ -23,6 +23,8 @@ import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrt
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
+import { featuresOfRole, storedRoleOf } from './cli/programs/program-file.ts';
+import { ProgramHost } from './cli/programs/program-host.ts';
 import { asServiceLog } from './cli/service-log.ts';
 import { BufferedStdout } from './cli/output.ts';
 import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
@@ -73,7 +75,9 @@ async function main(argv: readonly string[]): Promise<number> {
     serve && (await import('./cli/serve.ts')).createClub(options, serve, logger, clubDeps);
   if (opened?.ok === false) return rejectOption(argv, opened.error);
   const club = opened?.value;
-  const pages = await servePages(options.pages, logger, club?.host);
+  const damage = { report: (warning: PeerError): void => ui.showError(warning) };
+  const programs = new ProgramHost({ folder: options.data, logger, writer, damage });
+  const pages = await servePages(options.pages, logger, programs, club?.host);
   if (!pages.ok) {
     await club?.host.close();
     return rejectOption(argv, pages.error);
@@ -100,6 +104,10 @@ async function main(argv: readonly string[]): Promise<number> {
   );
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
+  const role = {
+    isProgram: options.isProgram ?? storedRoleOf(options.data).isProgram,
+    page: pages.value?.url ?? null,
+  };
   let controlSocket: Server | null = null;
   const headless: HeadlessPeer = new HeadlessPeer({
     options,
@@ -121,16 +129,20 @@ async function main(argv: readonly string[]): Promise<number> {
           ? null
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
-      ...(pages.value && { features: 1 << LIMITATION.oneGroup }),
+      features: featuresOfRole(role),
     },
     overrides: club?.peerOptions,
-    onEvent: (event) => club?.host.onEvent(event),
+    onEvent: (event) => {
+      club?.host.onEvent(event);
+      programs.onEvent(event);
+    },
     onOpened: (peer) => {
       club?.host.onOpened(peer);
+      programs.onOpened(peer, role);
       controlSocket?.close();
       controlSocket = serveControlSocket(
         options.data,
-        controlHandlersOf(peer, pages.value, club?.host ?? null),
+        controlHandlersOf(peer, pages.value, club?.host ?? null, programs),
         logger,
       );
     },
@@ -154,7 +166,7 @@ function takesRequests(
   return (json || atTerminal) && !quiet && serve === undefined && refusesRequests !== true;
 }
 
-/** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
+/** Runs a subcommand and returns its exit code; null if the arguments name no such subcommand. */
 async function runSubcommand([name, ...others]: readonly string[]): Promise<number | null> {
   // `verify` and `check` print their result to stdout even if it is a failure.
   if (name === 'verify') return printResult(await verifyFile(others[0]), process.stdout);
@@ -165,6 +177,10 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
     return printResult(await (await import('./cli/commands/export.ts')).exportAs(others));
   if (name === 'backup')
     return printResult(await (await import('./cli/commands/backup.ts')).backUp(others));
+  if (name === 'send')
+    return printResult(await (await import('./cli/commands/send.ts')).runSendCommand(others));
+  if (name === 'hook')
+    return printResult(await (await import('./cli/commands/hook.ts')).runHookCommand(others));
   if (name === 'members')
     return printResult(await (await import('./cli/commands/members.ts')).listMembers(others));
   if (

@@ -7,6 +7,8 @@ import { UNNAMED_PROTOCOL } from './protocol-number.ts';
 
 /** The bit numbers of what a device can't do because of where it runs. */
 export const LIMITATION = {
+  /** A headless peer whose operator says that it is a program: no person reads there. */
+  program: 25,
   /** A page without a forwarder, which can send no Web Push. */
   noPush: 26,
   /** A page that reaches only the peer that serves it, and no relay. */

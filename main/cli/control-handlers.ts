@@ -11,6 +11,7 @@ import type { ClubHost } from '../server/club-host.ts';
 import { clubUrlOf } from './invite-url.ts';
 import { JoinRequests } from './join-requests.ts';
 import { logBatchOf } from './log-batch.ts';
+import type { ProgramHost } from './programs/program-host.ts';
 import { errorLine } from './terminal/command.ts';
 import { answerRequests } from './terminal/invite-requests.ts';
 import { SERVER_REMOVED } from './terminal/status-lines.ts';
@@ -20,9 +21,11 @@ export function controlHandlersOf(
   peer: Peer,
   pages: PageHost | null,
   club: ClubHost | null,
+  programs: Pick<ProgramHost, 'handlers'>,
 ): ControlHandlers {
   const isRemoved = (): boolean => club !== null && selfMemberOf(peer.status())?.excluded === true;
   return {
+    ...programs.handlers,
     status: () => ({ ...statusToJson(peer.status()), ...(club && { disk: club.usage() }) }),
     invite: async ({ asks, hours, uses } = INVITE_DEFAULTS) => {
       if (isRemoved()) return { refusal: SERVER_REMOVED };

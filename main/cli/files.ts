@@ -8,15 +8,17 @@ import { probe } from '../../shared/files/probe.ts';
 import { stripMetadata } from '../../shared/files/strip-metadata.ts';
 import { PICTURE_BYTES_MAX } from '../../shared/record/group-info-limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
+import type { Tapped } from '../../shared/taps.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
 import type { MessagePlacement } from '../peer/commands/message-commands.ts';
 import { badCommand, type Rejected } from '../peer/command-errors.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
+import { fileErrorCode } from '../util/file-error.ts';
 
 /** The text and options that accompany a file. */
-interface FileMessageOptions extends MessagePlacement {
+interface FileMessageOptions extends MessagePlacement, Tapped {
   readonly text: string;
   /** Do not strip location metadata from a photo or video. */
   readonly isUnchanged?: boolean;
@@ -50,8 +52,10 @@ async function sendCopy(
   path: string,
   { isStrict = false, isUnchanged = false, onWarning, ...options }: FileMessageOptions,
 ): Promise<SendOutcome> {
-  const stats = await stat(path).catch(() => null);
-  if (stats === null) return badCommand('read-failed', `there is no file ${path}`);
+  const stats = await stat(path).catch((error: unknown) => fileErrorCode(error));
+  if (stats === 'EACCES')
+    return badCommand('read-failed', `the user who runs this peer may not read ${path}`);
+  if (typeof stats !== 'object') return badCommand('read-failed', `there is no file ${path}`);
   if (!stats.isFile()) return badCommand('read-failed', `${path} is no file`);
   if (stats.size > FILE_BYTES_MAX) return TOO_LARGE;
   if (!(await peer.files.hasRoom(stats.size))) {

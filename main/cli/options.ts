@@ -26,6 +26,8 @@ export interface CommandLine {
   readonly quiet: boolean;
   /** Ask for an invite if the seeds refuse this peer. Absent: only at a terminal. */
   readonly asks?: boolean;
+  /** `--program` or `--no-program`. Absent: as stored in the data folder. */
+  readonly isProgram?: boolean;
   /** `--refuse-requests`. */
   readonly refusesRequests?: true;
   /** Report whether each final message is signed by its author. */
@@ -70,6 +72,10 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep admit [TAG|all] --data DIR  lets in those who ask with a link, or lists them; also decline
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
+       lockstep send [TEXT] --data DIR  posts the text, or standard input, and ends once somebody
+                                      has it; also --topic NAME, --file PATH, --wait SECONDS (30)
+       lockstep hook add NAME --data DIR  a URL that takes what Slack's webhooks take: a secret;
+                                      also --topic NAME, hook list and hook remove NAME
        lockstep coturn --data DIR     the configuration of coturn, for a club's calls: a secret
        lockstep export FILE --data DIR  saves the conversation: with all files if FILE ends with
                                       .zip, or without them as .html, .txt or .json
@@ -118,6 +124,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --group-name NAME    name of the group, for the peer that starts it
   --keep-files SIZE    fetches every file for the group, up to this size together, such as
                        50G. Without it only new ones of up to 100 MB come by themselves
+  --program            this member is a program, and counts as no reader; it is kept in the
+                       data folder until --no-program
   --quiet              prints nothing of what people say, for services
   --json               JSON lines on stdin and stdout, for programs
   --verify             with --json: final messages say whether they are signed
@@ -162,6 +170,7 @@ export const OPTIONS = {
   hours: { type: 'string' },
   asks: { type: 'boolean' },
   'keep-files': { type: 'string' },
+  program: { type: 'boolean' },
   quiet: { type: 'boolean' },
   json: { type: 'boolean' },
   verify: { type: 'boolean' },
@@ -253,6 +262,7 @@ function parseOrThrow(
     json: values.json === true,
     findsNearby: values.nearby === true,
     quiet: values.quiet === true,
+    ...(values.program !== undefined && { isProgram: values.program }),
     ...(values.ask !== undefined && { asks: values.ask }),
     ...(values['refuse-requests'] === true && { refusesRequests: true }),
     verify: values.verify === true,

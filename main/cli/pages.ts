@@ -7,6 +7,7 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Address, formatAddress, parseAddress } from '../util/addresses.ts';
 import { PageHost, type PageServices } from '../platform/pages/page-host.ts';
+import type { ProgramHost } from './programs/program-host.ts';
 
 export interface PagesOption {
   readonly at: Address;
@@ -66,13 +67,15 @@ export function parsePages(
 export async function servePages(
   option: PagesOption | undefined,
   logger: Logger,
+  programs: ProgramHost,
   services?: PageServices,
 ): Promise<Result<PageHost | null, string>> {
   if (option === undefined) return ok(null);
   const { at, publicOrigin } = option;
   // The web client's folder is a sibling of the program's folder, both in dist/ and in the server package.
   const folder = fileURLToPath(new URL(/* @vite-ignore */ '../web', import.meta.url));
-  const host = new PageHost({ folder, publicOrigin, logger, services });
+  const hooks = (await import('./programs/hook-route.ts')).hookRoute(programs);
+  const host = new PageHost({ folder, publicOrigin, logger, services, hooks });
   const started = await host.start(at);
   if (started.ok) return ok(host);
   const { kind, why } = started.error;

@@ -6,7 +6,7 @@ import { base64Of } from '../../shared/util/base64.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { type ExportSource, NO_SEQ } from '../view/export-source.ts';
 import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
-import { exportedFileLabel, exportedName, exportedRowText } from './row-text.ts';
+import { exportedFileLabel, exportedName, exportedRowText, exportedSender } from './row-text.ts';
 
 interface PinnedRow {
   readonly row: Extract<Row, { readonly kind: 'text' }>;
@@ -32,7 +32,7 @@ export async function infoParagraphsOf(source: ExportSource): Promise<readonly s
   const { info: { description } = {}, names } = source;
   const pins = (await pinnedRowsOf(source)).map(({ by, row }) => {
     const number = row.seq === NO_SEQ ? '?' : row.seq;
-    return `${by}: #${number} ${exportedName(names, row.author)}: ${exportedRowText(row, names)}`;
+    return `${by}: #${number} ${exportedSender(names, row)}: ${exportedRowText(row, names)}`;
   });
   if (description === undefined) return pins;
   return [

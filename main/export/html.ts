@@ -8,7 +8,7 @@ import { typeset } from '../../shared/markup/typeset.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { NO_SEQ } from '../view/export-source.ts';
-import { exportedName, type Names } from './row-text.ts';
+import { exportedName, type Names, exportedSender } from './row-text.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -27,9 +27,15 @@ export function nameHtml(names: Names, who: PersonKey): string {
   return `<bdi>${escapeExportHtml(exportedName(names, who))}</bdi>`;
 }
 
+/** Like {@link nameHtml}, for the name above a message. */
+export function senderHtml(names: Names, row: Row): string {
+  return `<bdi>${escapeExportHtml(exportedSender(names, row))}</bdi>`;
+}
+
 /** A link to a row, labelled with its author and seq; only the name if the row is not final. */
-export function rowLinkHtml(names: Names, { author, seq }: Row): string {
-  const name = nameHtml(names, author);
+export function rowLinkHtml(names: Names, row: Row): string {
+  const { seq } = row;
+  const name = senderHtml(names, row);
   return seq === NO_SEQ ? name : `<a href="#n${seq}">${name}, #${seq}</a>`;
 }
 

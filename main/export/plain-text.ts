@@ -12,12 +12,12 @@ import {
 } from '../view/export-source.ts';
 import { infoParagraphsOf } from './group-info.ts';
 import {
-  exportedName,
   exportedRowText,
   exportedTopicLabel,
   linesBelow,
   localDayAndTime,
   sanitizeExportText,
+  exportedSender,
 } from './row-text.ts';
 
 /** Every sequence that some program treats as a line break. */
@@ -45,8 +45,7 @@ function linesOf(
   const text = row.kind === 'text' ? row : null;
   const parent = text?.replyTo === undefined ? undefined : replyTargets.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);
-  const parentLabel =
-    parent?.seq === NO_SEQ ? exportedName(names, parent.author) : `#${parent?.seq}`;
+  const parentLabel = parent?.seq === NO_SEQ ? exportedSender(names, parent) : `#${parent?.seq}`;
   const labels = [
     ...(row.seq === NO_SEQ ? [` (${t.exported.notFinal})`] : []),
     ...(topic === '' ? [] : [` (${topic})`]),
@@ -55,5 +54,5 @@ function linesOf(
     ...(text?.mayBeForged === true ? [` (${t.exported.unsigned})`] : []),
   ];
   const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(LINE_BREAKS, ' ')}\n`);
-  return `${start}${exportedName(names, row.author)}${labels.join('')}: ${words}\n${below.join('')}`;
+  return `${start}${exportedSender(names, row)}${labels.join('')}: ${words}\n${below.join('')}`;
 }

@@ -5,6 +5,7 @@ import type { PersonKey, TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
+import { senderLabelOf } from '../../shared/sender.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const CONTROLS = /(?![\n\t])\p{Cc}/gu;
@@ -16,6 +17,11 @@ export type Names = DisplayNames;
 
 export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.common.somebody;
+}
+
+/** The name above a message, which a program may have posted. */
+export function exportedSender(names: Names, row: Row): string {
+  return senderLabelOf(row, exportedName(names, row.author));
 }
 
 /** The attachment's kind, name and size; empty if there is none. */

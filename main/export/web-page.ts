@@ -12,7 +12,7 @@ import {
 import { FILE_STYLE, fileHtml, type PackedFiles } from './file-html.ts';
 import { TEMML_STYLE } from './formula-style.ts';
 import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
-import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
+import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml, senderHtml } from './html.ts';
 import {
   exportedFileLabel,
   exportedRowText,
@@ -21,6 +21,7 @@ import {
   localDayAndTime,
   sanitizeExportText,
 } from './row-text.ts';
+import { programOf } from '../../shared/sender.ts';
 
 const DAY_FORMAT = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
@@ -150,6 +151,7 @@ class PageWriter {
     if (previous === null || !isMessageRow(previous) || previous.author !== row.author)
       return false;
     return (
+      programOf(previous) === programOf(row) &&
       previous.topic === row.topic &&
       Math.abs(row.writtenAt - previous.writtenAt) <= SHARED_HEADER_MS
     );
@@ -164,7 +166,8 @@ class PageWriter {
     const topic = exportedTopicLabel(row, this.#topics);
     const { day, time } = localDayAndTime(writtenAt);
     const when = isOfOtherDay ? t.dates.written(day, time) : time;
-    return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
+    const picture = programOf(row) === undefined ? pictureOf(this.#pictures, author) : '';
+    return `<header>${picture}<b>${senderHtml(this.#names, row)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: ExportRowBatch['replyTargets']): string {

@@ -14,7 +14,14 @@ import * as v from 'valibot';
 import type { PublicAddressReport } from '../../shared/diagnostics/findings.ts';
 import type { StatusJson } from '../../shared/status/json.ts';
 import type { ServerProbe } from '../../shared/status/mailbox.ts';
-import { INVITE_USES_MAX, type Seq } from '../../shared/model.ts';
+import {
+  INVITE_USES_MAX,
+  type MessageId,
+  type PeerError,
+  type Seq,
+  TEXT_BYTES_MAX,
+} from '../../shared/model.ts';
+import { TAP_ID } from '../../shared/taps.ts';
 import { parseJson } from '../../shared/util/parse-json.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { FetchProgress } from '../peer/files/export-hold.ts';
@@ -43,7 +50,24 @@ export interface ControlResponses {
   readonly address: PublicAddressReport | null;
   /** Coturn's configuration, or why there is none. */
   readonly coturn: Result<string, string>;
+  /** Comes once the message is durable. */
+  readonly send: Result<
+    { readonly message: MessageId; readonly warnings: readonly string[] },
+    PeerError
+  >;
+  /** Whether another member or a relay is known to have the message and its file. */
+  readonly delivered: Result<boolean, PeerError>;
+  readonly hooks: Result<
+    readonly { readonly name: string; readonly topic: string | null }[],
+    PeerError
+  >;
+  /** The page's URL. */
+  readonly addhook: Result<string, PeerError>;
+  readonly removehook: Result<null, PeerError>;
 }
+
+/** The requests of `lockstep send` and `lockstep hook`. */
+export type ProgramRequest = 'send' | 'delivered' | 'hooks' | 'addhook' | 'removehook';
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
 export interface ControlLogBatch {
@@ -78,6 +102,21 @@ const ARGUMENTS = {
   probe: v.unknown(),
   address: v.unknown(),
   coturn: v.unknown(),
+  send: v.object({
+    tap: v.pipe(v.string(), v.regex(TAP_ID)),
+    text: v.string(),
+    topic: v.optional(v.string()),
+    /** An absolute path. */
+    file: v.optional(v.string()),
+  }),
+  delivered: v.pipe(v.string(), v.uuid()),
+  hooks: v.unknown(),
+  addhook: v.object({
+    name: v.string(),
+    hash: v.pipe(v.string(), v.hexadecimal(), v.length(64)),
+    topic: v.optional(v.string()),
+  }),
+  removehook: v.string(),
 };
 
 export type ControlArguments = {
@@ -90,11 +129,11 @@ export type ControlHandlers = {
   ) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const REQUEST = /^(status|invite|member|log|hold|unhold|probe|address|coturn)(?: ([^\n]+))?\n$/;
+const REQUEST = new RegExp(`^(${Object.keys(ARGUMENTS).join('|')})(?: ([^\\n]+))?\\n$`);
 /** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
-/** Maximum length of a request, in characters. */
-const REQUEST_LENGTH_MAX = 1_000;
+/** Maximum length of a request, in characters. JSON takes up to six for each byte of a text. */
+const REQUEST_LENGTH_MAX = 8 * TEXT_BYTES_MAX;
 /** A pin expires after an hour, because it makes the write-ahead log grow and keeps deleted texts on disk. */
 const PIN_MS = 3_600_000;
 /** Timeout of a pin request, which waits for the disk and for any other backup to finish copying. */
@@ -103,6 +142,8 @@ const PIN_ANSWER_MS = 60_000;
 const ANSWER_MS = 5_000;
 /** Timeout of a probe request: probing a server takes up to 14 s. */
 const PROBE_ANSWER_MS = 20_000;
+/** Timeout of a send request, which may copy a file of 4 GB. */
+const SEND_ANSWER_MS = 600_000;
 /** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;
 
@@ -149,6 +190,7 @@ export function serveControlSocket(
 }
 
 function answerMsOf(request: string): number {
+  if (request === 'send') return SEND_ANSWER_MS;
   return request === 'probe' || request === 'address' ? PROBE_ANSWER_MS : ANSWER_MS;
 }
 
@@ -245,14 +287,15 @@ function withShortSocketPath<T>(folder: string, use: (path: string) => T): T {
   }
 }
 
-/** Sends a request to the peer that runs on this data folder. The error is a message for the user. */
+/** Sends a request to the peer that runs on this data folder. The error is a message for the user. `onConnected` is called once the request may have arrived. */
 export async function queryControlSocket<Q extends ControlRequest>(
   folder: string,
   request: Q,
   argument?: ControlArguments[Q],
+  onConnected?: () => void,
 ): Promise<Result<ControlResponses[Q], string>> {
   try {
-    const socket = connectTo(folder);
+    const socket = connectTo(folder).once('connect', () => onConnected?.());
     socket.setTimeout(answerMsOf(request), () => socket.destroy(new Error('no answer')));
     socket.write(
       argument === undefined ? `${request}\n` : `${request} ${JSON.stringify(argument)}\n`,

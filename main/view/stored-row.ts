@@ -114,6 +114,9 @@ export function hasType(...types: readonly number[]): string {
   return `substr(body, 1, 1) IN (${bytes.join()})`;
 }
 
+/** SQL that is true for a message that a program has posted. */
+export const IS_BY_PROGRAM = `more ->> 'isByProgram' IS NOT NULL`;
+
 export const IS_LIST = hasType(LIST, PLACED_LIST);
 
 /** The stored keys of a `ProtocolSummary`. */
@@ -133,6 +136,7 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt: 
     ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== null && { arrivedAt }),
+    ...(isText && row.program !== undefined && { isByProgram: true }),
     ...(!isText &&
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
   };
@@ -149,7 +153,11 @@ function jsonOf(fields: object): string | null {
 }
 
 function fieldsIn(more: string): object {
-  const { protocol, ...fields } = JSON.parse(more) as { readonly protocol?: object };
+  const {
+    isByProgram: _,
+    protocol,
+    ...fields
+  } = JSON.parse(more) as { readonly isByProgram?: true; readonly protocol?: object };
   const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
   return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }

@@ -10,6 +10,7 @@ import type { RowIndex } from '../../shared/view/row.ts';
 import type { AttentionState, ChatState, LocalPhase } from './chat-state.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, selectedGroup } from './selectors.ts';
+import { isWrittenBy } from '../../shared/sender.ts';
 
 export const INITIAL_ATTENTION: AttentionState = {
   isViewingEnd: false,
@@ -90,7 +91,7 @@ export function attentionAfterPending(
   const read = messages.filter(({ isRead }) => isRead === true);
   const seenIds = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const isNew = (row: Omit<PendingMessage, 'payload'>): boolean =>
-    row.author !== selfPerson &&
+    !isWrittenBy(row, selfPerson) &&
     !seenIds.has(row.id) &&
     !wasReadAsGuest(state, row) &&
     !(row.isDetached === true && predatesAdmission(state, row));
@@ -177,7 +178,7 @@ function incomingIn(
 ): Incoming[] {
   const incoming = rows
     .filter((row) => row.kind === 'text' || row.kind === 'unknown' || isMissedCall(row))
-    .filter(({ author }) => author !== selfPerson)
+    .filter((row) => !isWrittenBy(row, selfPerson))
     .map(({ id, rowIndex, writtenAt, seq }): Incoming => ({
       id,
       rowIndex,

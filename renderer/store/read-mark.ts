@@ -5,7 +5,7 @@ import type { ChatState } from './chat-state.ts';
 import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
 import { isText, rowAt, totalRowCount } from './conversation/rows.ts';
 import { isSamePlace, type Place, shownPlace } from './composer/place.ts';
-import { isSelfPerson } from './selectors.ts';
+import { isOwnMessage } from './selectors.ts';
 import type { IpcRequests } from './requests.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -85,7 +85,7 @@ export async function reportReadInThread(
     const isLoaded = rowIndex > conversation.rowCount || finalRowAt(conversation, rowIndex);
     if (!isLoaded) return;
     const row = rowAt(conversation, rowIndex);
-    if (isText(row) && !isSelfPerson(status, row.author)) unread.unshift({ id: row.id, rowIndex });
+    if (isText(row) && !isOwnMessage(status, row)) unread.unshift({ id: row.id, rowIndex });
   }
   if (isCached || unread.length === 0) return;
   const firstUnseen = unread.findIndex(({ id }) => !seen.has(id));

@@ -34,7 +34,9 @@ import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import { isServerMember } from '../../shared/mailbox/server-member.ts';
+import { isProgramMember } from '../../shared/mailbox/server-member.ts';
+import { programOf, senderLabelOf } from '../../shared/sender.ts';
+import { type Row } from '../../shared/view/row.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const OFFLINE_NAMES_MAX = 2;
@@ -57,6 +59,16 @@ export function nameOf(status: PeerStatus | null, id: PeerId): string {
 export function authorName(status: PeerStatus | null, key: DeviceOrPersonKey): string {
   const isNew = status !== null && key !== '';
   return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.common.somebody);
+}
+
+/** {@link authorName} for a message, which a program may have posted. */
+export function senderName(status: PeerStatus | null, message: Pick<Row, 'author'>): string {
+  return senderLabelOf(message, authorName(status, message.author));
+}
+
+/** Whether the user has written a message, on any of their devices. */
+export function isOwnMessage(status: PeerStatus | null, message: Pick<Row, 'author'>): boolean {
+  return isSelfPerson(status, message.author) && programOf(message) === undefined;
 }
 
 /** An author's display name, or null if it is unknown. */
@@ -249,10 +261,10 @@ export function isAlone({ id, leader, peers }: PeerStatus): boolean {
   return !peers.some(isLive);
 }
 
-/** {@link listedMembersOf} without the club server. */
+/** {@link listedMembersOf} without the club server and programs. */
 export function peopleOf(status: PeerStatus): ReturnType<typeof listedMembersOf> {
   const { offline, online } = listedMembersOf(status);
-  const isHuman = ({ key }: Person): boolean => !isServerMember(status, key);
+  const isHuman = ({ key }: Person): boolean => !isProgramMember(status, key);
   return { online: online.filter(isHuman), offline: offline.filter(isHuman) };
 }
 

@@ -54,6 +54,7 @@ export async function installDependencies() {
 
 /** The devDependencies needed to build the headless peer. All others are for the app, its tests and its installers. */
 export const packagesOfServer = [
+  'emojibase-data',
   'markdown-it',
   'papaparse',
   'temml',

@@ -11,6 +11,7 @@ import { UserError, step } from '../lib/terminal.mjs';
 /** @typedef {readonly (readonly string[])[]} Packages each with its alternative names, the newest first */
 
 const aptLimitMs = 300_000;
+const packagedServices = ['caddy', 'coturn', 'nginx', 'prometheus-alertmanager'];
 
 /** Library files that Electron links to, by the Debian package that holds them (newest name first). */
 const packagesOfLibrary = /** @type {const} */ ([
@@ -78,7 +79,7 @@ export function missingDesktop() {
   ]);
 }
 
-/** What the long tests need for their simulated routers, an HTTPS proxy, a TURN server, and Firefox. */
+/** What the long tests need for their simulated routers, an HTTPS proxy, a TURN server, a hook's client, and Firefox. */
 function missingInternet() {
   // Ubuntu has Firefox only as a snap.
   const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
@@ -88,6 +89,7 @@ function missingInternet() {
     [findInPath('caddy'), 'caddy'],
     [existsSync('/usr/sbin/nginx'), 'nginx-light'],
     [findInPath('turnserver'), 'coturn'],
+    [findInPath('prometheus-alertmanager'), 'prometheus-alertmanager'],
     [findInPath('openssl'), 'openssl'],
     [!isDebian || findInPath('firefox-esr'), 'firefox-esr'],
   ]);
@@ -173,7 +175,7 @@ export async function installSystemPackages(reason, wanted) {
       const names = await availableNames(wanted);
       await apt(['install', '-y', '--no-install-recommends', ...names]);
       // Debian starts each of these as a service on a public port. The tests run their own.
-      for (const service of findInPath('systemctl') ? ['caddy', 'coturn', 'nginx'] : []) {
+      for (const service of findInPath('systemctl') ? packagedServices : []) {
         if (!names.some((name) => name.startsWith(service))) continue;
         await capture('systemctl', ['disable', service]);
         await capture('systemctl', ['stop', service]);

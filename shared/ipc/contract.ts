@@ -207,6 +207,8 @@ export interface TopicsUpdate {
 export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
+  /** The short form of `author` if a program has posted the message. */
+  readonly program?: string;
   readonly text: string;
   /** `text` is the line of a call, and not what the author has written. */
   readonly isCall?: true;

@@ -1,6 +1,12 @@
-/** The club server as a member of its group. It is listed, because its operator reads along, but it counts as no person. */
+/** The club server and programs as members of a group. They are listed, because their operators read along, but count as no persons. */
 import { hasFeature, LIMITATION } from '../features.ts';
-import { APP_FOUNDER_ID, type DeviceOrPersonKey, type MemberPerson } from '../model.ts';
+import {
+  APP_FOUNDER_ID,
+  type DeviceOrPersonKey,
+  isCurrentMember,
+  type MemberDevice,
+  type MemberPerson,
+} from '../model.ts';
 import { devicesOf, personOf, personsOf, selfMemberOf } from '../persons.ts';
 import type { PeerStatus } from '../status/peer.ts';
 import { relayUrlsOf, chosenRelaysOf } from './availability.ts';
@@ -21,9 +27,17 @@ export function isServerMember(group: Group, who: DeviceOrPersonKey): boolean {
   );
 }
 
-/** `personsOf` without the club server. */
+/** Whether this member is the club server, or has only devices that say that they are programs. */
+export function isProgramMember(group: Group, who: DeviceOrPersonKey): boolean {
+  const devices = devicesOf(personOf(who, group.members), group.members).filter(isCurrentMember);
+  const isProgram = ({ features = 0 }: MemberDevice): boolean =>
+    hasFeature(features, LIMITATION.program);
+  return (devices.length > 0 && devices.every(isProgram)) || isServerMember(group, who);
+}
+
+/** `personsOf` without the club server and programs. */
 export function humansOf(group: Group): readonly MemberPerson[] {
-  return personsOf(group.members).filter(({ key }) => !isServerMember(group, key));
+  return personsOf(group.members).filter(({ key }) => !isProgramMember(group, key));
 }
 
 /** A club server's default name. Its invite links name this inviter even if it has another. */

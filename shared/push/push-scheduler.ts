@@ -74,6 +74,7 @@ export type PushAlert = {
       readonly isAnnouncement?: () => boolean;
       text: string;
       readonly file?: Attachment;
+      readonly program?: string;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
       /** The record is an edit of this message, and news only for the persons whom it adds to `mentioned`. */

@@ -1,7 +1,7 @@
 /** What the subcommands share: their result, and the parsing of `export FILE --data DIR` and the like. */
 import { parseArgs } from 'node:util';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { OPTIONS, parseCommandLine } from '../options.ts';
+import { type CommandLine, OPTIONS, parseCommandLine } from '../options.ts';
 
 export interface SubcommandResult {
   /** The exit code: 0 for success, 1 for failure, 2 for invalid arguments. */
@@ -32,4 +32,45 @@ export function splitPositional(argv: readonly string[]): {
   });
   const index = tokens.find(({ kind }) => kind === 'positional')?.index ?? -1;
   return { positional: argv[index] ?? '', others: argv.filter((_, at) => at !== index) };
+}
+
+interface ParsedSubcommand<Own extends string> {
+  /** The options that every peer has. */
+  readonly options: CommandLine;
+  readonly values: Partial<Record<Own, string>>;
+  readonly positionals: readonly string[];
+}
+
+/** Parses a subcommand that has string options of its own. The error is its result for an invalid option or `--help`. */
+export function parseSubcommand<Own extends string>(
+  argv: readonly string[],
+  own: readonly Own[],
+  usage: string,
+): Result<ParsedSubcommand<Own>, SubcommandResult> {
+  const ownOptions = Object.fromEntries(own.map((name) => [name, { type: 'string' } as const]));
+  const { positionals, tokens } = parseArgs({
+    args: [...argv],
+    options: { ...OPTIONS, ...ownOptions },
+    allowPositionals: true,
+    strict: false,
+    tokens: true,
+  });
+  const invalid = (why: string) => err({ code: 2, output: `${why}\n${usage}` } as const);
+  const values: Partial<Record<string, string>> = {};
+  const others: string[] = [];
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    const { index, inlineValue, name, rawName, value } = token;
+    const typed = argv[index] ?? '';
+    if (typed !== '-h' && !/^--[a-z][a-z-]*(?:=|$)/.test(typed))
+      return invalid('Put -- before a text that begins with a dash.');
+    if (!(name in ownOptions)) others.push(typed, ...(inlineValue === false ? [value] : []));
+    else if (!value || (!inlineValue && value.startsWith('--')))
+      return invalid(`${rawName} needs a value.`);
+    else values[name] = value;
+  }
+  const options = parseCommandLine(others);
+  if (!options.ok) return invalid(options.error);
+  if (typeof options.value === 'string') return err({ code: 0, output: usage });
+  return ok({ options: options.value, values, positionals });
 }

@@ -21,6 +21,7 @@ import { printable } from './status-lines.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { isHole } from '../../../shared/holes/holes.ts';
 import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
+import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** Size of the cache of sequence numbers. */
 const SEQ_CACHE_SIZE = 10_000;
@@ -100,7 +101,7 @@ export class EntryFormatter {
     const id = this.#names.idOf(author);
     return payload.kind === 'member-name' && id !== undefined
       ? `-- peer ${id} is called ${printable(payload.name)}`
-      : `${this.#names.ofKey(author)}${this.#payloadText(payload)}`;
+      : `${senderLabelOf(payload, this.#names.ofKey(author))}${this.#payloadText(payload)}`;
   }
 
   #listRecordText(

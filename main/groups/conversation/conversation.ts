@@ -51,6 +51,7 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
   readonly text: string;
   readonly mentions?: readonly Mention[];
+  readonly program?: string;
   /** Set for the line of a call, whose text depends on its reader. */
   readonly call?: PayloadOfKind<'call'> | undefined;
 };

@@ -26,6 +26,7 @@ import {
   type UnreadMessage,
   type UnreadSnapshot,
 } from './unread-list.ts';
+import { isWrittenBy } from '../../../shared/sender.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -238,7 +239,7 @@ export class UnreadCounter {
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         (row.kind === 'call' ? !blocked.includes(row.author) : isShown(row, { blocked })) &&
         !this.#oldDetachedIds.has(row.id) &&
-        row.author !== selfPerson &&
+        !isWrittenBy(row, selfPerson) &&
         !this.#readIds.has(row.id) &&
         !wasReadWhilePending(row, readBeforeCut),
     );

@@ -18,6 +18,7 @@ const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 export interface UnreadMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
+  readonly program?: string;
   readonly writtenAt: number;
   readonly text: string;
   readonly mentions: readonly Mention[];
@@ -113,6 +114,7 @@ export class UnreadList {
       return {
         id,
         author,
+        ...(row.program !== undefined && { program: row.program }),
         writtenAt,
         text,
         mentions,

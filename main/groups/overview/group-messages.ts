@@ -26,6 +26,7 @@ import {
 } from '../../../shared/view/search-text.ts';
 import { startOf } from '../../view/search-query.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
@@ -125,7 +126,7 @@ function toListedMessage(
   return {
     group: ref,
     id,
-    author: names.get(author) ?? '',
+    author: senderLabelOf(row, names.get(author) ?? ''),
     writtenAt,
     text,
     marks: marks.filter(([, to]) => to <= text.length),

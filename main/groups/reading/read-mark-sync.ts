@@ -13,7 +13,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { type TopicReads, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { payloadOf, type Payload } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
@@ -110,7 +110,7 @@ export class ReadMarkSync {
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
-      payload.kind === 'text' &&
+      isTextByPerson(payload) &&
       device !== status?.key &&
       this.#devicesImplyingRead().has(device)
     );
@@ -123,7 +123,7 @@ export class ReadMarkSync {
       (entry) =>
         entry.kind === 'message' &&
         devices.has(entry.author) &&
-        payloadOf(entry.body).kind === 'text',
+        isTextByPerson(payloadOf(entry.body)),
     );
     if (sent !== undefined) this.#reportsReadElsewhere = true;
     return sent;
@@ -154,4 +154,9 @@ export class ReadMarkSync {
       this.#context.peerHandle?.sendReadReceipt(readReceiptOf(seq, undefined, topics), device.id);
     }
   }
+}
+
+/** A program reads nothing before it posts. */
+function isTextByPerson(payload: Payload): boolean {
+  return payload.kind === 'text' && payload.program === undefined;
 }

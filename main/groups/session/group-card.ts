@@ -26,6 +26,8 @@ import { isCurrentMember } from '../../../shared/model.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-member.ts';
+import { isWrittenBy, senderLabelOf } from '../../../shared/sender.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 
 /** What the card shows apart from the session's context. */
 export interface CardSource {
@@ -161,11 +163,18 @@ export function newestMessageOf(
   status: Pick<PeerStatus, 'direct' | 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
-  const { author, call, writtenAt } = message;
+  const { author, call, program, writtenAt } = message;
   const name = windowNamesOf(status.members).get(author) ?? t.people.newcomer;
   const text = call
     ? describeCallFor(status, { ...call, author })
     : withLabels(message, status.members);
-  const isSelf = author === personKeyOf(status);
-  return { author: name, isSelf, text, writtenAt, ...(call && { isCall: true }) };
+  const isSelf = isWrittenBy(message, personKeyOf(status));
+  return {
+    author: senderLabelOf(message, name),
+    isSelf,
+    text,
+    writtenAt,
+    ...(call && { isCall: true }),
+    ...(program !== undefined && { program: t.message.program.short(sanitizeLine(program)) }),
+  };
 }

@@ -142,6 +142,7 @@ interface PublicParts extends Pick<
     | 'finishUploads'
     | 'flush'
     | 'hasHistoryAt'
+    | 'hasLeft'
     | 'introduce'
     | 'ownKeys'
     | 'isOn'

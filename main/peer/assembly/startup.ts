@@ -190,7 +190,7 @@ export class Startup {
         seed: createNonce(),
         config: checkedOptions.config,
         chainHash,
-        isLearner: this.#deps.options.learner === true,
+        isLearner: this.#deps.options.learner === true || this.#deps.options.asksForNoVote === true,
         awaitsMail: this.#deps.stance.hold !== null,
         orderBacklog: (messages) => this.#orderBacklog(messages),
         durable: {

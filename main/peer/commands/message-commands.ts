@@ -17,6 +17,7 @@ import {
   type Edit,
   type Hiding,
   type MemberDevice,
+  type Mention,
   type MessageId,
   type PeerError,
   type Reaction,
@@ -90,6 +91,8 @@ export interface MessagePlacement {
 
 interface NewText extends MessagePlacement {
   readonly text: string;
+  /** The text's mentions, in place of those that its `@name`s would give. Each name must occur there. */
+  readonly mentions?: readonly Mention[];
 }
 
 interface NewListMessage extends NewList, Pick<NewText, 'text' | 'topic'> {
@@ -308,13 +311,19 @@ export class MessageCommands {
   }
 
   #encodeText(text: NewText): EncodeResult {
-    const checked = this.#nonEmptyText(text.text);
-    return checked.ok ? this.#place(checked.value, text, 'its mentions') : checked;
+    const { mentions } = text;
+    const checked = this.#nonEmptyText(text.text, mentions !== undefined);
+    if (!checked.ok) return checked;
+    const content = mentions?.length ? { ...checked.value, mentions } : checked.value;
+    return this.#place(content, text, 'its mentions');
   }
 
   /** Unlike a caption, a text must not be empty. */
-  #nonEmptyText(text: string): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
-    if (text !== '') return this.#checkedText(text);
+  #nonEmptyText(
+    text: string,
+    withoutMentions = false,
+  ): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
+    if (text !== '') return this.#checkedText(text, withoutMentions);
     return badCommand('invalid-argument', 'there is no text in it');
   }
 

@@ -12,6 +12,7 @@ import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts
 import type { ReadReceipts } from '../services/read-receipts.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
 import type { MailPushState } from '../mailbox/mail-push-sender.ts';
+import { programOf } from '../../../shared/sender.ts';
 
 /** For this long after its last letter, a page may still be open. */
 const RECENT_LETTER_MS = 120_000;
@@ -110,7 +111,8 @@ export class PushRecipients {
         !isUnasked(alert),
       knows: (alert) => {
         const { author, id } = alert;
-        const isOwn = !isUnasked(alert) && group.personOf(author) === person;
+        const isOwn =
+          !isUnasked(alert) && group.personOf(author) === person && programOf(alert) === undefined;
         const ackRange = ackRanges.find((range) => range.author === author);
         const isDelivered = (): boolean =>
           mail.own.some((own) => own.id === id && own.deliveredTo.includes(shortKeyOf(key)));

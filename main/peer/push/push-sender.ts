@@ -43,6 +43,7 @@ import {
   pushRequestFor,
   WebPushClient,
 } from './web-push-client.ts';
+import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** The polling interval for waiting alerts. */
 const POLL_MS = 1_000;
@@ -323,7 +324,10 @@ export class PushSender implements MailPushSender {
   #requestOf(push: DuePush): PushRequest {
     const { shown, subscriber } = push;
     const { direct, groupName, members } = this.#deps.status.current();
-    const author = members.find(({ key }) => key === shown.author)?.name ?? '';
+    const author = senderLabelOf(
+      shown,
+      members.find(({ key }) => key === shown.author)?.name ?? '',
+    );
     const payload = payloadOfPush(push, { author, groupName, isDirect: direct !== undefined });
     const request = pushRequestFor(subscriber.subscription, payload, tagOfPush(push));
     const lifetimeMs = lifetimeOf(push);

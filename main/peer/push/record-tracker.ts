@@ -228,7 +228,7 @@ export class PushRecordTracker {
 
   #alertOf(
     record: Message,
-    { file, mentions = [], replyTo, text, writtenIn }: Text,
+    { file, mentions = [], program, replyTo, text, writtenIn }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
     const { directories, group, history } = this.#deps;
@@ -242,6 +242,7 @@ export class PushRecordTracker {
       sentAt,
       text,
       ...(file && { file }),
+      ...(program !== undefined && { program }),
       topic,
       isAnnouncement: () =>
         topic !== '' &&

@@ -21,6 +21,8 @@ export interface PageHostOptions {
   readonly publicOrigin: string | null;
   readonly logger: Logger;
   readonly services?: PageServices | undefined;
+  /** See `PageServerOptions.hooks`. */
+  readonly hooks?: PageRoute;
 }
 
 export interface PageHostFailure {
@@ -50,14 +52,21 @@ export class PageHost {
 
   /** Resolves with the port. Call it again only after a failure. */
   async start(at: Address): Promise<Result<number, PageHostFailure>> {
-    const { folder, logger, publicOrigin, services } = this.#options;
+    const { folder, hooks, logger, publicOrigin, services } = this.#options;
     const files = await (await import('./page-files.ts')).listPageFiles(folder, services?.settings);
     if (files === null) return err({ kind: 'no-page', why: `${folder} has no page` });
     const { accepted, enter } = this.#listener;
     const failed = (why: string): void => logger.error('page-server-failed', { why });
     const { PageServer } = await import('./page-server.ts');
     const owner = { accepted, enter, failed };
-    const server = new PageServer({ at, files, publicOrigin, owner, routes: services?.routes });
+    const server = new PageServer({
+      at,
+      files,
+      publicOrigin,
+      owner,
+      hooks,
+      routes: services?.routes,
+    });
     const followsRoute = isEveryInterface(at.host) && publicOrigin === null;
     if (followsRoute) await readRoute();
     const port = await server.listen();

@@ -40,6 +40,8 @@ export interface PageServerOptions {
    * many clients. So it has no {@link RequestGate}, and limits each client's requests instead.
    */
   readonly routes?: readonly PageRoute[] | undefined;
+  /** A route whose URLs are secrets, and which may read a POST's body also behind a {@link RequestGate}. It must close each connection. */
+  readonly hooks?: PageRoute | undefined;
 }
 
 /** Requests to a server with routes. Over HTTP/2, each phone of a class asks for dozens of files at once. */
@@ -163,8 +165,8 @@ export class PageServer {
     const origin = this.#originOf(request);
     const [path = ''] = url.split('?');
     const load = this.#options.files.get(path);
-    if (origin === null) return refuse(response, 421);
     if (this.#answerByRoute(request, response)) return;
+    if (origin === null) return refuse(response, 421);
     if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
     if ('transfer-encoding' in headers || Number(headers['content-length']) > 0)
       return refuse(response, 413);
@@ -197,16 +199,23 @@ export class PageServer {
 
   /** True if a route has taken the request, or the client's limit has refused it. */
   #answerByRoute(request: IncomingMessage, response: ServerResponse): boolean {
-    const { routes } = this.#options;
-    if (routes === undefined) return false;
-    const client = this.#clientOf(request, request.socket);
+    const { hooks, routes } = this.#options;
+    const gate = gateOf(request);
+    const client = this.#clientOf(request, gate?.socket ?? request.socket);
+    const takes = (route?: PageRoute): boolean =>
+      route?.answer?.(request, response, client) === true;
+    if (routes === undefined) {
+      const isTaken = takes(hooks);
+      if (request.readableFlowing === true) gate?.passBody();
+      return isTaken;
+    }
     const slot = this.#requestLimiter.enter(client, () => response.destroy());
     if (slot === null) {
       refuse(response, 429);
       return true;
     }
     response.once('close', () => slot.release());
-    return routes.some((route) => route.answer?.(request, response, client) === true);
+    return takes(hooks) || (this.#originOf(request) !== null && routes.some(takes));
   }
 
   #clientOf({ headers }: IncomingMessage, { remoteAddress = '' }: Socket): string {

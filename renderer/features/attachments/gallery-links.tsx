@@ -7,7 +7,7 @@ import { parseText } from '../../../shared/markup/parse-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import type { TextRow } from '../../../shared/view/search-filters.ts';
-import { authorName } from '../../store/selectors.ts';
+import { senderName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMonth, formatShortDay } from '../../text/dates.ts';
 import { BrowserLink } from '../message-text/message-text.tsx';
@@ -123,7 +123,7 @@ export function SourceButton(props: { readonly row: AnyHit['row']; readonly onCl
 }
 
 /** “Ann · Yesterday” */
-export function useByline({ author, writtenAt }: AnyHit['row']): string {
-  const name = useChat(({ status }) => authorName(status, author));
-  return `${name} · ${formatShortDay(writtenAt, useToday())}`;
+export function useByline(row: AnyHit['row']): string {
+  const name = useChat(({ status }) => senderName(status, row));
+  return `${name} · ${formatShortDay(row.writtenAt, useToday())}`;
 }

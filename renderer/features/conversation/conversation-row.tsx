@@ -44,7 +44,7 @@ import {
 import { type Display, isHiddenRow, shownSeqAbove } from '../../store/conversation/hidden-rows.ts';
 import { replyCountOf } from '../../store/conversation/threads.ts';
 import { pinOf } from '../../store/group-info.ts';
-import { authorName, selectBlocks, shownColourOf } from '../../store/selectors.ts';
+import { authorName, selectBlocks, shownColourOf, senderName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useToday } from '../../hooks/use-today.ts';
 import { dayOf, formatArrival, formatDay, formatFull, isoTime } from '../../text/dates.ts';
@@ -162,7 +162,7 @@ function displayStateOf(chat: ChatState, props: ConversationRowProps, mode: Disp
   const pin = pinOf(chat.status, id);
   const digest = content.kind === 'text' ? content.file?.digest : undefined;
   return {
-    name: authorName(chat.status, author),
+    name: senderName(chat.status, row),
     colour: shownColourOf(chat, author),
     state: effectiveStateOf(chat, row),
     seqAbove: shownSeqAbove(chat, rowIndex, mode),

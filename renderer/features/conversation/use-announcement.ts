@@ -11,8 +11,9 @@ import { rowAfter } from '../../../shared/view/changes.ts';
 import { type Blocks, isShown } from '../../../shared/view/concealment.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { totalRowCount } from '../../store/conversation/rows.ts';
-import { authorName, knownAuthorName, selectBlocks } from '../../store/selectors.ts';
+import { knownAuthorName, selectBlocks, senderName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { isWrittenBy } from '../../../shared/sender.ts';
 
 /** Larger batches of new messages are announced as a count. */
 const ANNOUNCED_MAX = 3;
@@ -46,12 +47,12 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
     // Don't announce the initial load.
     if (totalRowCount(before) === 0) return;
     const added = before === conversation ? [] : messagesAddedSince(before, conversation, blocks);
-    const byOthers = added.filter(({ author }) => author !== selfPerson);
+    const byOthers = added.filter((message) => !isWrittenBy(message, selfPerson));
     const messages = byOthers.length > 0 ? byOthers : awaitingNames.current;
     const lacksName = messages.some(({ author }) => knownAuthorName(status, author) === null);
     awaitingNames.current = lacksName ? messages : [];
     const describe = (message: AnnouncedMessage): string =>
-      `${authorName(status, message.author)}: ${spokenContentOf(message)}`;
+      `${senderName(status, message)}: ${spokenContentOf(message)}`;
     const news = personalNewsSince(before, conversation, selfPerson);
     const isNews = byOthers.length + news.length > 0;
     if (messages.length > ANNOUNCED_MAX) news.push(t.conversation.news(messages.length));
@@ -114,6 +115,6 @@ function personalNewsSince(
   return news;
 }
 
-interface AnnouncedMessage extends Pick<Text, 'file' | 'text'> {
+interface AnnouncedMessage extends Pick<Text, 'file' | 'program' | 'text'> {
   readonly author: PersonKey;
 }

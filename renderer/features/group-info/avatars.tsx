@@ -1,4 +1,5 @@
 /** The avatars of a member and of a group: the picture once it is on this disk, and until then the initials. */
+import { Bot } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
@@ -10,6 +11,7 @@ import { memberPictureOf } from '../../store/group-info.ts';
 import { authorName, groupColours, isSelfPerson, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
+import { programOf } from '../../../shared/sender.ts';
 import './dialogs.css';
 
 type AvatarSize = ComponentProps<typeof Avatar>['size'];
@@ -32,6 +34,20 @@ export function MemberAvatar({
     return pictureUrlOf(chat, isSelfPerson(status, who) ? chat?.own : chat);
   });
   return <Avatar name={name} colour={colour} size={size} picture={useLoadableUrl(address)} />;
+}
+
+/** A message's avatar. A program gets no member's picture or colour. */
+export function SenderAvatar(props: {
+  readonly message: { readonly author: PersonKey };
+  readonly size: AvatarSize;
+}) {
+  const { message, size } = props;
+  if (programOf(message) === undefined) return <MemberAvatar who={message.author} size={size} />;
+  return (
+    <span className="avatar" data-size={size} data-program aria-hidden>
+      <Bot size="60%" />
+    </span>
+  );
 }
 
 export function GroupAvatar({

@@ -5,14 +5,14 @@ import type { PinView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
-import { authorName } from '../../store/selectors.ts';
+import { authorName, senderName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useExcerptedMessage } from '../message-text/quote.tsx';
-import { MemberAvatar } from './avatars.tsx';
+import { SenderAvatar } from './avatars.tsx';
 import './dialogs.css';
 
 export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
@@ -57,8 +57,8 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
     <li ref={item} className="pinned">
       {row && (
         <div className="pinned-head">
-          <MemberAvatar who={row.author} size="small" />
-          <bdi>{authorName(status, row.author)}</bdi>
+          <SenderAvatar message={row} size="small" />
+          <bdi>{senderName(status, row)}</bdi>
         </div>
       )}
       {content?.file && (

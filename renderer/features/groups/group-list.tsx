@@ -309,14 +309,17 @@ function GroupPreview({ group }: { readonly group: GroupCard }) {
     ? { ...lastEarlyMessage, author: '', isSelf: true }
     : first && { ...first, author: name, isSelf: false };
   const newest = group.newest ?? beforeAdmission ?? null;
+  const program = group.newest?.program;
   if (problem !== null || newest === null) {
     const words = isDirect && phase === 'joining' ? t.groups.noMessages : describeState(phase);
     return <span className="group-line">{problem === null ? words : sanitizeLine(problem)}</span>;
   }
   return (
     <span className="group-line group-said">
-      {(newest.isSelf || !isDirect) && group.newest?.isCall !== true && (
-        <span>{t.groups.says(newest.isSelf ? t.groups.you : shortName(newest.author))}</span>
+      {(newest.isSelf || !isDirect || program !== undefined) && group.newest?.isCall !== true && (
+        <span>
+          {t.groups.says(program ?? (newest.isSelf ? t.groups.you : shortName(newest.author)))}
+        </span>
       )}
       <PreviewLine className="group-words" text={newest.text} />
     </span>

@@ -9,7 +9,7 @@ import { platformChordOf } from '../../hooks/use-shortcuts.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
-import { authorName } from '../../store/selectors.ts';
+import { senderName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, formatTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
@@ -202,7 +202,7 @@ function LightboxHeader(
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
   const hasFile = useChat(({ files }) => isDownloaded(files.get(row.content.file?.digest ?? '')));
-  const name = useChat(({ status }) => authorName(status, row.author));
+  const name = useChat(({ status }) => senderName(status, row));
   const today = useToday();
   const sent = useIsTouch()
     ? `${formatShortDay(row.writtenAt, today)}, ${formatTime(row.writtenAt)}`

@@ -10,7 +10,7 @@ import { withLabels } from '../../../shared/mentions.ts';
 import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { messageById } from '../../store/conversation/references.ts';
 import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
-import { authorName, selectBlocks } from '../../store/selectors.ts';
+import { authorName, selectBlocks, senderName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import './quote.css';
@@ -23,7 +23,7 @@ export function Quote(props: {
   const { id, isTabbable } = props;
   const { goToMessage } = useActions();
   const message = useExcerptedMessage(id);
-  const name = useChat(({ status }) => authorName(status, message?.author ?? ''));
+  const name = useChat(({ status }) => (message ? senderName(status, message) : ''));
   const isLoaded = message !== null && message !== undefined;
   return (
     <button

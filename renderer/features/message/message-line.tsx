@@ -32,7 +32,7 @@ import { RowNumber } from './row-number.tsx';
 import { SelectionCheckbox } from './selection-checkbox.tsx';
 import { skipsNumbers, useSeqGap } from './use-seq-gap.ts';
 import { AttachedFile } from '../attachments/attachment.tsx';
-import { MemberAvatar } from '../group-info/avatars.tsx';
+import { SenderAvatar } from '../group-info/avatars.tsx';
 import { PinCaption } from '../group-info/pin-parts.tsx';
 import { ReplyText } from '../lists/event-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
@@ -43,9 +43,11 @@ import { AlbumCaption } from './album-caption.tsx';
 import { LinkCard } from '../link-preview/link-preview.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
+import { ProgramName } from './program-name.tsx';
 import { Quote } from '../message-text/quote.tsx';
 import { Reactions } from './reactions.tsx';
 import { RepliesButton } from './replies-button.tsx';
+import { isWrittenBy, programOf } from '../../../shared/sender.ts';
 import '../attachments/album.css';
 import './message-line.css';
 
@@ -119,7 +121,8 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-state={state}
       data-message={id}
       data-author={author}
-      data-own={author === selfPerson}
+      data-own={isWrittenBy(props, selfPerson)}
+      data-program={programOf(props) === undefined ? undefined : true}
       data-announcement={props.isAnnouncement || undefined}
       data-direct={isDirect || undefined}
       data-first={showsAuthor}
@@ -183,6 +186,7 @@ function MessageParts(
   },
 ) {
   const { author, captioned, isActive, isSelecting, name, showsAuthor, time, topic, words } = props;
+  const program = programOf(props);
   const written = formatFull(props.writtenAt);
   const isTouch = useIsTouch();
   const place = !isTouch || props.alwaysShowsNumber || props.seq === null ? words.place : '';
@@ -198,7 +202,11 @@ function MessageParts(
   );
   const head = showsAuthor && (
     <header className="row-head">
-      <bdi className="row-author">{name}</bdi>
+      {program === undefined ? (
+        <bdi className="row-author">{name}</bdi>
+      ) : (
+        <ProgramName name={program} member={author} />
+      )}
       {/* A bubble has the time at its end. */}
       {!isTouch && (
         <time className="row-time" dateTime={isoTime(props.writtenAt)} title={written}>
@@ -225,7 +233,9 @@ function MessageParts(
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
         showsAuthor &&
-        !(isTouch && author === props.selfPerson) && <MemberAvatar who={author} size="large" />
+        !(isTouch && isWrittenBy(props, props.selfPerson)) && (
+          <SenderAvatar message={props} size="large" />
+        )
       )}
       {isTouch ? (
         <Bubble colour={props.colour} head={head}>

@@ -27,7 +27,7 @@ import { MemberAvatar } from '../group-info/avatars.tsx';
 import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMinute } from '../../hooks/use-today.ts';
-import { isServerMember } from '../../../shared/mailbox/server-member.ts';
+import { isServerMember, isProgramMember } from '../../../shared/mailbox/server-member.ts';
 import { olderMembersOf } from '../../../shared/protocol-number.ts';
 import { describeLockOut } from './lock-out-mark.ts';
 
@@ -277,7 +277,9 @@ function PersonHints({ person }: { readonly person: Person }) {
     status !== null && hasTypedIds(status) ? describeIds(status, person) : '',
   );
   const isServer = useChat(({ status }) => status !== null && isServerMember(status, key));
-  const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
+  const isProgram = useChat(({ status }) => status !== null && isProgramMember(status, key));
+  const personRole = isProgram ? t.message.program.mark : isAdmin ? t.people.admin : '';
+  const role = isServer ? t.club.readsAlong : personRole;
   const membership = isUninvited ? t.people.uninvited : role;
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const lockOut = useChat(({ status }) => describeLockOut(status, key));

@@ -14,6 +14,7 @@ import { formatSince } from '../../text/dates.ts';
 import { messagePreviewOf } from '../../text/preview.ts';
 import { authorQuery } from '../search/use-search.ts';
 import { useToday } from '../../hooks/use-today.ts';
+import { isWrittenBy } from '../../../shared/sender.ts';
 
 /** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
 const SEARCH_HITS_MAX = 100;
@@ -32,7 +33,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const blocks = useChat(useShallow(selectBlocks));
   const pending = lastMessage(
     conversation,
-    (message) => message.author === who && message.seq === null && isShown(message, blocks),
+    (message) => isWrittenBy(message, who) && message.seq === null && isShown(message, blocks),
   );
   const lastContent = pending?.content ?? last;
   const writtenAt = (pending ?? last)?.writtenAt ?? 0;
@@ -64,7 +65,7 @@ function useActivity(who: PersonKey, name: string): Activity | null {
       before: null,
       limit: SEARCH_HITS_MAX,
     });
-    const last = hits.find(({ row }) => row.author === who)?.row ?? null;
+    const last = hits.find(({ row }) => isWrittenBy(row, who))?.row ?? null;
     const from = joined === undefined ? null : await findRowIndex({ seq: joined });
     const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
     const joinedAt = row?.seq === joined ? (row?.writtenAt ?? null) : null;

@@ -10,7 +10,7 @@ import { plainHitOf } from '../../../shared/view/plain-hit.ts';
 import { parseSearch } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
-import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, isSelfPerson, senderName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
@@ -185,8 +185,8 @@ function HitLine(props: {
   readonly onChoose: (hit: AnyHit) => void;
 }) {
   const { hit, id, isShown } = props;
-  const { author: key, writtenAt } = hit.row;
-  const author = useChat(({ status }) => authorName(status, key));
+  const { writtenAt } = hit.row;
+  const author = useChat(({ status }) => senderName(status, hit.row));
   const canSend = useChat(({ status }) => canSendToGroup(status));
   const hidesProtocolDetails = useHidesProtocolDetails();
   const today = useToday();

@@ -5,17 +5,17 @@ import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.t
 import { isOnServer } from '../../../shared/status/mailbox.ts';
 import { isFormerMember, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
-import { canSendToGroup, isSelfPerson, selectedGroup } from '../selectors.ts';
+import { canSendToGroup, isOwnMessage, isSelfPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import type { ShownMessage } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
-import { isServerMember } from '../../../shared/mailbox/server-member.ts';
+import { isProgramMember } from '../../../shared/mailbox/server-member.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
   /** No other person and no server has it. `percent` is the progress of its file's upload. A file that is too large for the servers `awaitsConnection`. */
   | { readonly kind: 'sending'; readonly percent?: number; readonly awaitsConnection?: true }
-  /** The message is stored in the mailbox or on the club server, and so is its file if it has one. */
+  /** The message is stored in the mailbox, on the club server or by a program, and so is its file if it has one. */
   | { readonly kind: 'sent' }
   /** Other people's devices hold the message, and its file if it has one. */
   | { readonly kind: 'delivered' }
@@ -32,7 +32,7 @@ const DELIVERED: Delivery = { kind: 'delivered' };
 /** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
 export function deliveryOf(inputs: DeliveryInputs, row: ShownMessage): Delivery | null {
   const { files, status } = inputs;
-  if (status === null || status.diverged || !isSelfPerson(status, row.author)) return null;
+  if (status === null || status.diverged || !isOwnMessage(status, row)) return null;
   const recordDelivery = deliveryOfRecord(inputs, status, row);
   if (recordDelivery === null || row.content.kind !== 'text') return recordDelivery;
   const { file, reducedPicture } = row.content;
@@ -70,7 +70,7 @@ function deliveryOfRecord(
 }
 
 function isRecipient(status: PeerStatus, device: string): boolean {
-  return !isSelfPerson(status, device) && !isServerMember(status, device);
+  return !isSelfPerson(status, device) && !isProgramMember(status, device);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
@@ -110,7 +110,7 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   const { isUndelivered, mail } = file;
   const holders = fileHoldersOf(status, file);
   if (holders.some((key) => isRecipient(status, key))) return DELIVERED;
-  if (holders.some((key) => isServerMember(status, key))) return SENT;
+  if (holders.some((key) => isProgramMember(status, key))) return SENT;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) {
     // Only the sending device knows that a file was delivered when no holder is known any more. A sender counts as a holder.

@@ -8,7 +8,7 @@ import { isShown } from '../../../shared/view/concealment.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/i18n/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
-import { selectBlocks } from '../selectors.ts';
+import { selectBlocks, isOwnMessage, senderName } from '../selectors.ts';
 import type { ConversationState, RowPage } from './conversation.ts';
 import {
   isText,
@@ -113,6 +113,7 @@ export function isEditable(status: PeerStatus | null, message: ShownText): boole
   const topic = status?.topics?.find(({ id }) => id === message.topic);
   return (
     isChangeable(status, message) &&
+    isOwnMessage(status, message) &&
     message.content.list?.isClosed !== true &&
     mayWriteIn(topic, 'rewording', isAdmin(status))
   );
@@ -156,11 +157,11 @@ export function forwardDialogFor(
  * forwarding display it too.
  */
 function forwardedOf(row: ShownText, status: PeerStatus | null): ForwardedMessage {
-  const { author, id, content } = row;
+  const { id, content } = row;
   const { file, linkPreview } = content;
   const text = textWithResult(content, (who) => authorName(status, who));
-  const isOwn = isSelfPerson(status, author) || text === '';
-  const quote = `${t.forwarding.wrote(authorName(status, author))}\n${text}`;
+  const isOwn = isOwnMessage(status, row) || text === '';
+  const quote = `${t.forwarding.wrote(senderName(status, row))}\n${text}`;
   return {
     text: isOwn ? text : `> ${quote.replaceAll('\n', '\n> ')}`,
     file: file === undefined ? null : id,

@@ -38,6 +38,7 @@ import {
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { isWrittenBy, programOf } from '../../../shared/sender.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
@@ -204,7 +205,7 @@ export function newestOwnMessage(
   ) {
     const row = rowAt(conversation, rowIndex);
     if (row.kind === 'placeholder') break;
-    if (row.kind === 'message' && row.author === selfPerson) found = row.id;
+    if (row.kind === 'message' && isWrittenBy(row, selfPerson)) found = row.id;
   }
   newestOwnMessageCache.set(conversation, found);
   return found;
@@ -320,6 +321,7 @@ export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boole
     row.kind === 'message' &&
     above?.kind === 'message' &&
     row.author === above.author &&
+    programOf(row) === programOf(above) &&
     row.topic === above.topic &&
     Math.abs(row.writtenAt - above.writtenAt) <= ROW_GROUPING_WINDOW_MS
   );

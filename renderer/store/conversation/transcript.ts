@@ -5,7 +5,7 @@ import { messageSummaryOf, resultLines, rowAsText } from '../../../shared/i18n/r
 import { withLabels } from '../../../shared/mentions.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
 import type { ShownMessage, ShownRow } from './rows.ts';
-import { authorName } from '../selectors.ts';
+import { authorName, senderName } from '../selectors.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
@@ -24,10 +24,10 @@ export function transcriptOf(
   const spansDays = others.some(({ writtenAt }) => dayOf(writtenAt) !== dayOf(first.writtenAt));
   return messages
     .map((row, index) => {
-      const { author, writtenAt } = row;
+      const { writtenAt } = row;
       const above = messages[index - 1];
       const startsDay = above === undefined || dayOf(above.writtenAt) !== dayOf(writtenAt);
-      const line = `${authorName(status, author)}, ${formatTime(writtenAt)}, ${textOf(row, status)}`;
+      const line = `${senderName(status, row)}, ${formatTime(writtenAt)}, ${textOf(row, status)}`;
       return spansDays && startsDay ? `${formatDay(writtenAt, today)}\n${line}` : line;
     })
     .join('\n');

@@ -3,6 +3,7 @@ import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AttentionState, ChatState } from '../chat-state.ts';
 import type { ConversationState } from './conversation.ts';
+import { isWrittenBy } from '../../../shared/sender.ts';
 
 export interface DividerUpdate {
   readonly before: Pick<ChatState, 'attention' | 'conversation'>;
@@ -52,5 +53,5 @@ function othersFrom(first: MessageId, { before, selfPerson }: DividerUpdate): re
   const { rows } = before.conversation.foldedPending;
   return rows
     .slice(rows.findIndex(({ id }) => id === first))
-    .flatMap(({ author, id }) => (author === selfPerson ? [] : id));
+    .flatMap((row) => (isWrittenBy(row, selfPerson) ? [] : row.id));
 }

@@ -92,6 +92,12 @@ export const conversation = {
     reactions: 'Reaktionen',
     reactedAloud: (names: string) => `– ${names}`,
     moreNames: (people: number) => `${people} weitere`,
+    program: {
+      mark: 'Programm',
+      short: (name: string) => `Programm „${name}“`,
+      via: (member: string) => `über ${member}`,
+      label: (name: string, member: string) => `Programm „${name}“ über ${member}`,
+    },
     answersAloud: 'Antwort auf',
     show: 'Diese Nachricht zeigen',
     notHere: 'Eine Nachricht, die noch nicht da ist',

@@ -91,6 +91,12 @@ export const conversation = {
     reactions: 'Reactions',
     reactedAloud: (names: string) => `from ${names}`,
     moreNames: (people: number) => `${people} more`,
+    program: {
+      mark: 'Program',
+      short: (name: string) => `Program “${name}”`,
+      via: (member: string) => `via ${member}`,
+      label: (name: string, member: string) => `Program “${name}” via ${member}`,
+    },
     answersAloud: 'Answers',
     show: 'Show this message',
     notHere: 'A message that is not here yet',

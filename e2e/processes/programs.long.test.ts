@@ -1,0 +1,177 @@
+/** `lockstep send`, `lockstep hook` and `--program`, with real processes. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
+import { hasFeature, LIMITATION } from '../../shared/features.ts';
+import { freePort } from '../free-port.ts';
+import { twoRelays } from './fixtures/mailbox.ts';
+import { runSubcommand } from './fixtures/subcommand.ts';
+import { PeerProcess } from './peer-process.ts';
+
+function setUp() {
+  const home = temporaryFolder();
+  const start = (id: number, ...more: string[]) => {
+    const args = ['--json', '--data', join(home, `${id}`), '--id', `${id}`, '--port', '0', ...more];
+    const peer = new PeerProcess({ home, args });
+    onTestFinished(async () => void (await peer.kill()));
+    return peer;
+  };
+  const run = (id: number, args: string[], input?: string) =>
+    runSubcommand([...args, '--data', join(home, `${id}`)], input);
+  return { home, run, start };
+}
+
+async function quit(peer: PeerProcess) {
+  peer.send({ cmd: 'quit' });
+  await peer.until('its end', () => peer.exit);
+}
+
+/** Ada has the id 2, and the program the id 1. */
+async function adaAndProgram(...options: string[]) {
+  const group = setUp();
+  const ada = group.start(2, '--name', 'Ada', ...options);
+  await ada.event('ready');
+  const program = group.start(1, '--program', '--invite', await ada.invite(), ...options);
+  await ada.statusWhere('two voters', ({ voters }) => voters.length === 2);
+  await ada.until('both features', () => ada.final.filter((one) => 'features' in one).length === 2);
+  return { ...group, ada, program };
+}
+
+const textsOf = (peer: PeerProcess) => peer.final.flatMap(({ text }) => text ?? []);
+
+test('send posts once with or without a running peer, prints no history, and takes no vote', async () => {
+  const { ada, home, program, run } = await adaAndProgram();
+  await ada.say({ cmd: 'send', text: 'private' });
+  const sent = { code: 0, stdout: 'Sent.\n', stderr: '' };
+  expect(await run(1, ['send', '--topic', 'Builds'], '\u001b[31mred\u001b[0m\r\nline\r\n')).toEqual(
+    sent,
+  );
+  await quit(program);
+  await ada.statusWhere('one voter', ({ voters }) => voters.length === 1);
+  const before = ada.final.length;
+
+  writeFileSync(join(home, 'report.txt'), 'x'.repeat(300_000));
+  const all = await Promise.all([
+    run(1, ['send', 'first']),
+    run(1, ['send', '--', '- second']),
+    run(1, ['send', '--file', join(home, 'report.txt'), 'third']),
+  ]);
+  expect(all).toEqual([sent, sent, sent]);
+  const { members, topics } = await ada.status();
+  expect(textsOf(ada).toSorted()).toEqual(['- second', 'first', 'private', 'red\nline', 'third']);
+  expect(ada.final.find(({ text }) => text === 'red\nline').topic).toBe(topics[0].id);
+  await ada.event('file', ({ here }) => here === 300_000);
+  expect(ada.final.slice(before).filter(({ kind }) => kind !== 'message')).toEqual([]);
+  expect(members.map(({ features }) => hasFeature(features, LIMITATION.program))).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('send keeps a message that nobody has, and gives back the vote of a killed run', async () => {
+  const { ada, program, run, start } = await adaAndProgram();
+  await Promise.all([program.kill(), ada.kill()]);
+  expect(await run(1, ['send', '--wait', '1', 'alone'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('The message is kept'),
+  });
+  const back = start(2);
+  await back.event('ready');
+  expect((await run(1, ['send', 'together'])).code).toBe(0);
+  await back.say({ cmd: 'send', text: 'afterwards' });
+  await expect.poll(() => textsOf(back)).toEqual(['alone', 'together', 'afterwards']);
+});
+
+test('send outlasts the peer that has stored its message', async () => {
+  const { ada, program, run, start } = await adaAndProgram();
+  await quit(ada);
+  const sending = run(1, ['send', 'once']);
+  await program.event('final', ({ text }) => text === 'once');
+  await program.kill();
+  const back = start(2);
+  expect((await sending).code).toBe(0);
+  await expect.poll(() => textsOf(back)).toEqual(['once']);
+});
+
+test('a relay is enough for send', async () => {
+  const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
+  const { ada, program, run, start } = await adaAndProgram(...relays);
+  await program.statusWhere('the mailbox', ({ mailbox }) => mailbox?.unposted === 0);
+  await quit(program);
+  await quit(ada);
+  expect((await run(1, ['send', ...relays, 'by mail'])).code).toBe(0);
+  await start(2, ...relays).event('final', ({ text }) => text === 'by mail');
+});
+
+test('send names the cause of bad input, and founds no group', async () => {
+  const { home, run } = setUp();
+  const refusals = [
+    [['send', 'hi'], '', 1, 'has no peer'],
+    [['send'], ' \n', 2, 'no text'],
+    [['send'], Buffer.from('Grüße', 'latin1'), 2, 'not UTF-8'],
+    [['send'], 'x'.repeat(70_000), 2, '--file'],
+    [['send', '--wait', 'soon', 'hi'], '', 2, '--wait'],
+    [['send', '- item'], '', 2, 'Put --'],
+    [['hook', 'add', ' '], '', 2, 'name is empty'],
+  ];
+  for (const [args, input, code, cause] of refusals)
+    expect(await run(1, args, input)).toEqual({
+      code,
+      stdout: '',
+      stderr: expect.stringContaining(cause),
+    });
+  expect(existsSync(join(home, '1'))).toBe(false);
+});
+
+test('a hook answers like Slack, and what it has accepted survives a kill', async () => {
+  const { home, run, start } = setUp();
+  const pages = ['--pages', `127.0.0.1:${await freePort()}`];
+  const first = start(1, ...pages);
+  await first.event('ready');
+  const add = async (...args: string[]) => (await run(1, ['hook', 'add', ...args])).stdout.trim();
+  const post = async (url: string, body: BodyInit) => {
+    const answer = await fetch(url, { method: 'POST', body, duplex: 'half' });
+    const retry = answer.headers.get('retry-after');
+    return `${answer.status} ${await answer.text()}${retry === null ? '' : ` after ${retry}`}`;
+  };
+  const ci = await add('CI', '--topic', 'Builds');
+  expect((await run(1, ['hook', 'add', 'CI'])).stderr).toContain('already');
+  await first.say({ cmd: 'rename-topic', topic: 'Builds', name: 'Nightly' });
+  const posing = { text: '*hi* @all', username: 'Ada', channel: '#other' };
+  expect(await post(ci, new URLSearchParams({ payload: JSON.stringify(posing) }))).toBe('200 ok');
+  await first.kill();
+
+  const other = await add('Other');
+  expect((await run(1, ['hook', 'list'])).stdout).toBe('CI\tNightly\nOther\n');
+  const secrets = [ci, other].flatMap((url) => ['-e', url.split('/').at(-1)]);
+  expect(spawnSync('grep', ['-r', ...secrets, home]).status).toBe(1);
+  const peer = start(1, ...pages);
+  const { topics } = await peer.statusWhere('a quorum', ({ established }) => established);
+  const { entries } = await peer.ask({ cmd: 'history' });
+  const [kept, ...more] = entries.filter(({ text }) => text !== undefined);
+  expect([kept, more]).toMatchObject([
+    { text: '**hi** @all', program: 'CI', topic: topics[0].id },
+    [],
+  ]);
+  expect(kept).not.toHaveProperty('mentions');
+  expect(entries.filter((entry) => 'features' in entry)).toHaveLength(1);
+
+  const text = (length: number) => JSON.stringify({ text: 'x'.repeat(length) });
+  expect(await post(ci, '{"text":')).toBe('400 invalid_payload');
+  expect(await post(ci, '{}')).toBe('400 no_text');
+  expect(await post(`${ci}0`, text(1))).toBe('404 no_service');
+  expect(await post(ci, text(70_000))).toBe('413 msg_too_long');
+  expect(await post(ci, text(3_000_000))).toBe('413 payload_too_large');
+  expect(await post(ci, new Blob([text(60_000)]).stream())).toBe('200 ok');
+  let [answer, accepted] = ['', -1];
+  for (; accepted < 500 && !answer.startsWith('4'); accepted++) answer = await post(other, text(1));
+  expect(answer).toBe('429 rate_limited after 1');
+  expect(accepted).toBeGreaterThanOrEqual(60);
+  await peer.say({ cmd: 'close-topic', topic: 'Nightly' });
+  expect(await post(ci, text(1))).toBe('410 channel_is_archived');
+  expect((await run(1, ['hook', 'remove', 'CI'])).code).toBe(0);
+  expect(await post(ci, text(1))).toBe('404 no_service');
+  expect(readFileSync(join(home, '1', 'programs.json'), 'utf8')).not.toContain('"CI"');
+});
