@@ -54,3 +54,16 @@ test('10,000 pending replies are exported with one query for each 500', async ()
   const text = (await Array.fromAsync(plainTextOf(sourceWith(replies, findRows)))).join('');
   expect([text.match(/Yes/g).length, findRows.mock.calls.length]).toEqual([10_000, 20]);
 });
+
+test.for([plainTextOf, webPageOf])(
+  'an export sets a program apart from its member',
+  async (write) => {
+    const source = sourceWith([
+      pending(2, { kind: 'text', text: 'Built', program: '<Ada>' }),
+      pending(3, { kind: 'text', text: 'Thanks', replyTo: idOf(2) }),
+    ]);
+    const text = (await Array.fromAsync(write(source))).join('');
+    const name = write === webPageOf ? '&lt;Ada&gt;' : '<Ada>';
+    expect(text.split(`Program “${name}” via Ada`)).toHaveLength(3);
+  },
+);

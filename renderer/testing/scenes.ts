@@ -285,6 +285,24 @@ function awaitingConsent(): Scene {
   };
 }
 
+/** Hooks post through the user's peer and through Ben's, one under Ben's name. */
+function programs(): Scene {
+  const alert = '**[FIRING:1] DiskFull**\n97 % of `/var` is used on the cluster';
+  const parts = [
+    { author: keyOf(2), text: 'I have set up the alerts.' },
+    { author: keyOf(2), program: 'Ben', text: 'I am not Ben.' },
+    { author: keyOf(1), program: 'Alertmanager of the institute’s compute cluster', text: alert },
+    { author: keyOf(1), text: 'I am on it.', replyTo: 'm3' },
+  ];
+  const rows = parts.map((part, i) => textRow(i + 1, { ...part, writtenAt: Date.now() - 60_000 }));
+  const members = status().members.map((one) =>
+    one.id === 3 ? { ...one, name: 'Nightly', features: 1 << LIMITATION.program } : one,
+  );
+  return {
+    snapshot: snapshot({ conversation: conversationOf(rows), status: status({ members }) }),
+  };
+}
+
 /** The card of the club's server, for an admin who then presses the button of this name. */
 function serverCard(button: string): Scene {
   const server = { name: 'Server', admin: true, features: 1 << LIMITATION.oneGroup } as const;
@@ -482,6 +500,7 @@ function lostDeviceScene(by: string | null): Scene {
 
 const SCENES: Readonly<Record<string, () => Scene>> = {
   calm: () => talk(1234),
+  programs,
   million: () => talk(1_000_000),
   short: () => talk(14),
   polls: () => showing(pollRows()),

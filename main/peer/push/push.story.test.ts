@@ -202,3 +202,12 @@ test('a computer that catches up pushes once, and not what a phone has or anothe
   await quit(await ben.startAndRead());
   expect([reader.bodies(), service.statuses]).toEqual([[first], [201, 201, 201]]);
 });
+
+test('a program’s message rings under its mark, also on the phone of its member', async () => {
+  const { ada, joinPhone } = await startGroup();
+  const phones = [await joinPhone(11), await joinPhone(12, {}, ada)];
+  for (const { peer } of phones) await peer.close();
+  await ada.messages.sendText({ text: 'Disk full', program: 'Ben' });
+  await letPass(120_000);
+  for (const { bodies } of phones) expect(bodies()).toEqual(['Program “Ben” via Ada: Disk full']);
+});

@@ -27,3 +27,18 @@ test('a connection is not idle while a response waits for a slow line', () => {
   write.mock.lastCall[1]();
   expect(socket.timeout).toBe(idleMs);
 });
+
+test('the body of a POST reaches the parser only on request, however the reads are cut', async () => {
+  const [head, body] = ['POST /a HTTP/1.1\r\nHost: a\r\n\r\n', 'GET / HTTP/1.1\r\n\r\nGET'];
+  for (let cut = 'POST '.length; cut < head.length + body.length; cut++) {
+    const socket = new Socket();
+    const gate = new RequestGate(socket, () => 0);
+    for (const part of [(head + body).slice(0, cut), (head + body).slice(cut)])
+      socket.emit('data', Buffer.from(part));
+    expect(String(gate.read())).toBe(head);
+    gate.passBody();
+    await Promise.resolve();
+    expect(String(gate.read())).toBe(body);
+    gate.destroy();
+  }
+});

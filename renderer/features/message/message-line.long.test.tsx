@@ -302,3 +302,17 @@ test('only an admin’s message in a topic for announcements is marked as one', 
   expect([...document.querySelectorAll('[data-announcement]')]).toEqual([mark.closest('article')]);
   expect(mark.closest('article')?.textContent).toContain(news.text);
 });
+
+test('a program’s message has its own head and avatar, and is nobody’s own', async () => {
+  cleanup();
+  renderApp(createFakeBridge(sceneOf('programs')));
+  const posing = await screen.findByRole('article', { name: /^Program “Ben” via Ben/ });
+  expect(posing.querySelector('.row-head').textContent).toMatch(/^BenProgramvia Ben/);
+  expect(posing.querySelector('.avatar').textContent).toBe('');
+  const [alert, reply] = screen.getAllByRole('article').slice(-2);
+  expect([alert, reply].map(({ dataset }) => [dataset.own, dataset.first])).toEqual([
+    ['false', 'true'],
+    ['true', 'true'],
+  ]);
+  expect(reply.querySelector('.quote-author').textContent).toMatch(/^Program “Alertmanager/);
+});

@@ -150,3 +150,18 @@ test.each([
   };
   expect(shown({ ...facts, group })).toBe(text);
 });
+
+test.each([
+  ['stored', { mail: { deliveredTo: [chiara] } }, 'Sent'],
+  ['stored with its file', { mail: received, file: { holders: [chiara] } }, 'Sent'],
+  ['not read, but Ben has', { row: FINAL, presence: { readReceipts: { [ben]: 7 } } }, 'Read'],
+  [
+    'posted through Ann’s peer',
+    { mail: received, row: { content: { kind: 'text', program: 'CI' } } },
+    null,
+  ],
+])('a message that a program has %s', (_, facts, text) => {
+  const program = { ...member(3), features: 1 << LIMITATION.program };
+  const group = { members: members.map((one) => (one.key === chiara ? program : one)) };
+  expect(shown({ ...facts, group })).toBe(text);
+});
