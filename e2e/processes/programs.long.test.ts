@@ -19,7 +19,7 @@ function setUp() {
     return peer;
   };
   const run = (id: number, args: string[], input?: string) =>
-    runSubcommand([...args, '--data', join(home, `${id}`)], input);
+    runSubcommand(args.toSpliced(1, 0, '--data', join(home, `${id}`)), input);
   return { home, run, start };
 }
 
@@ -88,7 +88,7 @@ test('send outlasts the peer that has stored its message', async () => {
   const { ada, program, run, start } = await adaAndProgram();
   await quit(ada);
   const sending = run(1, ['send', 'once']);
-  await program.event('final', ({ text }) => text === 'once');
+  await expect.poll(() => textsOf(program)).toEqual(['once']);
   await program.kill();
   const back = start(2);
   expect((await sending).code).toBe(0);
@@ -102,7 +102,8 @@ test('a relay is enough for send', async () => {
   await quit(program);
   await quit(ada);
   expect((await run(1, ['send', ...relays, 'by mail'])).code).toBe(0);
-  await start(2, ...relays).event('final', ({ text }) => text === 'by mail');
+  const back = start(2, ...relays);
+  await expect.poll(() => textsOf(back)).toEqual(['by mail']);
 });
 
 test('send names the cause of bad input, and founds no group', async () => {
@@ -149,8 +150,9 @@ test('a hook answers like Slack, and what it has accepted survives a kill', asyn
   expect(spawnSync('grep', ['-r', ...secrets, home]).status).toBe(1);
   const peer = start(1, ...pages);
   const { topics } = await peer.statusWhere('a quorum', ({ established }) => established);
+  await peer.statusWhere('no pending message', ({ pending }) => pending === 0);
   const { entries } = await peer.ask({ cmd: 'history' });
-  const [kept, ...more] = entries.filter(({ text }) => text !== undefined);
+  const [kept, ...more] = entries.filter(({ text }) => text !== null);
   expect([kept, more]).toMatchObject([
     { text: '**hi** @all', program: 'CI', topic: topics[0].id },
     [],
