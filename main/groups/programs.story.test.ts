@@ -8,6 +8,7 @@ test('it is unread and notifies on the user’s other device, and marks nothing 
   await server.startGroup('Lab');
   const laptop = await linkedApp('Laptop', server);
   await untilInStep(server, laptop);
+  laptop.read('Lab');
   const { messages } = await server.group('Lab').peerHandle.whenRunning();
   for (const text of ['Started', 'Failed'])
     valueOf(await messages.sendText({ text, program: 'CI' }));

@@ -41,6 +41,11 @@ export function isBy(key: string): string {
   return `rows.author_number IS (SELECT number FROM authors WHERE key = ${key})`;
 }
 
+/** Like {@link isBy}, but false for what a program has posted through that author's peer. */
+export function isWrittenBy(key: string): string {
+  return `(${isBy(key)} AND more ->> 'isByProgram' IS NULL)`;
+}
+
 const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
@@ -113,9 +118,6 @@ export function hasType(...types: readonly number[]): string {
   const bytes = types.map((type) => `x'${type.toString(16).padStart(2, '0')}'`);
   return `substr(body, 1, 1) IN (${bytes.join()})`;
 }
-
-/** SQL that is true for a message that a program has posted. */
-export const IS_BY_PROGRAM = `more ->> 'isByProgram' IS NOT NULL`;
 
 export const IS_LIST = hasType(LIST, PLACED_LIST);
 

@@ -7,7 +7,7 @@ import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
-import { CAN_BE_UNREAD, hasType, idOf, IS_BY_PROGRAM, isBy, keyBytes } from './stored-row.ts';
+import { CAN_BE_UNREAD, hasType, idOf, isBy, isWrittenBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether it can be a mention, a reply or an announcement. */
@@ -86,7 +86,7 @@ const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)} OR topic IN (SELECT 
  */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
-          WHERE ${condition} AND ${CAN_BE_UNREAD} AND (NOT ${isBy('@selfPerson')} OR ${IS_BY_PROGRAM})
+          WHERE ${condition} AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND (@readByAuthor = '{}' OR NOT EXISTS (
               SELECT 1 FROM json_each(@readByAuthor) AS mark

@@ -55,7 +55,7 @@ import {
   COLUMNS,
   HIDDEN_ROW,
   idBytes,
-  isBy,
+  isWrittenBy,
   keyBytes,
   TEXT_ROW,
   IS_LIST,
@@ -525,7 +525,7 @@ function prepare(db: SqlDatabase) {
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND ${CAN_BE_UNREAD} AND NOT ${isBy('?')}`,
+         WHERE place > ? AND place < ? AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('?')}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

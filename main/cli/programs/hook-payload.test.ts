@@ -8,6 +8,7 @@ test.each([
   ['\ufeff{"text":"Grüße"}\r\n', 'Grüße'],
   ['channel=x&payload=%7B%22text%22%3A%22Gr%C3%BC%C3%9Fe+1%22%7D', 'Grüße 1'],
   ['payload={"text": "as typed for curl"}', 'as typed for curl'],
+  ['{"text":"\\u001b[32mpassed\\u001b[0m\\u0000"}', 'passed'],
   ['{"text":"cut \\ud83d"}', 'cut \ufffd'],
 ])('reads %s', (body, text) => {
   expect(hookTextOf(hookPayloadIn(Buffer.from(body)))).toBe(text);

@@ -1,9 +1,10 @@
 /** Turns the body of a request to a Slack incoming webhook into a message. Only `text`, `blocks`, `attachments` and their options are read. */
+import { stripVTControlCharacters } from 'node:util';
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { proseIn } from '../../../shared/markup/prose.ts';
-import { markupOfSlackMessage } from '../../../shared/markup/slack-markup.ts';
+import { markupOfSlackMessage, plainTextOfSlackMessage } from '../../../shared/markup/slack-markup.ts';
 import { MENTIONS_MAX, mentionsIn } from '../../../shared/mentions.ts';
-import type { MemberDevice, Mention } from '../../../shared/model.ts';
+import { type MemberDevice, type Mention, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
 
 export type HookPayload = Readonly<Partial<Record<string, unknown>>>;
@@ -32,10 +33,12 @@ function formPayloadIn(form: string): string {
   return payload.includes('\ufffd') && !/\ufffd|%ef%bf%bd/i.test(form) ? '' : payload;
 }
 
-/** Empty if the payload shows nothing. */
-export function hookTextOf(payload: HookPayload): string {
+/** Empty if the payload shows nothing; null if it is plainly too long, which is far cheaper to find out than its markup. */
+export function hookTextOf(payload: HookPayload): string | null {
+  if (plainTextOfSlackMessage(payload, () => undefined).length > TEXT_BYTES_MAX) return null;
+  const text = stripVTControlCharacters(markupOfSlackMessage(payload)).replaceAll('\0', '');
   // JSON can escape half of a surrogate pair, as when a program has cut a text.
-  return markupOfSlackMessage(payload).replaceAll(/\p{Surrogate}/gu, '\ufffd');
+  return text.replaceAll(/\p{Surrogate}/gu, '\ufffd');
 }
 
 /** As in Slack, `<!channel>` and its like mention everybody, and typed names count only with `link_names`. */

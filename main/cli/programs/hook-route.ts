@@ -50,6 +50,7 @@ export function hookRoute(hooks: Hooks): PageRoute {
     if (!peer.ok) return answerTo(peer.error);
     if (!buckets.tryTake(hook.hash, 1, performance.now())) return 'rate_limited';
     const text = hookTextOf(payload);
+    if (text === null) return 'msg_too_long';
     if (text.trim() === '') return 'no_text';
     const { members, topics = [] } = peer.value.status();
     const sent = await peer.value.messages.sendText({
