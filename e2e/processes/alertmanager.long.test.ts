@@ -63,7 +63,9 @@ test.runIf(has('root on Linux') && needs('Alertmanager', existsSync(ALERTMANAGER
     await expect.poll(caddyLog).toContain('"status":502');
 
     const server = start();
-    const posted = await server.until('the alert', () => server.final.find((one) => 'program' in one));
+    const posted = await server.until('the alert', () =>
+      server.final.find((one) => 'program' in one),
+    );
     const { topics } = await server.status();
     expect(posted).toMatchObject({ program: 'Alerts', topic: topics[0].id });
     expect(topics).toMatchObject([{ name: 'Ops' }]);

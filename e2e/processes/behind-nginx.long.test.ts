@@ -2,10 +2,12 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { get } from 'node:https';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needs } from '../../main/platform/testing/needs.ts';
 import { parseInvite } from '../../main/peer/keys/invite.ts';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
@@ -127,4 +129,16 @@ withNginx('a file passes the default body limit, and a raised one', async () => 
   await passFile(1, 2);
   await configure('location', 'client_max_body_size 2m; location');
   await passFile(2, 1);
+});
+
+withNginx('nginx logs no URL of a request that has failed', async () => {
+  const [home, port] = [temporaryFolder(), await freePort()];
+  await nginxIn(home, port, await freePort())();
+  const ca = readFileSync(join(home, 'own-fullchain.pem'));
+  const [answer] = await once(
+    get(`https://127.0.0.1:${port}/hooks/secret`, { ca, agent: false }),
+    'response',
+  );
+  expect(answer.resume().statusCode).toBe(502);
+  expect(readFileSync(join(home, 'error.log'), 'utf8')).not.toContain('secret');
 });

@@ -95,15 +95,18 @@ test('send outlasts the peer that has stored its message', async () => {
   await expect.poll(() => textsOf(back)).toEqual(['once']);
 });
 
-test('a relay is enough for send', async () => {
+test('a relay is enough for send, but not for a file that no server takes', async () => {
   const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
-  const { ada, program, run, start } = await adaAndProgram(...relays);
+  const { ada, home, program, run, start } = await adaAndProgram(...relays);
   await program.statusWhere('the mailbox', ({ mailbox }) => mailbox?.unposted === 0);
   await quit(program);
   await quit(ada);
   expect((await run(1, ['send', ...relays, 'by mail'])).code).toBe(0);
+  writeFileSync(join(home, 'report.txt'), 'figures');
+  const withFile = ['send', ...relays, '--wait', '2', '--file', join(home, 'report.txt'), 'file'];
+  expect((await run(1, withFile)).stderr).toContain('The message is kept');
   const back = start(2, ...relays);
-  await expect.poll(() => textsOf(back)).toEqual(['by mail']);
+  await expect.poll(() => textsOf(back)).toEqual(['by mail', 'file']);
 });
 
 test('send names the cause of bad input, and founds no group', async () => {

@@ -9,6 +9,12 @@ export const CLOSED_BEFORE_STORED: PeerError = {
   fatal: false,
 };
 
+export const OUTCOME_UNKNOWN: PeerError = {
+  code: 'NOT_READY',
+  message: 'This peer ended before it knew that the message was stored. It may still be sent.',
+  fatal: false,
+};
+
 export interface Rejected {
   readonly ok: false;
   readonly error: PeerError;

@@ -19,7 +19,8 @@ const POLL_MS = 100;
 const INPUT_BYTES_MAX = 16 * TEXT_BYTES_MAX;
 
 const TOO_LONG = `The text has more than ${TEXT_BYTES_MAX} bytes. Send it with --file.`;
-const NOT_TEXT = 'The input is not UTF-8 text, or has a zero byte. Convert it, or send it with --file.';
+const NOT_TEXT =
+  'The input is not UTF-8 text, or has a zero byte. Convert it, or send it with --file.';
 const KEPT =
   'The message is kept, but no other member or relay is known to have all of it yet. It leaves when this peer next meets one, so do not send it again.';
 

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, type Result } from '../../../shared/util/result.ts';
+import { OUTCOME_UNKNOWN } from '../../peer/command-errors.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import {
   type ControlArguments,
@@ -52,6 +53,7 @@ export class FolderPeer {
   ): Promise<ControlResponses[Q]> {
     for (;;) {
       const answer = await this.#askOnce(request, argument);
+      if (!answer.ok && answer.error.message === OUTCOME_UNKNOWN.message) this.isInDoubt = true;
       const mayPass = !answer.ok && ['NOT_READY', 'DATA_IN_USE'].includes(answer.error.code);
       if (!mayPass || performance.now() >= until) return answer as ControlResponses[Q];
       await sleep(RETRY_MS);
@@ -66,10 +68,12 @@ export class FolderPeer {
       const { data } = this.#options;
       const missing = missingFolderError(data);
       if (missing !== null) return err({ code: 'DISK', message: missing, fatal: true });
+      const connection = { wasOpen: false };
       const answer = await queryControlSocket(data, request, argument, () => {
-        this.isInDoubt = true;
+        connection.wasOpen = true;
       });
       if (answer.ok) return answer.value;
+      this.isInDoubt ||= connection.wasOpen;
       const started = await (await import('./quiet-peer.ts')).startQuietPeer(this.#options);
       if (!started.ok) return started;
       this.#own = started.value;

@@ -2,7 +2,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { proseIn } from '../../../shared/markup/prose.ts';
-import { markupOfSlackMessage, plainTextOfSlackMessage } from '../../../shared/markup/slack-markup.ts';
+import {
+  markupOfSlackMessage,
+  plainTextOfSlackMessage,
+} from '../../../shared/markup/slack-markup.ts';
 import { MENTIONS_MAX, mentionsIn } from '../../../shared/mentions.ts';
 import { type MemberDevice, type Mention, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';

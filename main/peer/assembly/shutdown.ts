@@ -7,18 +7,12 @@ import { err, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { reportBug } from '../../util/guard.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
-import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { CLOSED_BEFORE_STORED, OUTCOME_UNKNOWN } from '../command-errors.ts';
 import { rejoin } from '../data-folder/rejoin.ts';
 import type { TopLayerParts } from './parts.ts';
 
 /** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the remaining time is reserved for closing. */
 const LEAVE_MS = 2_300;
-
-const OUTCOME_UNKNOWN: PeerError = {
-  code: 'NOT_READY',
-  message: 'This peer ended before it knew that the message was stored. It may still be sent.',
-  fatal: false,
-};
 
 /** A handover gets this much longer to reach a relay, since without it the group stalls for a week. */
 const HANDOVER_MS = 15_000;
