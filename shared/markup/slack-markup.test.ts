@@ -1,0 +1,145 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseText } from './parse-text.ts';
+import { withReferences } from './references.ts';
+import { markupOfMrkdwn, markupOfSlackMessage, plainTextOfSlackMessage } from './slack-markup.ts';
+import type { TextNode } from './text-node.ts';
+
+const names = (id: string) => ({ U1: 'Ada', C1: 'lab' })[id];
+
+test.each([
+  ['*bold* _italic_ ~struck~ `a*b*`', '**bold** _italic_ ~~struck~~ `a*b*`'],
+  ['*Alert:* _one *two* three_', '**Alert:** _one_ **_two_** _three_'],
+  ['a &lt; b &amp;&amp; c &amp;gt; d, 1 <2> 3', 'a < b && c &gt; d, 1 <2> 3'],
+  ['<https://a.example/?a=1&amp;b=2|The plan>', '[The plan](https://a.example/?a=1&b=2)'],
+  ['<https://a.example|bank.example>', 'bank.example (https://a.example)'],
+  [
+    '<http://a.example|a.example> <https://b.example/_x_>',
+    'http://a.example https://b.example/_x_',
+  ],
+  ['<javascript:alert(1)|Click>', 'Click (javascript:alert(1))'],
+  ['<mailto:bob@a.example|bob@a.example>', 'bob@a.example'],
+  ['<@U1> <@U2|ben> <@U3> <#C1> <#C2|news>', '@Ada @ben @U3 #lab #news'],
+  ['<!here|here> <!channel> <!subteam^S1|@ops>', '@here @channel @ops'],
+  ['<!date^1392734382^{date}|February 18th, 2014>', 'February 18th, 2014'],
+  ['&gt;one\n> two\nthree\n&gt;&gt;&gt; four\nfive', '> one\n> two\nthree\n> four\n> five'],
+  [
+    'Run ```make *all*\n<http://a.example>``` now',
+    'Run\n```\nmake *all*\nhttp://a.example\n```\nnow',
+  ],
+  [':warning: :+1::skin-tone-2: :our_logo: 1:100:5 `:tada:`', '⚠️ 👍🏻 :our_logo: 1:100:5 `:tada:`'],
+  [
+    'snake_case_name, 2*3*4, *.ts, __init__ and $5',
+    'snake_case_name, 2*3*4, *.ts, __init__ and $5',
+  ],
+])('mrkdwn %j', (mrkdwn, markup) => {
+  expect(markupOfMrkdwn(mrkdwn, names)).toBe(markup);
+});
+
+/** What the window shows; any formatting shows as its tag. */
+function shown(markup: string): string {
+  const textOf = (node: TextNode): string => {
+    if (typeof node === 'string') return node;
+    const text = node.children.map(textOf).join('');
+    const isPlain = node.tag === 'p' || node.tag === 'item' || /^`+$/.test(text);
+    return isPlain ? text : `<${node.tag}>${text}`;
+  };
+  return withReferences(parseText(markup), [])
+    .map(textOf)
+    .join('\n')
+    .replaceAll(/[\u2060\u2063]/g, '');
+}
+
+test.each([
+  '**two** and ~~two~~',
+  '$x^2$ and \\(y\\)',
+  '$$\nx^2\n$$',
+  'a | b\n--|--\n1 | 2',
+  '## Plan\n- [ ] one',
+  'Build #12',
+  '||\u2063secret',
+])('%j is plain in Slack, and stays plain', (text) => {
+  expect(shown(markupOfMrkdwn(text))).toBe(text.replace('\u2063', ''));
+});
+
+test('a plain_text object shows every character', () => {
+  const unit = fc.constantFrom(...'**__~~``$$\\()[]|>#- a1宽'.split(''), '\nb');
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 14 }), (middle) => {
+      const text = `${middle}.`;
+      const blocks = [{ type: 'section', text: { type: 'plain_text', text } }];
+      expect(shown(markupOfSlackMessage({ blocks }))).toBe(text.replace(/^\n/, ''));
+    }),
+    { numRuns: 2_000 },
+  );
+});
+
+test('attachments follow the text, and only the fields in mrkdwn_in are formatted', () => {
+  const attachments = [
+    {
+      fallback: 'not shown',
+      title: '[FIRING:1] Disk',
+      title_link: 'http://am.example/#/alerts',
+      text: '*full*',
+      fields: [{ title: 'Free', value: 0 }],
+      footer: '<https://ci.example|CI>',
+      mrkdwn_in: ['text'],
+    },
+    { fallback: 'Only *this*' },
+  ];
+  const lines = markupOfSlackMessage({ text: 'Look', attachments }).split('\n');
+  expect(lines.slice(0, -1)).toEqual([
+    'Look',
+    '**[FIRING:1] Disk (http://am.example/#/alerts)**',
+    '**full**',
+    '**Free**',
+    '0',
+    '[CI](https://ci.example)',
+  ]);
+  expect(shown(lines.at(-1) ?? '')).toBe('Only *this*');
+});
+
+test('blocks replace the text', () => {
+  const section = (...elements: object[]) => ({ type: 'rich_text_section', elements });
+  const text = (words: string, style = {}) => ({ type: 'text', text: words, style });
+  const message = {
+    text: 'not shown',
+    blocks: [
+      { type: 'header', text: { type: 'plain_text', text: 'Deploy' } },
+      { type: 'divider' },
+      { type: 'section', fields: [{ type: 'mrkdwn', text: '*By:*\n<@U1>' }] },
+      {
+        type: 'actions',
+        elements: [{ type: 'button', text: { text: 'Log' }, url: 'https://a.example' }],
+      },
+      {
+        type: 'rich_text',
+        elements: [
+          section(text('old ', { strike: true }), { type: 'emoji', name: 'tada' }, text('\n')),
+          section(text('in'), text('side', { bold: true })),
+          {
+            type: 'rich_text_list',
+            style: 'ordered',
+            elements: [section({ type: 'user', user_id: 'U1' })],
+          },
+          { type: 'rich_text_preformatted', elements: [text('a &lt; b')] },
+        ],
+      },
+    ],
+  };
+  const end = '🎉\ninside\n1. @Ada\n```\na &lt; b\n```';
+  expect(markupOfSlackMessage(message, names)).toBe(
+    `**Deploy**\n**By:**\n@Ada\n[Log](https://a.example)\n~~old~~ ${end}`,
+  );
+  expect(plainTextOfSlackMessage(message, names)).toBe(
+    `Deploy\nBy:\n@Ada\nLog (https://a.example)\n~old~ ${end}`,
+  );
+});
+
+test.each([
+  null,
+  7,
+  [],
+  { text: {} },
+  { blocks: [null, { type: 'table', rows: 1 }], attachments: [[]] },
+])('%j shows nothing', (message) => expect(markupOfSlackMessage(message)).toBe(''));
