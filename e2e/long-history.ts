@@ -201,13 +201,13 @@ function* history(messages: number): Generator<Entry[]> {
   }
 }
 
-function wordOf(chance: Random): string {
+export function wordOf(chance: Random): string {
   const length = 1 + chance.below(4);
   return Array.from({ length }, () => SYLLABLES[chance.below(SYLLABLES.length)]).join('');
 }
 
 /** 3 to 16 words, skewed towards a few frequent ones as in natural language. */
-function textOf(chance: Random, words: readonly string[]): string {
+export function textOf(chance: Random, words: readonly string[]): string {
   const count = 3 + chance.below(14);
   return Array.from({ length: count }, () => {
     return words[Math.floor(words.length ** (chance.below(10_000) / 10_000)) - 1];

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { sampleMessages, whatsAppExport, zipOf } from '../../shared/archive/testing/exports.ts';
+import { LAB_DAYS, slackZip } from '../../shared/archive/testing/slack-exports.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { asSpoiler, CONCEALED } from '../../shared/markup/spoilers.ts';
 import { freePort } from '../free-port.ts';
@@ -313,6 +314,54 @@ test('a long chat from an iPhone becomes one file, which is read, searched and s
   const to = join(launcher.folder, 'saved.txt');
   await cy.ask({ cmd: 'save', message, to });
   expect(readFileSync(to, 'utf8')).toContain('2023-12-09 00:00\tAda:\tWho brings the tent? 0\n');
+});
+
+test('Slack’s public channels go to their topics once, and the search opens a reply in its thread', async () => {
+  const { page } = app;
+  const { slack } = t.importing;
+  const chooseExport = async (): Promise<void> => {
+    await app.chooseInGroupMenu(t.commands.import);
+    const buffer = Buffer.from(slackZip(LAB_DAYS));
+    const input = page.getByRole('dialog').getByLabel(t.importing.choose);
+    await input.setInputFiles({ name: 'Lab.zip', mimeType: 'application/zip', buffer });
+    await page.getByText(slack.whoReads).waitFor();
+  };
+  const box = (name: string) => page.getByRole('checkbox', { name });
+  await chooseExport();
+  await box('#hiring').check();
+  await page.getByText(slack.notPublic('#hiring')).waitFor();
+  await app.saveScreenshots('slack-channels');
+  expect(await axeViolations(app)).toEqual([]);
+  await box('#hiring').uncheck();
+  await button(slack.share(2)).click();
+  await page.getByText(slack.sent(2, t.archive.count(6))).waitFor();
+  await app.saveScreenshots('slack-sent');
+  await page.keyboard.press('Escape');
+  const archives = () => cy.final.filter(({ file }) => file?.name.startsWith('#') === true);
+  await cy.until('both channels', () => archives().length === 2);
+  expect(archives().map(({ file }) => file.name)).toEqual([
+    '#lab.chat-archive.txt',
+    '#実験.chat-archive.txt',
+  ]);
+  expect(new Set(archives().map(({ topic }) => topic ?? null)).size).toBe(2);
+
+  await chooseExport();
+  expect(await page.getByText(slack.isHere).count()).toBe(2);
+  expect(await button(slack.share(0)).isDisabled()).toBe(true);
+  await page.keyboard.press('Escape');
+
+  await button(t.common.search).click();
+  await page.getByRole('combobox', { name: t.commands.search }).fill('in:lab centrifuge');
+  const hits = page.getByRole('region', { name: t.archive.found }).getByRole('button');
+  await expect.poll(() => hits.count()).toBe(2);
+  await app.saveScreenshots('slack-search');
+  expect(await axeViolations(app)).toEqual([]);
+  await hits.first().press('Enter');
+  await page.getByText(t.archive.hit(2, 2)).waitFor();
+  await page.locator('[data-reply=true] [aria-current=true]').getByText('is repaired').waitFor();
+  await app.saveScreenshots('slack-thread');
+  await page.keyboard.press('Escape');
+  await button(t.search.end).click();
 });
 
 test('a broken archive from a member is refused, and can be saved', async () => {

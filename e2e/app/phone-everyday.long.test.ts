@@ -8,6 +8,7 @@ import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { finalAt, linkOf, SILENT } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { sampleMessages, telegramChat } from '../../shared/archive/testing/exports.ts';
+import { LAB_DAYS, slackZip } from '../../shared/archive/testing/slack-exports.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { asSpoiler } from '../../shared/markup/spoilers.ts';
 import { english } from '../../web/peer/i18n/en.ts';
@@ -143,7 +144,7 @@ test('on plain http she formats a text, reveals a spoiler, reads an archive and 
   await phone.tap(button(t.common.close));
 
   const input = page.getByRole('dialog').getByLabel(t.importing.choose);
-  const choose = (name: string, text: string) =>
+  const choose = (name: string, text: string | Uint8Array) =>
     input.setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
   await chooseInMenu(t.group.manage, t.commands.import);
   await choose('chat.txt', '01/02/2024, 10:00 - Ada: Skates?\n01/03/2024, 10:00 - Ben: Yes');
@@ -164,6 +165,25 @@ test('on plain http she formats a text, reveals a spoiler, reads an archive and 
     file: expect.objectContaining({ name: 'Choir.chat-archive.txt' }),
   });
   expect(String(bytes)).toContain('From: Telegram\nMessages: 3\n');
+
+  await chooseInMenu(t.group.manage, t.commands.import);
+  await choose('Lab.zip', slackZip(LAB_DAYS));
+  await page.getByText(t.importing.slack.whoReads).waitFor();
+  await app.saveScreenshots('phone-slack-channels');
+  await phone.tap(button(t.importing.slack.share(2)));
+  await page.getByText(t.importing.slack.sent(2, t.archive.count(6))).waitFor();
+  await phone.tap(button(t.common.close).last());
+  await phone.tap(button(t.common.search));
+  const field = page.getByRole('combobox', { name: t.commands.search });
+  const hits = page.getByRole('region', { name: t.archive.found }).getByRole('button');
+  await field.fill('centrifuge');
+  await expect.poll(() => hits.count()).toBe(2);
+  await field.fill('the');
+  await hits.getByText('Who brings').waitFor();
+  await app.saveScreenshots('phone-slack-search');
+  await field.fill('canoe 9998');
+  await phone.tap(hits.getByText('9998'));
+  await expect.poll(marks).toEqual(['canoe', '9998']);
   expect(app.complaints).toEqual([]);
 });
 

@@ -29,6 +29,7 @@ export const fuzzTargets = {
   exports: async () => (await import('./targets/exports.ts')).exportedFiles(),
   whatsapp: async () => (await import('./targets/archives.ts')).whatsApp(),
   telegram: async () => (await import('./targets/archives.ts')).telegram(),
+  slack: async () => (await import('./targets/archives.ts')).slack(),
   zip: async () => (await import('./targets/archives.ts')).zip(),
   archives: async () => (await import('./targets/archives.ts')).archives(),
   databases: async () => (await import('./targets/databases.ts')).databases(),

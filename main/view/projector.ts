@@ -241,7 +241,7 @@ export class Projector {
       this.#viewAwaitingChunk = next;
       this.#commitIndexAtRead = commitIndex;
       this.#deps.requestEntries(Math.max(1, next.seq));
-    } else if (onDisk.index(INDEX_BATCH) || this.#verifyBatch(onDisk)) {
+    } else if (onDisk.index(INDEX_BATCH) || onDisk.purgeArchives() || this.#verifyBatch(onDisk)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
       runtime.setImmediate(() => {
@@ -304,6 +304,7 @@ export class Projector {
       rows,
       skipped,
       newest: view.newest(),
+      newestArchive: view.archives.newest,
       listNotices,
       topicUpdate: this.#topicFilter?.changeOf(view, changed) ?? null,
     });
@@ -354,6 +355,12 @@ export class Projector {
         const { hits, isComplete } = view.search(query);
         return { hits, isComplete: isComplete && view === this.#onDisk };
       }
+      case 'archives':
+        return (this.#onDisk ?? view).archives.list();
+      case 'index-archive':
+        return (this.#onDisk ?? view).indexArchive(query);
+      case 'search-archives':
+        return (this.#onDisk ?? view).archives.find(query.wanted, query.rowIndexes, query.limit);
       default:
         return assertNever(query, 'query');
     }
@@ -427,6 +434,9 @@ export class Projector {
 export const EMPTY_ANSWERS: ViewAnswers = {
   rows: [],
   rowIndex: 1,
+  archives: { archives: [], unlisted: 0 },
+  'index-archive': 'outdated',
+  'search-archives': [],
   unread: { count: 0, first: null, mentions: 0 },
   'unread-rows': { rows: [], parents: new Map(), unlisted: 0 },
   'unread-in': {},

@@ -39,6 +39,7 @@ import { listNotificationFor } from '../../shared/view/seats.ts';
 import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { wallNow } from '../util/clock.ts';
+import { ArchiveIndex, type ArchiveSlice, type SliceOutcome } from './archive-index.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
@@ -86,6 +87,7 @@ const UNREAD_ROWS_LISTED = 20;
 const TRANSACTION_ROWS = 20_000;
 
 export class ViewDatabase {
+  readonly archives: ArchiveIndex;
   readonly #db: SqlDatabase;
   readonly #sql: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
@@ -116,6 +118,7 @@ export class ViewDatabase {
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
     this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
+    this.archives = new ArchiveIndex(db);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
     this.#state = state;
@@ -204,6 +207,7 @@ export class ViewDatabase {
     this.#tables.hidden.applyAfter(view.rowCount);
     this.#tables.search.flush();
     this.#tables.search.addDaysAfter(view.rowCount);
+    this.archives.addRowsAfter(view.rowCount);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#countWritten(updates.length);
     const modified = [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
@@ -229,6 +233,20 @@ export class ViewDatabase {
     this.#tables.search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
     this.#countWritten(to - indexed);
+    return true;
+  }
+
+  indexArchive(slice: ArchiveSlice): SliceOutcome {
+    this.#begin();
+    return this.archives.add(slice);
+  }
+
+  /** Does one step of removing deleted archives from the disk. False if none was left. */
+  purgeArchives(): boolean {
+    if (!this.archives.mustPurge) return false;
+    this.#begin();
+    if (this.archives.purge()) this.#writer.hasErased = true;
+    this.commit();
     return true;
   }
 
@@ -498,6 +516,7 @@ export class ViewDatabase {
   #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {
     this.#topicUnread.invalidate(modified, lastOld);
     this.#openLists.invalidate(modified);
+    this.archives.onRowsModified(modified);
   }
 
   #begin(): void {

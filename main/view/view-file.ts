@@ -3,6 +3,7 @@ import { sql, type SqlDatabase } from '#platform/sql';
 import { fromFormat, mapValues, toFormat } from '../../shared/util/rename-keys.ts';
 import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
+import { ARCHIVES_LAYOUT } from './archive-index.ts';
 import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
@@ -16,7 +17,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 26;
+const VERSION = 27;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -53,6 +54,7 @@ INSERT INTO words (words, rank) VALUES ('secure-delete', 1), ('hashsize', ${WORD
 -- numbers: a message may be final long after it was written.
 CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;
 CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NULL) STRICT;
+${ARCHIVES_LAYOUT}
 ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}

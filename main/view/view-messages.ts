@@ -11,6 +11,7 @@ import type {
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
 import type { Patch } from '../../shared/util/patch.ts';
+import type { ArchiveHit } from '../../shared/view/archive-hits.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import type { PendingHidings } from '../../shared/view/fold-pending.ts';
 import type { ArrivalInfo } from '../../shared/view/late-arrival.ts';
@@ -23,9 +24,11 @@ import type {
   Unread,
 } from '../../shared/view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type { ParsedSearch } from '../../shared/view/search-text.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import type { SeqRange } from '../../shared/holes/holes.ts';
+import type { ArchiveList, ArchiveSlice, SliceOutcome } from './archive-index.ts';
 
 /** The log that a view projects. */
 export interface ViewSource {
@@ -96,6 +99,8 @@ export interface ViewUpdate {
   readonly skipped: SkippedRows | null;
   /** The newest chat message; null if there is none. */
   readonly newest: Row | null;
+  /** Changes when a message with a chat archive has arrived. */
+  readonly newestArchive: RowIndex;
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
   /** The same change in the topic that is shown; null while none is. */
@@ -116,6 +121,9 @@ export interface TopicUpdate extends Pick<
 export interface ViewAnswers {
   readonly rows: readonly Row[];
   readonly rowIndex: RowIndex;
+  readonly archives: ArchiveList;
+  readonly 'index-archive': SliceOutcome;
+  readonly 'search-archives': readonly ArchiveHit[];
   readonly unread: Unread;
   readonly 'unread-rows': UnreadRowList;
   readonly 'unread-in': Patch<number>;
@@ -138,6 +146,15 @@ export type ViewQuery =
     }
   /** The index of the first row at or after this seq; one past the last row if there is none. */
   | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly topic?: TopicId | undefined }
+  | { readonly kind: 'archives' }
+  | ({ readonly kind: 'index-archive' } & ArchiveSlice)
+  /** Searches the archives of these rows. */
+  | {
+      readonly kind: 'search-archives';
+      readonly wanted: ParsedSearch;
+      readonly rowIndexes: readonly RowIndex[];
+      readonly limit: number;
+    }
   | ({ readonly kind: 'unread' } & UnreadQuery)
   | ({ readonly kind: 'unread-rows' } & UnreadQuery)
   /** How the unread counts per topic have changed since the last such query. */

@@ -18,7 +18,7 @@ CREATE VIRTUAL TABLE vocabulary_words USING fts5vocab (vocabulary, row);
  * Matches words in normalised text (search-text.ts). Shorter words have no searchable substring that is not also a
  * prefix.
  */
-const LONGER_WORD = /[a-z0-9\u0080-\uffff]{4,}/g;
+export const LONGER_WORD = /[a-z0-9\u0080-\uffff]{4,}/g;
 
 /** Size of the cache of words known to be in the table. A few thousand words make up most text. */
 const KNOWN_MAX = 50_000;
@@ -56,22 +56,26 @@ export class VocabularyTable {
     }
   }
 
-  /**
-   * Words that contain `part` but don't begin with it. Above `limit`, the shortest are preferred, since they occur in
-   * most texts.
-   */
+  /** See {@link wordsContaining}. */
   wordsContaining(part: string, limit: number): readonly string[] {
     this.#list ??= `\n${this.#sql.list.get() as string}\n`;
-    const list = this.#list;
-    const found: string[] = [];
-    for (let at = list.indexOf(part); at !== -1; at = list.indexOf(part, at)) {
-      const start = list.lastIndexOf('\n', at) + 1;
-      const end = list.indexOf('\n', at);
-      if (start < at) found.push(list.slice(start, end));
-      at = end;
-    }
-    return found.toSorted((a, b) => a.length - b.length).slice(0, limit);
+    return wordsContaining(this.#list, part, limit);
   }
+}
+
+/**
+ * The words between the line feeds of `list` that contain `part` but don't begin with it. Above `limit`, the shortest are preferred, since
+ * they occur in most texts.
+ */
+export function wordsContaining(list: string, part: string, limit: number): readonly string[] {
+  const found: string[] = [];
+  for (let at = list.indexOf(part); at !== -1; at = list.indexOf(part, at)) {
+    const start = list.lastIndexOf('\n', at) + 1;
+    const end = list.indexOf('\n', at);
+    if (start < at) found.push(list.slice(start, end));
+    at = end;
+  }
+  return found.toSorted((a, b) => a.length - b.length).slice(0, limit);
 }
 
 function prepare(db: SqlDatabase) {

@@ -35,7 +35,7 @@ export interface ChatActions
   /** Jumps to a message; see {@link ChatActions.goTo}. */
   readonly goToMessage: (messageId: MessageId, keepsReturnPosition?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
-  readonly openMessage: (group: GroupRef, messageId: MessageId) => void;
+  readonly openMessage: (group: GroupRef, messageId: MessageId, dialog?: DialogState) => void;
   readonly setGroupListSearch: (change: Partial<GroupListSearchState>) => void;
   /** Fills in the start card, which calls this with null once it has taken the values. */
   readonly proposeGroup: (proposal: GroupProposal | null) => void;

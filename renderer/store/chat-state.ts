@@ -83,8 +83,12 @@ export type DialogState =
   | { readonly kind: 'import'; readonly file?: File }
   /** Text and files from another app's share sheet, until the user picks a group. */
   | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
-  /** The reader for the archive that is attached to this message. */
-  | { readonly kind: 'archive'; readonly messageId: MessageId }
+  /** The reader for the archive that is attached to this message; with `hit`, at a message that a search has found in it. */
+  | {
+      readonly kind: 'archive';
+      readonly messageId: MessageId;
+      readonly hit?: { readonly position: number; readonly query: string };
+    }
   /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly messageId: MessageId }
   /** Confirmation before `next` replaces an edit that has changes. */

@@ -9,7 +9,7 @@ import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatActions, RowAddress } from './chat-actions.ts';
-import type { ChatState } from './chat-state.ts';
+import type { ChatState, DialogState } from './chat-state.ts';
 import { createComposerActions } from './composer/composer-actions.ts';
 import {
   finalRowAt,
@@ -203,7 +203,11 @@ function createNavigation(bridge: LockstepBridge, store: StateStore, places: Pla
   }
 
   /** The place must be chosen in the tap, so it is the view of all topics, unless the message is among the rows on screen. */
-  async function openMessage(group: GroupRef, messageId: MessageId): Promise<void> {
+  async function openMessage(
+    group: GroupRef,
+    messageId: MessageId,
+    dialog?: DialogState,
+  ): Promise<void> {
     latestJump += 1;
     const generation = latestJump;
     const isSuperseded = (): boolean => generation !== latestJump || group !== selected();
@@ -211,6 +215,7 @@ function createNavigation(bridge: LockstepBridge, store: StateStore, places: Pla
     if (group !== selected() || loaded() === null) void places.selectTopic({ group, topic: null });
     await whenLoaded();
     if (isSuperseded()) return;
+    if (dialog !== undefined) store.setFields({ dialog });
     const rowIndex =
       loaded() ??
       (await bridge.findMessages({ group, messages: [messageId] }))[0]?.rowIndex ??
@@ -219,7 +224,7 @@ function createNavigation(bridge: LockstepBridge, store: StateStore, places: Pla
   }
 
   return {
-    openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
+    openMessage: (...args) => ignoreFailure(openMessage(...args)),
     goTo: (row, keepsReturnPosition = false) => ignoreFailure(goTo(row, keepsReturnPosition)),
     goToMessage: (message, keepsReturnPosition = false) => {
       const pendingIndex = pendingIndexOf(store.getState().conversation, message);

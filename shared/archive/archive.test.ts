@@ -3,7 +3,7 @@ import { canBeOpened, isFileName } from '../files/names.ts';
 import { asSpoiler } from '../markup/spoilers.ts';
 import { parseSearch } from '../view/search-text.ts';
 import { ARCHIVE_BYTES_MAX, archivedName, archiveLines } from './archive.ts';
-import { readArchiveFile } from './read-export.ts';
+import { readArchiveFile } from './archive-file.ts';
 import { searchArchive } from './search.ts';
 import { linesOf } from './streams.ts';
 import { fileOf, nodeHost, sampleMessages } from './testing/exports.ts';

@@ -10,7 +10,7 @@ export const ARCHIVE_MESSAGES_MAX = 500_000;
 export const MESSAGE_LENGTH_MAX = 200_000;
 export const NAME_LENGTH_MAX = 128;
 
-const SOURCES = ['WhatsApp', 'Telegram'] as const;
+const SOURCES = ['WhatsApp', 'Telegram', 'Slack'] as const;
 
 export interface ArchivedMessage {
   readonly time: LocalTime;
@@ -19,6 +19,8 @@ export interface ArchivedMessage {
   readonly text: string;
   /** The message had a photo or another file, which the archive lacks. */
   readonly hadAttachment: boolean;
+  /** An answer in the thread of the nearest message above that is no reply. */
+  readonly isReply?: true;
 }
 
 export interface Archive {
@@ -31,11 +33,15 @@ export interface Archive {
 export type ArchiveError =
   | { readonly kind: 'unknown-format' | 'empty' | 'too-large' | 'too-many' | 'html' | 'encoding' }
   | { readonly kind: 'damaged' | 'encrypted' | 'no-chat' | 'several-chats' | 'not-archive' }
+  | { readonly kind: 'several-workspaces' }
+  /** `name` is that of a list of users or channels in Slack's export. */
+  | { readonly kind: 'bad-list'; readonly name: string }
   | { readonly kind: 'bad-dates' | 'too-long' | 'bad-line'; readonly line: number };
 
 const SIGNATURE = 'Lockstep chat archive 1';
 const NOTICE = 'A member brought this copy. The people whom it names have not signed it.';
 const ATTACHMENT = ' [attachment left out]';
+const REPLY = ' [reply]';
 
 /** A name or a title as an archive can hold it: one line, without tabs and bidi controls. */
 export function archivedName(name: string): string {
@@ -58,30 +64,43 @@ export function splitToLimit(message: ArchivedMessage): readonly ArchivedMessage
 }
 
 export function* archiveLines({ messages, source, title }: Archive): Generator<string> {
-  yield `${SIGNATURE}\nTitle: ${title}\nFrom: ${source}\nMessages: ${messages.length}\n${NOTICE}\n\n`;
-  for (const { author, hadAttachment, text, time } of messages) {
-    const head = `${time}${hadAttachment ? ATTACHMENT : ''}\t${author === '' ? '' : `${author}:`}`;
-    yield `${head}\t${text.replaceAll(/\r\n?|\n/g, '\n\t')}\n`;
-  }
+  yield archiveHead({ source, title }, messages.length);
+  for (const message of messages) yield linesOfArchived(message);
+}
+
+export function archiveHead({ source, title }: Omit<Archive, 'messages'>, count: number): string {
+  return `${SIGNATURE}\nTitle: ${title}\nFrom: ${source}\nMessages: ${count}\n${NOTICE}\n\n`;
+}
+
+export function linesOfArchived(message: ArchivedMessage): string {
+  const { author, hadAttachment, isReply, text, time } = message;
+  const marks = (isReply === true ? REPLY : '') + (hadAttachment ? ATTACHMENT : '');
+  return `${time}${marks}\t${author === '' ? '' : `${author}:`}\t${text.replaceAll(/\r\n?|\n/g, '\n\t')}\n`;
 }
 
 const HEAD_LINES_MAX = 20;
-const MESSAGE = /^([^\t]{16})( \[attachment left out\])?\t(?:([^\t]{1,128}):)?\t/;
+const MESSAGE = /^([^\t]{16})( \[reply\])?( \[attachment left out\])?\t(?:([^\t]{1,128}):)?\t/;
 
-/** Reads an archive from another member. It stops at the first line that breaks the format or a limit. */
-export async function readArchive(
+/**
+ * Reads an archive from another member, and passes on the messages that end in each batch of lines. It stops at the first line that
+ * breaks the format or a limit, so only its result says whether the messages are those of a valid archive.
+ */
+export async function scanArchive(
   batches: AsyncIterable<readonly string[]>,
-): Promise<Result<Archive, ArchiveError>> {
+  onMessages: (messages: readonly ArchivedMessage[]) => Promise<void> | void,
+): Promise<Result<Omit<Archive, 'messages'>, ArchiveError>> {
   const head = new Map<string, string>();
-  const messages: { -readonly [Key in keyof ArchivedMessage]: ArchivedMessage[Key] }[] = [];
+  const ended: ArchivedMessage[] = [];
+  let last: { -readonly [Key in keyof ArchivedMessage]: ArchivedMessage[Key] } | undefined;
   // Joined once: appending line by line would keep an object for each of up to 32 million lines.
   const continuationLines: string[] = [];
-  const flushContinuationLines = (): void => {
-    const last = messages.at(-1);
-    if (last !== undefined && continuationLines.length > 0)
-      last.text += `\n${continuationLines.splice(0).join('\n')}`;
+  const endMessage = (): void => {
+    if (last === undefined) return;
+    if (continuationLines.length > 0) last.text += `\n${continuationLines.splice(0).join('\n')}`;
+    ended.push(last);
   };
   let line = 0;
+  let count = 0;
   let length = 0;
   let isInHead = true;
   for await (const batch of batches) {
@@ -95,25 +114,29 @@ export async function readArchive(
         isInHead = text !== '';
         continue;
       }
-      if (text.startsWith('\t') && messages.length > 0) {
+      if (text.startsWith('\t') && count > 0) {
         continuationLines.push(text.slice(1));
         length += text.length;
       } else {
-        flushContinuationLines();
-        const [start = '', time = '', attachment, author = ''] = MESSAGE.exec(text) ?? [];
+        endMessage();
+        const [start = '', time = '', reply, attachment, author = ''] = MESSAGE.exec(text) ?? [];
         if (!isLocalTime(time)) return err({ kind: 'bad-line', line });
         const hadAttachment = attachment !== undefined;
-        messages.push({ time, author, text: text.slice(start.length), hadAttachment });
+        last = { time, author, text: text.slice(start.length), hadAttachment };
+        if (reply !== undefined) last.isReply = true;
+        count += 1;
         length = text.length - start.length;
       }
-      if (messages.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
+      if (count > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
       if (length > MESSAGE_LENGTH_MAX) return err({ kind: 'too-long', line });
     }
+    await onMessages(ended.splice(0));
   }
-  flushContinuationLines();
+  endMessage();
+  await onMessages(ended);
   const source = SOURCES.find((name) => name === head.get('From'));
   if (source === undefined) return err({ kind: 'not-archive' });
-  if (head.get('Messages') !== String(messages.length)) return err({ kind: 'damaged' });
-  if (messages.length === 0) return err({ kind: 'empty' });
-  return ok({ title: archivedName(head.get('Title') ?? ''), source, messages });
+  if (head.get('Messages') !== String(count)) return err({ kind: 'damaged' });
+  if (count === 0) return err({ kind: 'empty' });
+  return ok({ title: archivedName(head.get('Title') ?? ''), source });
 }

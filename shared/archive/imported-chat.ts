@@ -1,11 +1,13 @@
 /** The result of reading an export, before the user has confirmed it. */
 import type { Archive } from './archive.ts';
 import type { TimestampReading } from './date-readings.ts';
+import type { SlackWorkspace } from './slack-workspace.ts';
 
 export type ReadExport =
   /** One chat for each way to read the timestamps. If there are several, the user must choose. */
   | { readonly kind: 'readings'; readonly readings: readonly ImportedChat[] }
-  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
+  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] }
+  | { readonly kind: 'workspace'; readonly workspace: SlackWorkspace };
 
 /** A chat in the export of a Telegram account. */
 export interface ListedChat {

@@ -1,8 +1,9 @@
-/** Reads a file that the user has chosen for import, or an archive that a member has sent. Pure. */
+/** Reads a file that the user has chosen for import. Pure. */
 import { err, ok, type Result } from '../util/result.ts';
-import { type Archive, ARCHIVE_BYTES_MAX, type ArchiveError, readArchive } from './archive.ts';
+import { ARCHIVE_BYTES_MAX, type ArchiveError } from './archive.ts';
 import type { LocalDay } from './calendar.ts';
 import type { ReadExport } from './imported-chat.ts';
+import { findWorkspace } from './slack-workspace.ts';
 import {
   type ArchiveSource,
   chunksOf,
@@ -13,7 +14,7 @@ import {
 } from './streams.ts';
 import { beginsLikeTelegram, readTelegram } from './telegram.ts';
 import { beginsLikeWhatsApp, readWhatsApp } from './whatsapp.ts';
-import { findChat, isZip, unpack } from './zip.ts';
+import { findChat, isZip, textEntries, unpack } from './zip.ts';
 
 /** Telegram's JSON takes about ten times the bytes of its archive, and an account has many chats. */
 export const JSON_BYTES_MAX = 2_000_000_000;
@@ -29,7 +30,7 @@ export interface ReadOptions {
   readonly chat?: string;
 }
 
-/** Reads a WhatsApp or Telegram export, plain or zipped. The content decides the format, not the name. */
+/** Reads a WhatsApp or Telegram export, plain or zipped, or lists the channels of Slack's. The content decides the format, not the name. */
 export function readExport(
   file: ExportFile,
   host: ReaderDeps,
@@ -43,8 +44,11 @@ async function read(
   host: ReaderDeps,
   { chat = '', latestDay }: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
-  const entry = isZip(await file.read(0, 4))
-    ? await findChat(file, file.name, host, (candidate) =>
+  const entries = isZip(await file.read(0, 4)) ? await textEntries(file, host) : null;
+  const workspace = entries && (await findWorkspace(file, entries, host));
+  if (workspace !== null) return ok({ kind: 'workspace', workspace });
+  const entry = entries
+    ? await findChat(entries, file.name, (candidate) =>
         // An attachment may have any encoding.
         isChat(textOf(unpack(file, candidate, host), host, { fatal: false })),
       )
@@ -74,12 +78,4 @@ async function isChat(chunks: AsyncIterable<string>): Promise<boolean> {
 async function startOf(chunks: AsyncIterable<string>): Promise<string> {
   for await (const chunk of chunks) return chunk.trimStart();
   return '';
-}
-
-export async function readArchiveFile(
-  file: ArchiveSource,
-  host: ReaderDeps,
-): Promise<Result<Archive, ArchiveError>> {
-  if (file.size > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });
-  return readArchive(linesOf(textOf(chunksOf(file), host))).catch(archiveErrorOf);
 }

@@ -22,6 +22,9 @@ export interface ReaderDeps {
   readonly pause: () => Promise<void>;
 }
 
+/** For a file that is not packed. */
+export type TextReaderDeps = Omit<ReaderDeps, 'inflate'>;
+
 /** Thrown to abort a stream; {@link archiveErrorOf} converts it back into an error value. */
 export class StreamAbort extends Error {
   readonly reason: ArchiveError;
@@ -55,10 +58,28 @@ export async function* chunksOf(
   }
 }
 
+const BLOCK_BYTES = 256 * 1024;
+const BLOCKS_MAX = 32;
+
+/** Serves small reads from cached blocks. A browser takes about a millisecond for each read of a file, whatever its length. */
+export function withReadCache(source: ArchiveSource): ArchiveSource {
+  const blocks = new Map<number, Uint8Array>();
+  const read: ArchiveSource['read'] = async (from, length) => {
+    const start = from - (from % BLOCK_BYTES);
+    if (from + length > start + BLOCK_BYTES) return source.read(from, length);
+    const block = blocks.get(start) ?? (await source.read(start, BLOCK_BYTES));
+    blocks.set(start, block);
+    const [oldest = start] = blocks.keys();
+    if (blocks.size > BLOCKS_MAX) blocks.delete(oldest);
+    return block.subarray(from - start, from - start + length);
+  };
+  return { size: source.size, read };
+}
+
 /** UTF-8, or UTF-16 after its byte order mark. The mark is dropped. With `fatal`, invalid bytes refuse the whole file. */
 export async function* textOf(
   chunks: AsyncIterable<Uint8Array>,
-  host: ReaderDeps,
+  host: TextReaderDeps,
   { fatal = true } = {},
 ): AsyncGenerator<string> {
   let decoder: ReturnType<ReaderDeps['decoder']> | undefined;

@@ -1,16 +1,17 @@
 /**
- * Finds the chat in a ZIP file and unpacks only that. The photos beside it are never read, so the file may have any
+ * Lists the texts in a ZIP file, and unpacks one at a time. The photos beside them are never read, so the file may have any
  * size. No entry is written anywhere, so its name can do no harm. Pure.
  */
 import { viewOf } from '../files/bytes.ts';
 import { crc32 } from '../files/crc32.ts';
+import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type ArchiveSource, chunksOf, type ReaderDeps, StreamAbort } from './streams.ts';
 
 export interface ZipEntry {
   /** Without its folders. */
   readonly name: string;
-  /** The directory depth of the entry's path. */
-  readonly depth: number;
+  /** The folders of its path, the outermost first. */
+  readonly folders: readonly string[];
   readonly flags: number;
   readonly method: number;
   readonly crc: number;
@@ -24,6 +25,9 @@ const STORED = 0;
 const DEFLATED = 8;
 /** The real value is in a ZIP64 field. */
 const OVERFLOW = 0xff_ff_ff_ff;
+/** Ids of extra fields. Info-ZIP's Unicode path follows a version and a CRC. */
+const ZIP64 = 1;
+const UNICODE_PATH = 0x70_75;
 /** Size limit of the central directory; enough for 300,000 photos. */
 const DIRECTORY_BYTES_MAX = 32_000_000;
 /** Limit on the compression ratio. Chats compress about 5:1, Telegram's JSON 20:1, and a ZIP bomb 1000:1. */
@@ -40,18 +44,13 @@ export function isZip(head: Uint8Array): boolean {
  * So this picks the entry that begins like a chat, in the topmost folder, with the likeliest name. A tie is an error.
  */
 export async function findChat(
-  source: ArchiveSource,
+  entries: readonly ZipEntry[],
   zipName: string,
-  host: ReaderDeps,
   isChat: (entry: ZipEntry) => Promise<boolean>,
 ): Promise<ZipEntry> {
-  const entries = await textEntries(source, host).catch((error: unknown) => {
-    // A `DataView` throws this for an offset beyond its bytes.
-    throw error instanceof RangeError ? new StreamAbort({ kind: 'damaged' }) : error;
-  });
   const stem = zipName.replace(/(?: \(\d+\))?\.zip$/i, '');
   const ranked = entries
-    .map((entry) => ({ entry, rank: entry.depth * 3 + nameRank(entry.name, stem) }))
+    .map((entry) => ({ entry, rank: entry.folders.length * 3 + nameRank(entry.name, stem) }))
     .sort((a, b) => a.rank - b.rank);
   let found: (typeof ranked)[number] | undefined;
   for (const candidate of ranked) {
@@ -73,10 +72,19 @@ function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
   return /^(?:_chat\.txt|result\.json|(?!\d{8}-).*whatsapp.*\.txt)$/i.test(name) ? 1 : 2;
 }
 
-async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<readonly ZipEntry[]> {
+/** The entries whose names end in `.txt` or `.json`. */
+export function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<readonly ZipEntry[]> {
+  return listTexts(source, host).catch((error: unknown) => {
+    // A `DataView` throws this for an offset beyond its bytes.
+    throw error instanceof RangeError ? new StreamAbort({ kind: 'damaged' }) : error;
+  });
+}
+
+async function listTexts(source: ArchiveSource, host: ReaderDeps): Promise<readonly ZipEntry[]> {
   const bytes = await centralDirectory(source);
   const view = viewOf(bytes);
-  const decoder = host.decoder('utf-8');
+  // A ZIP file does not name its code page. This one at least keeps different names apart.
+  const legacy = host.decoder('windows-1252');
   const u16 = (at: number): number => view.getUint16(at, true);
   const u32 = (at: number): number => view.getUint32(at, true);
   const entries: ZipEntry[] = [];
@@ -85,18 +93,21 @@ async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<rea
     if (u32(at) !== SIGNATURE.listed) throw new StreamAbort({ kind: 'damaged' });
     const extraAt = at + 46 + u16(at + 28);
     const extraEnd = extraAt + u16(at + 30);
-    const folders = decoder.decode(bytes.subarray(at + 46, extraAt)).split(/[/\\]/);
+    const extra = bytes.subarray(extraAt, extraEnd);
+    // Slack and macOS write UTF-8 without setting its flag, and macOS decomposes letters.
+    const path = extraField(extra, UNICODE_PATH)?.subarray(5) ?? bytes.subarray(at + 46, extraAt);
+    const folders = (decodeUtf8(path) ?? legacy.decode(path)).normalize().split(/[/\\]/);
     const name = folders.pop() ?? '';
     // macOS adds a `._` file for each file that it packs.
     if (/\.(?:txt|json)$/i.test(name) && !name.startsWith('._')) {
-      const zip64Fields = zip64Values(bytes.subarray(extraAt, extraEnd)).values();
+      const zip64Fields = zip64Values(extra).values();
       const [size = 0, packedSize = 0, headerAt = 0] = [24, 20, 42].map((field) =>
         u32(at + field) === OVERFLOW ? zip64Fields.next().value : u32(at + field),
       );
       const flags = u16(at + 8);
       const method = u16(at + 10);
       const crc = u32(at + 16);
-      entries.push({ name, depth: folders.length, flags, method, crc, packedSize, size, headerAt });
+      entries.push({ name, folders, flags, method, crc, packedSize, size, headerAt });
     }
     at = extraEnd + u16(at + 32);
   }
@@ -119,14 +130,20 @@ async function centralDirectory(source: ArchiveSource): Promise<Uint8Array> {
   return source.read(at, length);
 }
 
-function zip64Values(extra: Uint8Array): readonly number[] {
+function extraField(extra: Uint8Array, id: number): Uint8Array | undefined {
   const view = viewOf(extra);
   for (let at = 0; at + 4 <= extra.length; at += 4 + view.getUint16(at + 2, true)) {
-    if (view.getUint16(at, true) !== 1) continue;
-    const length = Math.floor(view.getUint16(at + 2, true) / 8);
-    return Array.from({ length }, (_, index) => u64(view, at + 4 + 8 * index));
+    if (view.getUint16(at, true) === id)
+      return extra.subarray(at + 4, at + 4 + view.getUint16(at + 2, true));
   }
-  return [];
+  return undefined;
+}
+
+function zip64Values(extra: Uint8Array): readonly number[] {
+  const view = viewOf(extraField(extra, ZIP64) ?? new Uint8Array(0));
+  return Array.from({ length: Math.floor(view.byteLength / 8) }, (_, index) =>
+    u64(view, 8 * index),
+  );
 }
 
 function u64(view: DataView, at: number): number {

@@ -2,14 +2,14 @@
 import { truncateToLength } from '../markup/truncate.ts';
 import { sanitizeFileName } from './names.ts';
 
-const FILE_ENDING = '.chat-archive.txt';
+export const ARCHIVE_ENDING = '.chat-archive.txt';
 
 export function archiveFileName(title: string): string {
   // Short enough that the suffix is never truncated, however many UTF-8 bytes the title's characters take.
-  return sanitizeFileName(truncateToLength(title, 64) || 'Chat') + FILE_ENDING;
+  return sanitizeFileName(truncateToLength(title, 64) || 'Chat') + ARCHIVE_ENDING;
 }
 
 /** The title in an archive's file name; null for any other file. */
 export function archiveTitleIn(fileName: string): string | null {
-  return fileName.endsWith(FILE_ENDING) ? fileName.slice(0, -FILE_ENDING.length) : null;
+  return fileName.endsWith(ARCHIVE_ENDING) ? fileName.slice(0, -ARCHIVE_ENDING.length) : null;
 }

@@ -1,6 +1,7 @@
 /** The IPC data types for features that span all groups: saved messages and search. */
 import type { Media } from '../files/attachment.ts';
 import type { MessageId } from '../model.ts';
+import type { ArchivePlace, UnsearchedArchives } from '../view/archive-hits.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { GroupRef } from './contract.ts';
 
@@ -22,6 +23,8 @@ export interface ListedMessage {
   readonly marks: readonly HighlightRange[];
   /** Absent without a file. */
   readonly media?: Media;
+  /** Set for a search hit in the chat archive that is the message's file. Author, time and text are then the imported message's. */
+  readonly archive?: ArchivePlace;
 }
 
 export interface MessageListing {
@@ -32,6 +35,8 @@ export interface MessageListing {
   readonly isComplete: boolean;
   /** Groups that have stopped, so that their messages cannot be read. */
   readonly unreadable: readonly GroupRef[];
+  /** Only for a search. */
+  readonly unsearched?: UnsearchedArchives;
 }
 
 export const EMPTY_LISTING: MessageListing = {

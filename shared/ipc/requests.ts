@@ -25,6 +25,7 @@ import type { ServerProbe } from '../status/mailbox.ts';
 import type { FileState } from '../status/peer.ts';
 import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
+import { ARCHIVE_HITS_MAX, NO_ARCHIVE_HITS } from '../view/archive-hits.ts';
 import type { ListVersion } from '../view/query-results.ts';
 import type { RowIndex, Row } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
@@ -685,6 +686,16 @@ export const QUERY_REQUESTS = {
   ),
 };
 
+/** Handled by main/groups/open-group/archive-search.ts. */
+export const ARCHIVE_REQUESTS = {
+  /** Like `search`, in the messages of the group's chat archives. */
+  searchArchives: groupRequest(
+    'transient',
+    { query: shortString, limit: integer(1, ARCHIVE_HITS_MAX) },
+    () => NO_ARCHIVE_HITS,
+  ),
+};
+
 /** Sending and downloading attachments in an open group; handled by main/groups/open-group/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
@@ -976,6 +987,7 @@ export const REQUESTS = {
   ...INVITE_REQUESTS,
   ...SAFETY_NUMBER_REQUESTS,
   ...QUERY_REQUESTS,
+  ...ARCHIVE_REQUESTS,
   ...FILE_REQUESTS,
   ...COMPOSER_REQUESTS,
   ...WINDOW_REQUESTS,

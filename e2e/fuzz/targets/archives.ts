@@ -1,7 +1,7 @@
-/** Fuzzes the readers of WhatsApp's text, Telegram's JSON, ZIP files and archives. What is accepted must round-trip. */
+/** Fuzzes the readers of WhatsApp's text, Telegram's and Slack's JSON, ZIP files and archives. What is accepted must round-trip. */
 import { isDeepStrictEqual } from 'node:util';
 import { type Archive, archiveLines } from '../../../shared/archive/archive.ts';
-import { readArchiveFile } from '../../../shared/archive/read-export.ts';
+import { readArchiveFile } from '../../../shared/archive/archive-file.ts';
 import {
   fileOf,
   importOf,
@@ -11,6 +11,7 @@ import {
   whatsAppExport,
   zipOf,
 } from '../../../shared/archive/testing/exports.ts';
+import { archivesOf, slackZip } from '../../../shared/archive/testing/slack-exports.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget, inputOf } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -72,6 +73,34 @@ export function telegram(): FuzzTarget {
     ...'{ } [ ] " \\ , : \\r \\ud800 \\x0C \\x \n'.split(' '),
   ];
   return { draw: mutatedInputs({ valid, words }), check: checkImport, ...RUNS };
+}
+
+/** The input is one day's file. */
+export function slack(): FuzzTarget {
+  const elements = [
+    { type: 'rich_text_list', elements: [{ elements: [{ type: 'text', text: 'a' }] }] },
+  ];
+  const day = [
+    {
+      ts: '1700000000.1',
+      user: 'U1',
+      text: '*a* <@U2> <https://a.example|b> ```c```',
+      files: [{ name: 'd' }],
+    },
+    { ts: '1700000001.1', thread_ts: '1700000000.1', blocks: [{ type: 'rich_text', elements }] },
+    { ts: '1700000002.1', username: 'CI', attachments: [{ title: 'e', fields: [{ value: 1 }] }] },
+  ];
+  const words = [
+    ...String.raw`{ } [ ] " , : null 1e99 \r \n \t \ud800 "subtype":"channel_join", "files":7, "indent":-1,`.split(
+      ' ',
+    ),
+    ...['<', '<a:', ' *a', '`', ' (http://', ':a', ' '].map((word) => word.repeat(4_000)),
+  ];
+  const check = async ([bytes = NOTHING]: FuzzInput): Promise<void> => {
+    // It throws if the members could not read an archive.
+    await archivesOf(slackZip({ 'lab/2023-11-14.json': bytes }));
+  };
+  return { draw: mutatedInputs({ valid: [inputOf(JSON.stringify(day))], words }), check, ...RUNS };
 }
 
 export function zip(): FuzzTarget {

@@ -80,6 +80,8 @@ let nextRowGeneration = FIRST_ROW_GENERATION;
 
 export class Conversation {
   readonly unread: UnreadCounter;
+  /** Called when the view may have further chat archives. */
+  onArchivesChanged: () => void = () => undefined;
   readonly #deps: ConversationDeps;
   readonly #viewHandle: ViewHandle;
   readonly #pending: PendingMessages;
@@ -96,6 +98,7 @@ export class Conversation {
   /** See {@link RowsUpdate.caughtUpAt}. */
   #caughtUpAt: Seq = 0;
   #newest: Row | null = null;
+  #newestArchive: RowIndex = 0;
   #judge = (message: PendingMessage): PendingMessage => message;
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
@@ -298,6 +301,10 @@ export class Conversation {
     return this.#viewHandle.query;
   }
 
+  get isClosed(): boolean {
+    return this.#closing !== null;
+  }
+
   /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
     this.unread.close();
@@ -337,6 +344,8 @@ export class Conversation {
     const marks = { caughtUpAt: this.#caughtUpAt, unreadAfterSeq: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...shown, projected, ...marks });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
+    if (isRenumbered || update.newestArchive !== this.#newestArchive) this.onArchivesChanged();
+    this.#newestArchive = update.newestArchive;
     this.unread.recountSoon();
     this.#onProjected();
   }

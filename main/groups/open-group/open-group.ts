@@ -2,6 +2,7 @@
 import type { TopicId } from '../../../shared/model.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import { ArchiveSearch } from './archive-search.ts';
 import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
@@ -14,6 +15,7 @@ type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
 export class OpenGroup {
   readonly peerHandle: PeerHandle;
   readonly conversation: Conversation;
+  readonly archives: ArchiveSearch;
   readonly files: GroupFiles;
   readonly invites: GroupInvites;
   readonly queries: ConversationQueries;
@@ -23,6 +25,8 @@ export class OpenGroup {
     this.peerHandle = deps.peerHandle;
     this.conversation = deps.conversation;
     this.files = new GroupFiles(deps.peerHandle);
+    this.archives = new ArchiveSearch({ ...deps, files: this.files });
+    this.conversation.onArchivesChanged = this.archives.updateIndex;
     this.invites = new GroupInvites(deps);
     this.queries = new ConversationQueries({ ...deps, files: this.files });
     this.verification = new KeyVerification(deps);

@@ -8,6 +8,7 @@ import { plainText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
+import { type ArchiveSearchResult, NO_ARCHIVE_HITS } from '../../../shared/view/archive-hits.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
 import {
@@ -91,6 +92,17 @@ export async function searchInGroup(
     return hasAll ? [listed(row, marks)] : [];
   });
   return { messages, isComplete };
+}
+
+/** The newest `limit` hits in the group's chat archives. */
+export async function searchArchivesOf(
+  { openGroup, ref }: Source,
+  query: string,
+  limit: number,
+): Promise<Omit<ArchiveSearchResult, 'hits'> & { readonly messages: readonly ListedMessage[] }> {
+  const { hits, ...rest } =
+    (await openGroup?.archives.searchArchives({ query, limit })) ?? NO_ARCHIVE_HITS;
+  return { ...rest, messages: hits.map((hit) => ({ ...hit, group: ref })) };
 }
 
 /** Final rows with their pending changes, and the pending rows; each message once. */

@@ -5,11 +5,12 @@
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { ListedMessage, MessageListing } from '../../../shared/ipc/overview.ts';
 import type { Handlers, Args, LISTING_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { UnsearchedArchives } from '../../../shared/view/archive-hits.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { Bookmark } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { findInGroup, searchInGroup } from './group-messages.ts';
+import { findInGroup, searchArchivesOf, searchInGroup } from './group-messages.ts';
 
 export interface MessageListingsDeps {
   readonly manager: Pick<GroupManager, 'list'>;
@@ -72,13 +73,24 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       const found = await Promise.all(
         groups.map((session) => searchInGroup(session, query, limit + 1)),
       );
-      const messages = found
+      const archived = await Promise.all(
+        groups.map((session) => searchArchivesOf(session, query, limit + 1)),
+      );
+      const countOf = (cause: keyof UnsearchedArchives): number =>
+        archived.reduce((sum, { unsearched }) => sum + unsearched[cause], 0);
+      const messages = [...found, ...archived]
         .flatMap((result) => result.messages)
         .sort((a, b) => b.writtenAt - a.writtenAt);
       const listing = listingOf(messages, limit, groups);
       return {
         ...listing,
-        isComplete: listing.isComplete && found.every((result) => result.isComplete),
+        isComplete:
+          listing.isComplete && [...found, ...archived].every((result) => result.isComplete),
+        unsearched: {
+          missing: countOf('missing'),
+          pending: countOf('pending'),
+          refused: countOf('refused'),
+        },
       };
     });
   }

@@ -143,7 +143,9 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.#context.emit({ kind: 'deliveries-changed', payload: event.deliveries });
       case 'file':
       case 'file-holders': {
-        const { kind: _, ...state } = event;
+        const { kind, ...state } = event;
+        if (kind === 'file' && state.localBytes === state.size)
+          this.#context.openGroup?.archives.updateIndex();
         return this.#context.emit({ kind: 'file-changed', payload: state });
       }
       case 'reminder':

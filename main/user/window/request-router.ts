@@ -57,6 +57,7 @@ const ROUTES = [
   toOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
   toOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
   toOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
+  toOpenGroup(ipc.ARCHIVE_REQUESTS, (open) => open.archives),
   toOpenGroup(ipc.FILE_REQUESTS, (open) => open.files),
   toPeer(ipc.MESSAGE_REQUESTS, (peer) => peer.messages),
   toPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),

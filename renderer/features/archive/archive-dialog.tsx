@@ -2,7 +2,7 @@
 import { Info } from 'lucide-react';
 import { useCallback } from 'react';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
-import { readArchiveFile } from '../../../shared/archive/read-export.ts';
+import { readArchiveFile } from '../../../shared/archive/archive-file.ts';
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -14,12 +14,13 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { useTextMessage } from '../message-text/quote.tsx';
-import { ArchiveReader } from './archive-reader.tsx';
+import { ArchiveReader, type OpeningHit } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
 import { useTask } from './use-task.ts';
 
 export function ArchiveDialog(props: {
   readonly messageId: MessageId;
+  readonly hit: OpeningHit | undefined;
   readonly onClose: () => void;
 }) {
   const { messageId, onClose } = props;
@@ -33,7 +34,7 @@ export function ArchiveDialog(props: {
       isLarge
       onClose={onClose}
     >
-      <Contents messageId={messageId} size={file.size} importer={importer} />
+      <Contents messageId={messageId} size={file.size} importer={importer} hit={props.hit} />
     </Dialog>
   );
 }
@@ -42,6 +43,7 @@ function Contents(props: {
   readonly messageId: MessageId;
   readonly size: number;
   readonly importer: string;
+  readonly hit: OpeningHit | undefined;
 }) {
   const { importer, messageId, size } = props;
   const { readFilePart, saveFileOf } = useActions();
@@ -80,7 +82,7 @@ function Contents(props: {
           <p className="archive-facts">{facts.join(' · ')}</p>
         </div>
       </div>
-      <ArchiveReader messages={archive.messages} />
+      <ArchiveReader messages={archive.messages} hit={props.hit} />
     </>
   );
 }

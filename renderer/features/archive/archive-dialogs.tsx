@@ -13,7 +13,7 @@ export function ArchiveDialogs(props: {
   const group = useChat(({ app }) => app.selected);
   const [openedIn] = useState(group);
   if (dialog.kind === 'archive')
-    return <ArchiveDialog messageId={dialog.messageId} onClose={onClose} />;
+    return <ArchiveDialog messageId={dialog.messageId} hit={dialog.hit} onClose={onClose} />;
   // Clicking a notification can select another group, and the file must not be imported into that one.
   const file = group === openedIn ? dialog.file : undefined;
   return <ImportDialog key={group} file={file} onClose={onClose} />;

@@ -18,6 +18,13 @@ export interface ArchiveScrollTarget {
   readonly isHit: boolean;
 }
 
+/** The index of the message that a reply answers; of any other message, its own. */
+export function threadStartOf(messages: readonly ArchivedMessage[], index: number): number {
+  let start = index;
+  while (start > 0 && messages[start]?.isReply === true) start -= 1;
+  return start;
+}
+
 export function ArchiveList(props: {
   readonly messages: readonly ArchivedMessage[];
   readonly search: ParsedSearch;
@@ -83,7 +90,12 @@ export function ArchiveList(props: {
             key={from + at}
             index={from + at}
             message={message}
-            above={messages[from + at - 1]}
+            above={
+              messages[
+                message.isReply === true ? from + at - 1 : threadStartOf(messages, from + at - 1)
+              ]
+            }
+            followsReply={messages[from + at - 1]?.isReply === true}
             search={search}
             isCurrent={destination.isHit && destination.index === from + at}
           />

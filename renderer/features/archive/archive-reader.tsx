@@ -8,17 +8,32 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isEmptySearch, parseSearch } from '../../../shared/view/search-text.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { Select } from '../../ui/select.tsx';
-import { ArchiveList, type ArchiveScrollTarget } from './archive-list.tsx';
+import { ArchiveList, type ArchiveScrollTarget, threadStartOf } from './archive-list.tsx';
 import { formatLocal } from './describe.ts';
 import { useTask } from './use-task.ts';
 
 /** More months than any real export spans. A crafted archive with more gets no month picker. */
 const MONTHS_MAX = 400;
 
-export function ArchiveReader({ messages }: { readonly messages: readonly ArchivedMessage[] }) {
-  const [query, setQuery] = useState('');
-  const [destination, setDestination] = useState<ArchiveScrollTarget>({ index: 0, isHit: false });
-  const [month, setMonth] = useState(monthOf(messages[0]));
+/** A message that the group's search has found. */
+export interface OpeningHit {
+  readonly position: number;
+  readonly query: string;
+}
+
+export function ArchiveReader(props: {
+  readonly messages: readonly ArchivedMessage[];
+  readonly hit: OpeningHit | undefined;
+}) {
+  const { hit, messages } = props;
+  const [query, setQuery] = useState(hit?.query ?? '');
+  /** The opening hit stays in view until the user changes the query. */
+  const [isQueryTyped, setQueryTyped] = useState(false);
+  const [destination, setDestination] = useState<ArchiveScrollTarget>({
+    index: hit?.position ?? 0,
+    isHit: hit !== undefined,
+  });
+  const [month, setMonth] = useState(monthOf(messages[destination.index]));
   const search = useMemo(() => parseSearch(query), [query]);
   const isSearching = !isEmptySearch(search);
   const found = useTask(
@@ -30,8 +45,8 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
   );
   const hits = found.kind === 'done' ? found.value : null;
   useEffect(() => {
-    if (hits?.[0] !== undefined) setDestination({ index: hits[0], isHit: true });
-  }, [hits]);
+    if (isQueryTyped && hits?.[0] !== undefined) setDestination({ index: hits[0], isHit: true });
+  }, [hits, isQueryTyped]);
   const at = destination.isHit ? (hits?.indexOf(destination.index) ?? -1) : -1;
   const count = hits?.length ?? 0;
   const hitText = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count);
@@ -48,7 +63,10 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
           aria-label={t.archive.search}
           placeholder={t.archive.search}
           value={query}
-          onChange={({ target }) => setQuery(target.value)}
+          onChange={({ target }) => {
+            setQuery(target.value);
+            setQueryTyped(true);
+          }}
           onKeyDown={({ key, shiftKey }) => {
             if (key === 'Enter') step(shiftKey ? -1 : 1);
           }}
@@ -69,7 +87,7 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
         search={search}
         destination={destination}
         onGo={setDestination}
-        onScroll={(index) => setMonth(monthOf(messages[index]))}
+        onScroll={(index) => setMonth(monthOf(messages[threadStartOf(messages, index)]))}
       />
     </>
   );
@@ -84,7 +102,8 @@ function MonthPicker(props: {
   const starts = useMemo(() => {
     const firsts = new Map<string, number>();
     for (const [index, message] of messages.entries()) {
-      if (!firsts.has(monthOf(message))) firsts.set(monthOf(message), index);
+      if (message.isReply !== true && !firsts.has(monthOf(message)))
+        firsts.set(monthOf(message), index);
     }
     return firsts;
   }, [messages]);

@@ -15,24 +15,31 @@ import './archive.css';
 export const ArchivedLine = memo(function ArchivedLine(props: {
   readonly index: number;
   readonly message: ArchivedMessage;
+  /** The message above; for one that is no reply, the last such message. */
   readonly above: ArchivedMessage | undefined;
+  readonly followsReply?: boolean;
   /** The query whose matches are highlighted. */
   readonly search?: ParsedSearch;
   readonly isCurrent?: boolean;
 }) {
   const { above, index, isCurrent = false, message, search } = props;
-  const { author, hadAttachment, text, time } = message;
+  const { author, hadAttachment, isReply = false, text, time } = message;
   const [isUnfolded, setIsUnfolded] = useState(false);
   const shown = isUnfolded || isCurrent ? text : foldText(text);
   const isNewDay = above?.time.slice(0, 10) !== time.slice(0, 10);
-  const showsAuthor = isNewDay || above?.author !== author;
+  const showsAuthor =
+    isNewDay || above?.author !== author || isReply !== (props.followsReply === true);
   return (
-    <li data-index={index}>
-      {isNewDay && <h3 className="archived-day">{formatLocal(time, 'weekday')}</h3>}
+    <li data-index={index} data-reply={isReply}>
+      {isNewDay && !isReply && <h3 className="archived-day">{formatLocal(time, 'weekday')}</h3>}
       <div className="archived" data-notice={author === ''} aria-current={isCurrent}>
+        {isReply && <span className="sr-only">{t.archive.reply}</span>}
         {author !== '' && (
           <bdi className={showsAuthor ? 'archived-author truncate' : 'sr-only'}>
             {sanitizeLine(author)}
+            {isReply && isNewDay && (
+              <span className="archive-facts"> · {formatLocal(time, 'day')}</span>
+            )}
           </bdi>
         )}
         <div className="archived-text">

@@ -24,9 +24,13 @@ export function formatLocal(time: LocalTime, part: keyof typeof FORMATS): string
 
 /** “5 March 2024 to 9 April 2024” */
 export function describeSpan({ messages }: Archive): string {
-  const [first = '', last = ''] = [messages[0], messages.at(-1)].map(
-    (message) => message && formatLocal(message.time, 'day'),
-  );
+  // The newest message may be a reply in an older thread.
+  const newest = messages.reduce((most, { time }) => (time > most ? time : most), '');
+  return describeDays(messages[0]?.time ?? '', newest);
+}
+
+export function describeDays(from: LocalTime, to: LocalTime): string {
+  const [first = '', last = ''] = [from, to].map((time) => time && formatLocal(time, 'day'));
   return first === last ? first : t.archive.span(first, last);
 }
 
@@ -37,6 +41,7 @@ export function countAttachments({ messages }: Archive): number {
 export function describeRefusal(error: ArchiveError): string {
   const { refusals } = t.archive;
   if ('line' in error) return refusals[error.kind](error.line);
+  if (error.kind === 'bad-list') return refusals[error.kind](error.name);
   if (error.kind === 'too-many') return refusals[error.kind](ARCHIVE_MESSAGES_MAX);
   if (error.kind !== 'too-large') return refusals[error.kind];
   return refusals[error.kind](t.files.size(ARCHIVE_BYTES_MAX), t.files.size(JSON_BYTES_MAX));

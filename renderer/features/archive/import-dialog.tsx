@@ -1,4 +1,4 @@
-/** Imports another messenger's export: the user chooses the file, picks a chat if it holds a whole account, and confirms a preview. */
+/** Imports another messenger's export: the user chooses the file, picks chats if it holds several, and confirms a preview. */
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive/archive.ts';
 import { readExport } from '../../../shared/archive/read-export.ts';
@@ -15,6 +15,7 @@ import { FileInput } from '../../ui/file-input.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
+import { SlackImport } from './slack-import.tsx';
 import { useTask } from './use-task.ts';
 
 /** How far in the future a message may be dated: the exporting phone may be in another time zone, or its clock ahead. */
@@ -88,6 +89,7 @@ function ChosenFile(props: {
   const result = task.kind === 'done' ? task.value : null;
   const found = result?.ok === true ? result.value : null;
   if (found?.kind === 'readings') return <ImportPreview {...props} readings={found.readings} />;
+  if (found?.kind === 'workspace') return <SlackImport {...props} workspace={found.workspace} />;
   return (
     <>
       {task.kind === 'running' && (

@@ -3,6 +3,7 @@ import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { GROUP_HITS_MAX, type MessageListing as Listing } from '../../../shared/ipc/overview.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { archiveDialogAt, describeUnsearched } from '../archive/use-archive-hits.ts';
 import { MessageListingPanel } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
@@ -23,18 +24,21 @@ export function GroupHits({ query }: { readonly query: string }) {
           label={t.allGroups.messages}
           listing={listing}
           onMore={showMore}
-          onChoose={({ group, id }) => openMessage(group, id)}
+          onChoose={({ archive, group, id }) =>
+            openMessage(group, id, archive && archiveDialogAt(id, archive, query))
+          }
         />
       )}
     </div>
   );
 }
 
-function describe({ hasMore, isComplete, messages: { length } }: Listing): string {
+function describe({ hasMore, isComplete, messages: { length }, unsearched }: Listing): string {
   const found = hasMore ? t.search.newestHits(length) : t.search.hits(length);
   return [
     length === 0 ? t.allGroups.nothing : found,
     ...(hasMore && length === GROUP_HITS_MAX ? [t.allGroups.narrow] : []),
     ...(isComplete ? [] : [t.search.stillReading]),
+    ...(unsearched ? describeUnsearched(unsearched) : []),
   ].join(' ');
 }

@@ -36,7 +36,7 @@ export function MessageListingPanel(props: {
       )}
       <ul className="listing" aria-label={props.label} hidden={listing.messages.length === 0}>
         {listing.messages.map((message) => (
-          <li key={`${message.group} ${message.id}`}>
+          <li key={`${message.group} ${message.id} ${message.archive?.position}`}>
             <button type="button" className="listed" onClick={() => props.onChoose(message)}>
               <GroupAvatar group={cardOf(message.group)} size="large" />
               <span className="group-top">
@@ -65,7 +65,7 @@ export function MessageListingPanel(props: {
 }
 
 function ListedText({
-  message: { author, marks, media, text },
+  message: { archive, author, marks, media, text },
 }: {
   readonly message: ListedMessage;
 }) {
@@ -73,7 +73,8 @@ function ListedText({
   return (
     <span className="hit-text listed-text">
       <span className="listed-author">
-        {t.groups.says(author === '' ? t.people.newcomer : author)}
+        {archive && `${t.archive.named(sanitizeLine(archive.title))} · `}
+        {archive && author === '' ? '' : t.groups.says(sanitizeLine(author) || t.people.newcomer)}
       </span>
       {Icon !== null && <Icon size={14} aria-label={t.files.media[media ?? 'file']} />}
       <bdi>

@@ -3,9 +3,18 @@
  * the hits, and the conversation scrolls to each. Escape closes the search and restores the scroll position.
  */
 import { CalendarDays, X } from 'lucide-react';
-import { type KeyboardEvent, type RefObject, useEffect, useId, useMemo } from 'react';
+import {
+  type KeyboardEvent,
+  lazy,
+  type RefObject,
+  Suspense,
+  useEffect,
+  useId,
+  useMemo,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
+import type { ArchiveSearchResult } from '../../../shared/view/archive-hits.ts';
 import { plainHitOf } from '../../../shared/view/plain-hit.ts';
 import { parseSearch } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
@@ -21,12 +30,17 @@ import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
+import { useArchiveHits } from '../archive/use-archive-hits.ts';
 import { describeList } from '../lists/list-summary.ts';
 import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import type { AnyHit } from './new-hits.ts';
 import { authorQuery, type Search, topicQuery, useSearch } from './use-search.ts';
 import './search-panel.css';
 import { useToday } from '../../hooks/use-today.ts';
+
+const ArchiveHits = lazy(async () => ({
+  default: (await import('../archive/archive-hits.tsx')).ArchiveHits,
+}));
 
 export function SearchPanel(props: {
   /** The panel is above the conversation, for lack of room beside it. */
@@ -39,6 +53,7 @@ export function SearchPanel(props: {
   const field = useModalFocus<HTMLInputElement>(true);
   const id = useId();
   const today = useToday();
+  const archived = useArchiveHits(query);
 
   useEffect(() => {
     const wanted = searchRequest?.query ?? null;
@@ -109,11 +124,16 @@ export function SearchPanel(props: {
         <IconButton Icon={X} label={t.search.end} title={t.search.endHint} onClick={endSearch} />
       </div>
       <p className="search-count" role="status">
-        {result === null ? '' : describeResult(result, hits.length)}
+        {result === null ? '' : describeResult(result, hits.length, archived.result)}
       </p>
       {result !== null && <AllGroupsButton query={query} />}
       {result === null && <Hints setQuery={setQuery} field={field} />}
       <Hits id={id} search={search} />
+      {archived.result !== null && (
+        <Suspense>
+          <ArchiveHits {...archived} result={archived.result} />
+        </Suspense>
+      )}
     </div>
   );
 }
@@ -170,11 +190,16 @@ function stepBy({ key, shiftKey }: KeyboardEvent): 1 | -1 | 0 {
   return key === 'ArrowDown' || key === 'Enter' ? 1 : 0;
 }
 
-function describeResult(result: NonNullable<Search['result']>, hits: number): string {
+function describeResult(
+  result: NonNullable<Search['result']>,
+  hits: number,
+  archived: ArchiveSearchResult | null,
+): string {
   const { hasOlder, isComplete } = result;
+  const nothing = archived === null ? t.search.nothing : t.archive.nothingNewer;
   const found = hasOlder ? t.search.newestHits(hits) : t.search.hits(hits);
   const older = isComplete ? '' : ` ${t.search.stillReading}`;
-  return `${hits === 0 ? t.search.nothing : found}${older}`;
+  return `${hits === 0 ? nothing : found}${older}`;
 }
 
 function HitLine(props: {

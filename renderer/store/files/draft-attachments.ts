@@ -184,11 +184,12 @@ export class DraftAttachments {
     await this.#sender.send(recorded, [this.attachRecording(recorded)], { text: '', replyTo });
   };
 
-  /** Sends a file as a message of its own, and leaves the draft as it is. */
-  readonly sendFileAsMessage = async (place: Place, file: File): Promise<void> => {
+  /** Sends a file as a message of its own, and leaves the draft as it is. False if that failed, and the file is in the draft. */
+  readonly sendFileAsMessage = async (place: Place, file: File): Promise<boolean> => {
     const attached = this.#attach(place, file, this.#probe(file));
     this.#add([attached]);
     await this.#sender.send(place, [attached], { text: '', replyTo: null });
+    return !this.#metadataById.has(attached.id);
   };
 
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */

@@ -99,7 +99,8 @@ export function telegramChat(name: string, messages: readonly ArchivedMessage[])
 }
 
 export interface Packed {
-  readonly name: string;
+  /** Bytes are written as they are. */
+  readonly name: string | Uint8Array;
   readonly content: string | Uint8Array;
   readonly isStored?: boolean;
   readonly flags?: number;

@@ -27,8 +27,29 @@ export const archive = {
     nextHit: 'Nächster Treffer',
     month: 'Zu einem Monat gehen',
     unreadable: 'Die Datei lässt sich nicht mehr lesen.',
+    reply: 'Antwort im Thread',
+    found: 'In alten Chats',
+    nothingNewer: 'Außerhalb der alten Chats nichts gefunden.',
+    unsearched: {
+      missing: (chats: number) =>
+        plural(chats, {
+          one: '1 alter Chat wird nicht durchsucht: Seine Datei ist nicht auf diesem Gerät.',
+          other: `${count(chats)} alte Chats werden nicht durchsucht: Ihre Dateien sind nicht auf diesem Gerät.`,
+        }),
+      pending: (chats: number) =>
+        plural(chats, {
+          one: '1 alter Chat wird erst durchsucht, wenn seine Nachricht eine Nummer hat.',
+          other: `${count(chats)} alte Chats werden erst durchsucht, wenn ihre Nachrichten Nummern haben.`,
+        }),
+      refused: (chats: number) =>
+        plural(chats, {
+          one: '1 alter Chat wird nicht durchsucht: Er ist beschädigt, oder es fehlt der Platz.',
+          other: `${count(chats)} alte Chats werden nicht durchsucht: Sie sind beschädigt, oder es fehlt der Platz.`,
+        }),
+    },
     refusals: {
-      'unknown-format': 'Das ist weder ein aus WhatsApp exportierter Chat noch JSON aus Telegram.',
+      'unknown-format':
+        'Das ist weder ein aus WhatsApp exportierter Chat noch JSON aus Telegram oder eine ZIP-Datei aus Slack.',
       html: 'Das ist eine Webseite. Exportiere den Chat noch einmal aus Telegram, und wähle JSON als Format.',
       empty: 'In dieser Datei stehen keine Nachrichten.',
       damaged: 'Die Datei ist beschädigt oder unvollständig.',
@@ -37,6 +58,9 @@ export const archive = {
       encrypted: 'Diese ZIP-Datei hat ein Passwort. Entpacke sie, und wähle den Chat darin.',
       'no-chat': 'In dieser ZIP-Datei ist kein Chat.',
       'several-chats': 'In dieser ZIP-Datei sind mehrere Texte. Entpacke sie, und wähle den Chat.',
+      'several-workspaces':
+        'In dieser ZIP-Datei sind mehrere Exporte aus Slack. Packe einen davon allein ein.',
+      'bad-list': (name: string) => `${name} in diesem Export ist beschädigt.`,
       'not-archive':
         'Diese Datei heißt wie ein alter Chat, aber diese Version von Lockstep kann sie nicht als Chat zeigen.',
       'too-large': (text: string, json: string) =>
@@ -64,6 +88,11 @@ export const archive = {
         messenger: 'Telegram',
         steps:
           'Wähle am Computer im Menü des Chats „Chatverlauf exportieren“, mit JSON als Format. Die Datei heißt result.json.',
+      },
+      {
+        messenger: 'Slack',
+        steps:
+          'Ein Inhaber oder Admin wählt in den Workspace-Einstellungen „Daten importieren/exportieren“ und lädt die ZIP-Datei herunter.',
       },
     ],
     limit: (messages: number, size: string) =>
@@ -124,6 +153,37 @@ export const archive = {
           one: `Die Datei enthält nur einen Teil der Nachricht in Zeile ${first}.`,
           other: `Die Datei enthält von ${count(lines)} Nachrichten nur einen Teil (zuerst in Zeile ${first}).`,
         }),
+    },
+    slack: {
+      whoReads:
+        'Alle in dieser Gruppe können die angehakten Channels lesen, auch wer später beitritt.',
+      about:
+        'Jeder angehakte Channel wird zu einem alten Chat im Thema mit seinem Namen. Dateien werden nur genannt, und Reaktionen kommen nicht mit.',
+      kinds: {
+        public: 'Öffentliche Channels',
+        private: 'Private Channels',
+        direct: 'Direktnachrichten',
+        unlisted: 'Nicht in den Listen des Exports, vielleicht privat',
+      },
+      all: 'Alle anhaken',
+      none: 'Keinen anhaken',
+      isHere: 'Schon in dieser Gruppe',
+      isClosed: 'Sein Thema ist geschlossen',
+      notPublic: (names: string) =>
+        `In Slack nicht öffentlich: ${names}. Auch das liest dann die ganze Gruppe.`,
+      share: (channels: number) =>
+        plural(channels, { one: '1 Channel senden', other: `${count(channels)} Channels senden` }),
+      sending: (title: string, at: number, all: number) =>
+        `${title} wird übernommen (${count(at)} von ${count(all)}) …`,
+      closing:
+        'Wenn du das hier schließt, bleiben die gesendeten Channels, und du kannst die übrigen später mitbringen.',
+      sent: (channels: number, messages: string) =>
+        `${plural(channels, { one: '1 Channel', other: `${count(channels)} Channels` })} mit ${messages} gesendet.`,
+      empty: (names: string) => `Keine Nachrichten in ${names}.`,
+      damaged: (files: number, first: string) =>
+        `Manche Nachrichten sind unlesbar und werden weggelassen. Beschädigte Dateien: ${count(files)}, zuerst ${first}.`,
+      stopped: (title: string) => `Der Import hat bei ${title} angehalten.`,
+      inDraft: 'Seine Datei liegt im Entwurf seines Themas.',
     },
     garbled: (messages: number) =>
       plural(messages, {

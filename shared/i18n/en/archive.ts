@@ -30,8 +30,29 @@ export const archive = {
     nextHit: 'Next match',
     month: 'Go to a month',
     unreadable: 'The file can’t be read any more.',
+    reply: 'Reply in the thread',
+    found: 'In old chats',
+    nothingNewer: 'Nothing found outside the old chats.',
+    unsearched: {
+      missing: (chats: number) =>
+        plural(chats, {
+          one: '1 old chat is not searched: its file isn’t on this device.',
+          other: `${count(chats)} old chats are not searched: their files aren’t on this device.`,
+        }),
+      pending: (chats: number) =>
+        plural(chats, {
+          one: '1 old chat is not searched until its message has a number.',
+          other: `${count(chats)} old chats are not searched until their messages have numbers.`,
+        }),
+      refused: (chats: number) =>
+        plural(chats, {
+          one: '1 old chat is not searched: it is damaged, or there is no room for it.',
+          other: `${count(chats)} old chats are not searched: they are damaged, or there is no room for them.`,
+        }),
+    },
     refusals: {
-      'unknown-format': 'This is neither a chat that WhatsApp has exported nor Telegram’s JSON.',
+      'unknown-format':
+        'This is neither a chat that WhatsApp has exported nor Telegram’s JSON, nor Slack’s ZIP file.',
       html: 'This is a web page. Export the chat from Telegram again, and choose JSON as the format.',
       empty: 'There are no messages in this file.',
       damaged: 'The file is damaged or incomplete.',
@@ -40,6 +61,9 @@ export const archive = {
       encrypted: 'This ZIP file has a password. Unpack it, and choose the chat in it.',
       'no-chat': 'There is no chat in this ZIP file.',
       'several-chats': 'There are several texts in this ZIP file. Unpack it, and choose the chat.',
+      'several-workspaces':
+        'There are several Slack exports in this ZIP file. Pack one of them alone.',
+      'bad-list': (name: string) => `${name} in this export is damaged.`,
       'not-archive':
         'This file has the name of an old chat, but this version of Lockstep can’t show it as one.',
       'too-large': (text: string, json: string) =>
@@ -66,6 +90,11 @@ export const archive = {
         messenger: 'Telegram',
         steps:
           'On a computer, choose “Export chat history” in the chat’s menu, with JSON as the format. The file is called result.json.',
+      },
+      {
+        messenger: 'Slack',
+        steps:
+          'An owner or admin chooses “Import/Export Data” in the workspace’s settings, and downloads the ZIP file.',
       },
     ],
     limit: (messages: number, size: string) =>
@@ -126,6 +155,36 @@ export const archive = {
           one: `The file has only a part of the message in line ${first}.`,
           other: `The file has only a part of ${count(lines)} messages (first in lines ${first}).`,
         }),
+    },
+    slack: {
+      whoReads: 'Everybody in this group can read the ticked channels, also those who join later.',
+      about:
+        'Each ticked channel becomes an old chat in the topic of its name. Files are only named, and reactions don’t come along.',
+      kinds: {
+        public: 'Public channels',
+        private: 'Private channels',
+        direct: 'Direct messages',
+        unlisted: 'Not in the export’s lists, perhaps private',
+      },
+      all: 'Tick all',
+      none: 'Untick all',
+      isHere: 'Already in this group',
+      isClosed: 'Its topic is closed',
+      notPublic: (names: string) =>
+        `Not public in Slack: ${names}. The whole group will read that, too.`,
+      share: (channels: number) =>
+        plural(channels, { one: 'Send 1 channel', other: `Send ${count(channels)} channels` }),
+      sending: (title: string, at: number, all: number) =>
+        `Bringing ${title} (${count(at)} of ${count(all)})…`,
+      closing:
+        'If you close this, the channels that are sent stay, and you can bring the others later.',
+      sent: (channels: number, messages: string) =>
+        `${plural(channels, { one: '1 channel', other: `${count(channels)} channels` })} with ${messages} sent.`,
+      empty: (names: string) => `No messages in ${names}.`,
+      damaged: (files: number, first: string) =>
+        `Some messages can’t be read, and are left out. Damaged files: ${count(files)}, first ${first}.`,
+      stopped: (title: string) => `The import has stopped at ${title}.`,
+      inDraft: 'Its file is in the draft of its topic.',
     },
     garbled: (messages: number) =>
       plural(messages, {

@@ -1,0 +1,68 @@
+/** Converts one message of Slack's export to an archive's author and text. Pure. */
+import { fieldsOf, type JsonFields, objectsIn, stringOf } from '../markup/slack-blocks.ts';
+import { plainTextOfSlackMessage } from '../markup/slack-markup.ts';
+import { type ArchivedMessage, archivedName } from './archive.ts';
+import { userNameOf } from './slack-workspace.ts';
+
+/** Subtypes that Slack shows as a notice. */
+const NOTICE =
+  /^(?:(?:channel|group)_\w+|bot_(?:add|remove|enable|disable)|(?:un)?pinned_item|reminder_add|tombstone)$/;
+
+/** A compliance export logs what was edited or deleted. Those words must not come back. */
+const LOGGED_CHANGE = /^message_(?:changed|deleted)$/;
+
+/** A URL, with the brackets in which it follows its label. */
+const URLS = / \((https?:\/\/\S+)\)(?!\w)|https?:\/\/[^\s`]+/gi;
+const FILE_URL =
+  /^https?:\/\/(?:(?:files[\w-]*\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/files(?:-\w+)?\/)|xox[a-z]-/i;
+
+/** Null for a message that shows nothing. */
+export function contentOfSlackMessage(
+  message: JsonFields,
+  names: ReadonlyMap<string, string>,
+): Omit<ArchivedMessage, 'time'> | null {
+  const subtype = stringOf(message['subtype']);
+  if (LOGGED_CHANGE.test(subtype)) return null;
+  const author = withoutFileUrls(authorOf(message, names)) || '?';
+  const attachments = objectsIn(message['attachments']).filter((one) => !isLinkPreview(one));
+  const words = plainTextOfSlackMessage({ ...message, attachments }, (id) => names.get(id));
+  // A comment on a file names that file, too.
+  const files = objectsIn(
+    subtype === 'file_comment' ? [] : (message['files'] ?? [message['file'] ?? []].flat()),
+  );
+  const fileNames = files.map(({ name, title }) => stringOf(name) || stringOf(title));
+  const lines = [words, ...fileNames].filter((line) => line !== '');
+  const text = withoutFileUrls(lines.join('\n')).replaceAll(/\r\n?/g, '\n');
+  const hadAttachment = files.length > 0 || (text === '' && lines.length > 0);
+  if (text === '' && !hadAttachment) return null;
+  if (!NOTICE.test(subtype)) return { author, text, hadAttachment };
+  const namesNobody = subtype !== 'tombstone' && !text.startsWith('@');
+  return { author: '', text: namesNobody ? `@${author} ${text}` : text, hadAttachment };
+}
+
+/** A program may post under another name each time. People of other workspaces are only in their messages. */
+function authorOf(message: JsonFields, names: ReadonlyMap<string, string>): string {
+  const { bot_id, bot_profile, comment, subtype, user, user_profile, username } = message;
+  const id = stringOf(user ?? fieldsOf(comment)['user']);
+  const programName = stringOf(username) || stringOf(fieldsOf(bot_profile)['name']);
+  const personName = names.get(id) ?? userNameOf(fieldsOf(user_profile));
+  return archivedName(
+    (subtype === 'bot_message' && programName) ||
+      personName ||
+      programName ||
+      id ||
+      stringOf(bot_id),
+  );
+}
+
+/** Slack's preview of a web page. A message that somebody has shared is content. */
+function isLinkPreview({ from_url, is_msg_unfurl, is_share, original_url }: JsonFields): boolean {
+  return (from_url ?? original_url) !== undefined && is_share !== true && is_msg_unfurl !== true;
+}
+
+/** The URL of a file in Slack may hold a token that opens all files of the workspace. */
+function withoutFileUrls(text: string): string {
+  return text
+    .replaceAll(URLS, (found, labelled?: string) => (FILE_URL.test(labelled ?? found) ? '' : found))
+    .trimEnd();
+}

@@ -1,0 +1,168 @@
+/** Streams one channel of Slack's export, day by day, into archives in which each thread's replies follow its first message. Pure. */
+import { type JsonFields, stringOf } from '../markup/slack-blocks.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import {
+  ARCHIVE_BYTES_MAX,
+  ARCHIVE_MESSAGES_MAX,
+  type ArchivedMessage,
+  archiveHead,
+  linesOfArchived,
+  splitToLimit,
+} from './archive.ts';
+import { isLocalTime, type LocalTime } from './calendar.ts';
+import { contentOfSlackMessage } from './slack-message.ts';
+import { readItems, type SlackChannel, type SlackWorkspace } from './slack-workspace.ts';
+import { archiveErrorOf, type ReaderDeps } from './streams.ts';
+
+export interface ChannelOptions<Piece> {
+  /** Slack's times are in UTC, and an archive has local times. Milliseconds since 1970. */
+  readonly localTimeOf: (time: number) => LocalTime;
+  /** Takes a piece of an archive's file, so that the host can keep it outside the heap. */
+  readonly store: (bytes: Uint8Array) => Piece;
+  /** A day's file has been read. */
+  readonly onDay?: () => void;
+}
+
+export interface ReadChannel<Piece> {
+  /** Several if the channel exceeds an archive's limits; none if it has no message. */
+  readonly archives: readonly { readonly title: string; readonly pieces: readonly Piece[] }[];
+  readonly messages: number;
+  /** The names of the days' files that could not be read whole. */
+  readonly damaged: readonly string[];
+}
+
+/** UTF-16 units of the newest threads, which are held back for their replies. A reply to an older one stays at its own time. */
+const HELD_LENGTH_MAX = 8_000_000;
+const STRAY_REPLY = '↳ ';
+const PIECE_LENGTH = 100_000;
+/** More than any head takes. */
+const HEAD_BYTES = 1_000;
+
+export async function readChannel<Piece>(
+  { file, names }: SlackWorkspace,
+  channel: SlackChannel,
+  host: ReaderDeps,
+  { localTimeOf, onDay, store }: ChannelOptions<Piece>,
+): Promise<ReadChannel<Piece>> {
+  const writer = new ArchiveWriter(store);
+  const threads = new HeldThreads((messages) => writer.add(messages));
+  const damaged: string[] = [];
+  for (const day of channel.days) {
+    const ofDay: DatedMessage[] = [];
+    let hasUndated = false;
+    const onItem = (item: JsonFields): void => {
+      const content = contentOfSlackMessage(item, names);
+      if (content === null) return;
+      const seconds = Number(stringOf(item['ts']));
+      const time = seconds > 0 && seconds < 1e10 ? localTimeOf(seconds * 1000) : '';
+      const thread = Number(stringOf(item['thread_ts'])) || seconds;
+      if (isLocalTime(time)) ofDay.push({ seconds, thread, message: { time, ...content } });
+      else hasUndated = true;
+    };
+    const isWhole = await readItems(file, day, host, onItem).catch(
+      (error: unknown) => archiveErrorOf(error).ok,
+    );
+    if (!isWhole || hasUndated) damaged.push(day.name);
+    for (const [at, dated] of ofDay.sort((a, b) => a.seconds - b.seconds).entries()) {
+      threads.add(dated);
+      if (at % 500 === 499) await host.pause();
+    }
+    onDay?.();
+  }
+  while (threads.releaseOldest()) await host.pause();
+  return { ...writer.end(channel.title), damaged };
+}
+
+interface DatedMessage {
+  /** Slack's `ts`, which is also a message's id in its channel. */
+  readonly seconds: number;
+  /** The `ts` of the thread's first message. */
+  readonly thread: number;
+  readonly message: ArchivedMessage;
+}
+
+/** A queue of threads, each as the lines of its messages. */
+class HeldThreads {
+  readonly #onRelease: (messages: readonly string[]) => void;
+  readonly #byFirst = new Map<number, string[]>();
+  /** Stays at the oldest entry. A new iterator would have to skip all that were deleted. */
+  #oldest: Iterator<[number, string[]], undefined> | null = null;
+  #length = 0;
+
+  constructor(onRelease: (messages: readonly string[]) => void) {
+    this.#onRelease = onRelease;
+  }
+
+  add({ message, seconds, thread }: DatedMessage): void {
+    const parent = thread === seconds ? undefined : this.#byFirst.get(thread);
+    const text =
+      parent === undefined && thread !== seconds ? STRAY_REPLY + message.text : message.text;
+    const parts = splitToLimit({ ...message, text, ...(parent && { isReply: true }) });
+    const held = parent ?? this.#byFirst.get(seconds) ?? [];
+    if (held.length === 0) this.#byFirst.set(seconds, held);
+    for (const lines of parts.map(linesOfArchived)) {
+      held.push(lines);
+      this.#length += lines.length;
+    }
+    while (this.#length > HELD_LENGTH_MAX) this.releaseOldest();
+  }
+
+  /** False if no thread is left. */
+  releaseOldest(): boolean {
+    this.#oldest ??= this.#byFirst.entries();
+    const { value } = this.#oldest.next();
+    if (value === undefined) return false;
+    const [first, messages] = value;
+    this.#byFirst.delete(first);
+    for (const lines of messages) this.#length -= lines.length;
+    this.#onRelease(messages);
+    return true;
+  }
+}
+
+/** Encodes threads in pieces, and begins a further archive before a piece that would exceed the limits. */
+class ArchiveWriter<Piece> {
+  readonly #store: ChannelOptions<Piece>['store'];
+  readonly #archives: { readonly pieces: Piece[]; bytes: number; messages: number }[] = [];
+  #text = '';
+  #messages = 0;
+
+  constructor(store: ChannelOptions<Piece>['store']) {
+    this.#store = store;
+  }
+
+  /** A piece ends between two threads, so no archive begins with a reply. */
+  add(thread: readonly string[]): void {
+    this.#text += thread.join('');
+    this.#messages += thread.length;
+    if (this.#text.length >= PIECE_LENGTH) this.#flush();
+  }
+
+  end(name: string): Omit<ReadChannel<Piece>, 'damaged'> {
+    this.#flush();
+    const archives = this.#archives.map(({ messages, pieces }, at) => {
+      const title = at === 0 ? name : `${name} (${at + 1})`;
+      const head = encodeUtf8(archiveHead({ source: 'Slack', title }, messages));
+      return { title, pieces: [this.#store(head), ...pieces] };
+    });
+    return { archives, messages: this.#archives.reduce((sum, one) => sum + one.messages, 0) };
+  }
+
+  #flush(): void {
+    if (this.#messages === 0) return;
+    const bytes = encodeUtf8(this.#text);
+    let last = this.#archives.at(-1);
+    if (
+      last === undefined ||
+      last.bytes + bytes.length > ARCHIVE_BYTES_MAX ||
+      last.messages + this.#messages > ARCHIVE_MESSAGES_MAX
+    ) {
+      last = { pieces: [], bytes: HEAD_BYTES, messages: 0 };
+      this.#archives.push(last);
+    }
+    last.pieces.push(this.#store(bytes));
+    last.bytes += bytes.length;
+    last.messages += this.#messages;
+    [this.#text, this.#messages] = ['', 0];
+  }
+}
