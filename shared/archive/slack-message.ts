@@ -14,7 +14,7 @@ const LOGGED_CHANGE = /^message_(?:changed|deleted)$/;
 /** A URL, with the brackets in which it follows its label. */
 const URLS = / \((https?:\/\/\S+)\)(?!\w)|https?:\/\/[^\s`]+/gi;
 const FILE_URL =
-  /^https?:\/\/(?:(?:files[\w-]*\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/files(?:-\w+)?\/)|xox[a-z]-/i;
+  /^https?:\/\/(?:(?:files[\w-]*\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/(?:docs|files(?:-\w+)?)\/)|xox[a-z]-/i;
 
 /** Null for a message that shows nothing. */
 export function contentOfSlackMessage(
@@ -24,13 +24,15 @@ export function contentOfSlackMessage(
   const subtype = stringOf(message['subtype']);
   if (LOGGED_CHANGE.test(subtype)) return null;
   const author = withoutFileUrls(authorOf(message, names)) || '?';
-  const attachments = objectsIn(message['attachments']).filter((one) => !isLinkPreview(one));
+  // A feed's post may consist of a preview alone.
+  const hasText = stringOf(message['text']) !== '';
+  const attachments = objectsIn(message['attachments']).filter((one) => !(hasText && isLinkPreview(one)));
   const words = plainTextOfSlackMessage({ ...message, attachments }, (id) => names.get(id));
   // A comment on a file names that file, too.
   const files = objectsIn(
     subtype === 'file_comment' ? [] : (message['files'] ?? [message['file'] ?? []].flat()),
   );
-  const fileNames = files.map(({ name, title }) => stringOf(name) || stringOf(title));
+  const fileNames = files.map(nameOfFile);
   const lines = [words, ...fileNames].filter((line) => line !== '');
   const text = withoutFileUrls(lines.join('\n')).replaceAll(/\r\n?/g, '\n');
   const hadAttachment = files.length > 0 || (text === '' && lines.length > 0);
@@ -53,6 +55,13 @@ function authorOf(message: JsonFields, names: ReadonlyMap<string, string>): stri
       id ||
       stringOf(bot_id),
   );
+}
+
+/** A canvas or a snippet has its name in its title. */
+function nameOfFile(file: JsonFields): string {
+  const [name, title] = [stringOf(file['name']), stringOf(file['title'])];
+  if (name.startsWith(title)) return name;
+  return name.includes('.') ? `${title} (${name})` : title;
 }
 
 /** Slack's preview of a web page. A message that somebody has shared is content. */
