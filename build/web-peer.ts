@@ -70,9 +70,9 @@ function retriedImports(): Plugin {
 /** The chunk of each language's texts. */
 const CATALOGUE = /^assets\/(de|en)-/;
 
-/** Other workers, the WebP encoder, the reader of archives, the exporters, backups, calls, a recovery file's preview, a passkey's file, the font of formulas and the home screen's icon load only on demand. */
+/** Other workers, the WebP encoder, the reader of archives, the exporters, backups, calls, making, previewing and restoring a recovery file, a passkey's file, the font of formulas and the home screen's icon load only on demand. */
 const ON_DEMAND =
-  /archive-feeder|heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups|call-serv|file-preview|passkey-(file|keeper)|Temml|256x256/;
+  /archive-feeder|heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups|call-serv|file-preview|recovery-file-maker|restorer|passkey-(file|keeper)|Temml|256x256/;
 
 const isAlwaysNeeded = (name: string): boolean => !ON_DEMAND.test(name) && !CATALOGUE.test(name);
 

@@ -361,7 +361,11 @@ test('Slack’s public channels go to their topics once, and the search opens a 
   await page.locator('[data-reply=true] [aria-current=true]').getByText('is repaired').waitFor();
   await app.saveScreenshots('slack-thread');
   await page.keyboard.press('Escape');
-  await button(t.search.end).click();
+  await button(t.allGroups.search).click();
+  await page.getByRole('list', { name: t.allGroups.messages }).getByText('free?').click();
+  await page.getByText(t.archive.hit(1, 2)).waitFor();
+  await app.saveScreenshots('slack-all-groups');
+  await page.keyboard.press('Escape');
 });
 
 test('a broken archive from a member is refused, and can be saved', async () => {
@@ -372,4 +376,9 @@ test('a broken archive from a member is refused, and can be saved', async () => 
   await card.getByRole('button', { name: t.archive.read }).click();
   await app.page.getByRole('alert').getByText(t.archive.refusals['bad-line'](4)).waitFor();
   await button(t.files.save).waitFor();
+  await app.page.keyboard.press('Escape');
+  await button(t.common.search).click();
+  await app.page.getByRole('combobox', { name: t.commands.search }).fill('signed');
+  await app.page.getByRole('search').getByText(t.archive.unsearched.refused(1)).waitFor();
+  await app.saveScreenshots('slack-unsearched');
 });

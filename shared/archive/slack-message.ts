@@ -26,7 +26,9 @@ export function contentOfSlackMessage(
   const author = withoutFileUrls(authorOf(message, names)) || '?';
   // A feed's post may consist of a preview alone.
   const hasText = stringOf(message['text']) !== '';
-  const attachments = objectsIn(message['attachments']).filter((one) => !(hasText && isLinkPreview(one)));
+  const attachments = objectsIn(message['attachments']).filter(
+    (one) => !(hasText && isLinkPreview(one)),
+  );
   const words = plainTextOfSlackMessage({ ...message, attachments }, (id) => names.get(id));
   // A comment on a file names that file, too.
   const files = objectsIn(

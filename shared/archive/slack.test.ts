@@ -117,7 +117,10 @@ test('guests, unknown users and stray replies are readable; previews and deleted
         attachments: [{ from_url: 'https://a.example', text: 'An advertisement' }],
       }),
       slackMessage(2, 'Late', { thread_ts: tsAt(-9_000) }),
-      slackMessage(2, '', { attachments: [{ from_url: 'https://a.example', text: 'A feed' }], files: [{ name: 'Untitled', title: 'Agenda' }] }),
+      slackMessage(2, '', {
+        attachments: [{ from_url: 'https://a.example', text: 'A feed' }],
+        files: [{ name: 'Untitled', title: 'Agenda' }],
+      }),
       slackMessage(3, 'A regret', { subtype: 'message_deleted' }),
       slackMessage(4, 'set the channel topic: Cells', { subtype: 'channel_topic' }),
     ),

@@ -25,7 +25,8 @@ export function ArchiveHits(props: ArchiveHitsState & { readonly result: Archive
   return (
     <section className="archive-found" aria-labelledby={heading}>
       <p className="search-count" role="status">
-        <strong id={heading}>{t.archive.found}</strong> {notes.join(' ')}
+        <strong id={heading}>{t.archive.found}</strong>
+        {`: ${notes.join(' ')}`}
       </p>
       <div className="search-hits" hidden={hits.length === 0}>
         {hits.map(({ archive, author, id, marks, text, writtenAt }) => (

@@ -173,6 +173,7 @@ function ChannelChoice(props: {
   return (
     <>
       <p>{texts.about}</p>
+      <p>{texts.whoReads}</p>
       {CHANNEL_KINDS.filter((kind) => channels.some((one) => one.kind === kind)).map((kind) => (
         <fieldset key={kind} className="import-channels">
           <legend>{texts.kinds[kind]}</legend>
@@ -208,7 +209,6 @@ function ChannelChoice(props: {
             ))}
         </fieldset>
       ))}
-      <p>{texts.whoReads}</p>
       <div role="status" hidden={notPublic.length === 0}>
         {notPublic.length > 0 && (
           <p className="import-warning">

@@ -3,15 +3,7 @@
  * the hits, and the conversation scrolls to each. Escape closes the search and restores the scroll position.
  */
 import { CalendarDays, X } from 'lucide-react';
-import {
-  type KeyboardEvent,
-  lazy,
-  type RefObject,
-  Suspense,
-  useEffect,
-  useId,
-  useMemo,
-} from 'react';
+import { type KeyboardEvent, lazy, type RefObject, useEffect, useId, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import type { ArchiveSearchResult } from '../../../shared/view/archive-hits.ts';
@@ -29,6 +21,7 @@ import { Button } from '../../ui/button.tsx';
 import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
 import { useArchiveHits } from '../archive/use-archive-hits.ts';
 import { describeList } from '../lists/list-summary.ts';
@@ -130,9 +123,9 @@ export function SearchPanel(props: {
       {result === null && <Hints setQuery={setQuery} field={field} />}
       <Hits id={id} search={search} />
       {archived.result !== null && (
-        <Suspense>
+        <OnDemand>
           <ArchiveHits {...archived} result={archived.result} />
-        </Suspense>
+        </OnDemand>
       )}
     </div>
   );
