@@ -22,6 +22,7 @@ import { slackEntries, slackMessage } from '../../shared/archive/testing/slack-e
 import { t } from '../../shared/i18n/texts.ts';
 import { Random } from '../../shared/util/random.ts';
 import { readBenchOptions } from '../options.ts';
+import { scratchFolder } from '../scratch.ts';
 
 const { channels, days, messages, ordinary } = readBenchOptions({
   counts: { messages: 500_000, channels: 20, days: 1_000, ordinary: 500_000 },
@@ -68,17 +69,19 @@ function report(what: string, value: string): void {
   console.log(`${what.padEnd(50)} ${value}`);
 }
 
+const folder = scratchFolder();
+const zip = join(folder, 'export.zip');
+// Slack packs one channel after the other.
+writeFileSync(
+  zip,
+  zipOf([...exported()].sort((a, b) => String(a.name).localeCompare(String(b.name)))),
+);
+report('ZIP file', `${(statSync(zip).size / 1e6).toFixed(0)} MB`);
+const data = join(folder, 'data');
+await (await makeAppData(data, ordinary, await freePort())).close();
+
 const launcher = new AppLauncher();
 try {
-  const zip = join(launcher.folder, 'export.zip');
-  // Slack packs one channel after the other.
-  writeFileSync(
-    zip,
-    zipOf([...exported()].sort((a, b) => String(a.name).localeCompare(String(b.name)))),
-  );
-  report('ZIP file', `${(statSync(zip).size / 1e6).toFixed(0)} MB`);
-  const data = join(launcher.folder, 'data');
-  await (await makeAppData(data, ordinary, await freePort())).close();
   const app = await launcher.open({ data });
   const { electron, page } = app;
   page.setDefaultTimeout(600_000);
@@ -89,7 +92,7 @@ try {
   await app.untilOpen();
   await untilIdle(main);
   await app.enterNewGroup('Lab');
-  const group = await page.evaluate(async () => (await window.lockstep.getApp()).selected ?? '');
+  const group = await page.evaluate(async () => (await window.lockstep.getApp({})).selected ?? '');
   const timed = async (what: string, work: () => Promise<unknown>): Promise<void> => {
     const before = [performance.now(), processorMsOfAll(main), processorMsOf(renderer)];
     await work();
