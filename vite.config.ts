@@ -369,7 +369,9 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     ...inNode,
     ...asIntegration,
     name: 'integration:node',
-    ...testsIn('{main,preload,teaching,scripts,web,e2e/setup}/**/*.{integration,long}.test.ts'),
+    ...testsIn(
+      '{main,preload,teaching,scripts,web,e2e/setup,shared/archive}/**/*.{integration,long}.test.ts',
+    ),
   },
   {
     ...inDom,

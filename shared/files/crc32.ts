@@ -13,6 +13,8 @@ const table = lazy(() =>
 export function crc32(bytes: Uint8Array, before = 0): number {
   const sums = table();
   let sum = ~before;
-  for (const byte of bytes) sum = (sum >>> 8) ^ (sums[(sum ^ byte) & 0xff] as number);
+  // An iterator takes twice as long.
+  for (let at = 0; at < bytes.length; at++)
+    sum = (sum >>> 8) ^ (sums[(sum ^ (bytes[at] as number)) & 0xff] as number);
   return ~sum >>> 0;
 }
