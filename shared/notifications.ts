@@ -7,7 +7,7 @@ import { t } from './i18n/texts.ts';
 import { plainOwnText } from './markup/plain-text.ts';
 import { truncateToLength } from './markup/truncate.ts';
 import { isMentioned } from './mentions.ts';
-import type { MessageId, PersonKey } from './model.ts';
+import type { Mention, MessageId, PersonKey } from './model.ts';
 import { type NotificationLevel, notifies } from './mute.ts';
 import { bidiIsolate, sanitizeLine } from './util/sanitize-line.ts';
 
@@ -16,7 +16,10 @@ export const IMPORTANT_MAX = 5;
 /** Longest part of a message that is shown, UTF-16 units. */
 const PREVIEW_LENGTH = 200;
 
-/** Whether a message mentions the user, replies to one of their messages, or is an announcement. */
+/**
+ * Whether a message mentions the user, replies to one of their messages, or is an announcement. An answer that stays in its thread is
+ * important to those who {@link followersAddedBy | follow} the thread instead, and is no news to anybody else.
+ */
 export function isImportant(
   message: Parameters<typeof isMentioned>[0] & Parameters<typeof isAnnouncement>[0],
   reader: {
@@ -31,6 +34,14 @@ export function isImportant(
     isAnnouncement(message, announcements) ||
     (parentAuthor === selfPerson && message.mayBeForged !== true)
   );
+}
+
+/** The persons who follow a thread because of this root or answer: its author, and those whom it mentions by name. */
+export function followersAddedBy(message: {
+  readonly author: PersonKey;
+  readonly mentions?: readonly Mention[] | undefined;
+}): readonly PersonKey[] {
+  return [message.author, ...(message.mentions ?? []).flatMap(({ who }) => who ?? [])];
 }
 
 /** An unread message as it reads now. */

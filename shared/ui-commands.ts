@@ -9,6 +9,7 @@ const KEYS = {
   search: ['Mod+F'],
   'search-all': ['Mod+Shift+F'],
   bookmarks: [],
+  mentions: [],
   gallery: ['Mod+G'],
   poll: [],
   event: [],

@@ -17,6 +17,7 @@ import {
   exportedTopicLabel,
   linesBelow,
   localDayAndTime,
+  namedThreadOf,
   sanitizeExportText,
 } from './row-text.ts';
 
@@ -45,12 +46,14 @@ function linesOf(
   const text = row.kind === 'text' ? row : null;
   const parent = text?.replyTo === undefined ? undefined : replyTargets.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);
-  const parentLabel =
-    parent?.seq === NO_SEQ ? exportedName(names, parent.author) : `#${parent?.seq}`;
+  const root = replyTargets.get(namedThreadOf(row) ?? '');
+  const labelOf = ({ author, seq }: Row): string =>
+    seq === NO_SEQ ? exportedName(names, author) : `#${seq}`;
   const labels = [
     ...(row.seq === NO_SEQ ? [` (${t.exported.notFinal})`] : []),
     ...(topic === '' ? [] : [` (${topic})`]),
-    ...(parent === undefined ? [] : [` ${t.exported.to(parentLabel).join('')}`]),
+    ...(root === undefined ? [] : [` ${t.exported.inThread(labelOf(root)).join('')}`]),
+    ...(parent === undefined ? [] : [` ${t.exported.to(labelOf(parent)).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
     ...(text?.mayBeForged === true ? [` (${t.exported.unsigned})`] : []),
   ];

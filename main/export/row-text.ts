@@ -66,3 +66,9 @@ export function localDayAndTime(at: number): { readonly day: string; readonly ti
   const [day = '', time = ''] = local.toISOString().split('T');
   return { day, time: time.slice(0, 5) };
 }
+
+/** The root of a message's thread, unless the message is a plain reply to it, which says as much. */
+export function namedThreadOf(row: Row): Row['id'] | undefined {
+  if (row.kind !== 'text') return undefined;
+  return row.thread !== row.replyTo || row.isThreadOnly ? row.thread : undefined;
+}

@@ -19,6 +19,7 @@ import {
   exportedTopicLabel,
   linesBelow,
   localDayAndTime,
+  namedThreadOf,
   sanitizeExportText,
 } from './row-text.ts';
 
@@ -171,7 +172,11 @@ class PageWriter {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
     const parent = row.replyTo === undefined ? undefined : answered.get(row.replyTo);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
+    const root = answered.get(namedThreadOf(row) ?? '');
     return [
+      ...(root === undefined
+        ? []
+        : [small(t.exported.inThread(rowLinkHtml(this.#names, root)).join(''))]),
       ...(parent === undefined
         ? []
         : [small(t.exported.to(rowLinkHtml(this.#names, parent)).join(''))]),

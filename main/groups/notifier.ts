@@ -29,6 +29,8 @@ export interface Arrival {
   readonly wasSentWhileOffline: boolean;
   /** The message belongs to a topic other than the one selected in its group. */
   readonly isInOtherTopic: boolean;
+  /** The message stays in its thread. */
+  readonly isInThread?: boolean;
 }
 
 export interface NotifiedGroup {
@@ -129,8 +131,10 @@ export class Notifier {
       this.#lastReadWhere === null ? this.#deps.isFocused() : this.#lastReadWhere === 'here';
     const isOnScreen = arrivals.length > 0 && this.#isOnScreen(group);
     const held: MessageId[] = [];
-    for (const { id, isInOtherTopic, wasSentWhileOffline } of arrivals) {
-      if (isOnScreen && !isInOtherTopic) state.withheld.set(id, 'seen');
+    for (const { id, isInOtherTopic, isInThread, wasSentWhileOffline } of arrivals) {
+      // An open thread marks its answer as read before the hold ends.
+      if (isOnScreen && isInThread === true) held.push(id);
+      else if (isOnScreen && !isInOtherTopic) state.withheld.set(id, 'seen');
       else if (wasSentWhileOffline) this.#addMissed(state, id);
       else if (hasOtherDeviceOnline && !isInUse) held.push(id);
       else state.withheld.set(id, 'queued');

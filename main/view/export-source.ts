@@ -112,7 +112,7 @@ export async function* readExportEntries(source: ExportSource): AsyncGenerator<r
   }
 }
 
-/** A batch of rows in order, and the rows that they reply to. */
+/** A batch of rows in order, and the rows that they reply to or whose threads they are in. */
 export interface ExportRowBatch {
   readonly rows: readonly Row[];
   readonly replyTargets: ReadonlyMap<MessageId, Row>;
@@ -124,7 +124,11 @@ export async function* readExportRows(source: ExportSource): AsyncGenerator<Expo
   const pending = new Map(pendingRows.map((row) => [row.id, row]));
   const batchOf = async (rows: readonly Row[]): Promise<ExportRowBatch> => {
     const wanted = [
-      ...new Set(rows.flatMap((row) => (row.kind === 'text' && row.replyTo ? [row.replyTo] : []))),
+      ...new Set(
+        rows.flatMap((row) =>
+          row.kind === 'text' ? [row.replyTo ?? [], row.thread ?? []].flat() : [],
+        ),
+      ),
     ];
     const found = wanted.length === 0 ? [] : await findRows(wanted);
     const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];

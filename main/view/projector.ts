@@ -13,9 +13,10 @@ import { foldStateAfter } from '../../shared/view/fold.ts';
 import type { ListNotice, Unread } from '../../shared/view/query-results.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { Alarm, wallNow } from '../util/clock.ts';
+import { isDeepEqual } from '../util/deep-equal.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 import { PendingDeletions } from './pending-deletions.ts';
-import { TopicFilter } from './topic-filter.ts';
+import { RowFeed } from './row-feed.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
 import type {
@@ -26,9 +27,6 @@ import type {
   ViewUpdate,
   ViewSource,
 } from './view-messages.ts';
-
-/** The most rows in one update: a few screens. */
-const EMITTED_ROWS_MAX = 200;
 
 /** A view that lacks more entries than this is far behind: catching up takes longer than a user should wait. */
 const LAG_THRESHOLD = 5_000;
@@ -87,14 +85,12 @@ export class Projector {
   #commitIndexAtRead: Seq = 0;
   /** The view of the last emitted update. */
   #shown: ViewDatabase | null = null;
-  /** Rows up to this index were emitted, or skipped as too old. */
-  #emittedUpTo: RowIndex = 0;
-  /** Messages up to this row index were emitted or counted as skipped. */
-  #countedUpTo: RowIndex = 0;
   /** See {@link LogChunk.unreadAfterSeq}. */
   #unreadAfterSeq: Seq = 0;
-  /** Null while no topic is shown. */
-  #topicFilter: TopicFilter | null = null;
+  readonly #allRows = new RowFeed();
+  /** The rows that the window shows. */
+  #shownRows = new RowFeed({ muted: [] });
+  #muted: readonly TopicId[] = [];
   /** The counts that the answers to `unread-in` add up to. */
   #answeredUnreadIn: Readonly<Record<TopicId, number>> = {};
   readonly #deletions = new PendingDeletions();
@@ -276,59 +272,55 @@ export class Projector {
     }
   }
 
-  /** While the view is behind the commit index, new rows are only counted. */
   #emit(
     view: ViewDatabase,
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
-    const { protocolEventsAfter, rowCount, seq } = view;
-    const isRenumbered = view !== this.#shown;
+    const { leaderChange, protocolEventsAfter, seq } = view;
     this.#shown = view;
-    const emitted = isRenumbered ? 0 : this.#emittedUpTo;
-    const isBehind = this.#commitIndex !== null && seq < this.#commitIndex;
-    const from = isBehind ? rowCount + 1 : Math.max(emitted, rowCount - EMITTED_ROWS_MAX) + 1;
-    const skipped = isRenumbered ? null : this.#skippedBefore(view, from);
-    this.#emittedUpTo = isBehind ? emitted : rowCount;
-    this.#countedUpTo = rowCount;
-    const old = changed
-      .filter((rowIndex) => rowIndex < from)
-      .flatMap((rowIndex) => view.rows(rowIndex, 1));
-    const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
+    const step = {
+      view,
+      changed,
+      isBehind: this.#commitIndex !== null && seq < this.#commitIndex,
+      selfPerson: this.#source.selfPerson,
+      unreadAfterSeq: this.#unreadAfterSeq,
+    };
+    const all = this.#allRows.changeOf(step);
+    const muted = this.#muted;
+    const { filter = { muted } } = this.#shownRows;
     this.#deps.onUpdate({
-      isRenumbered,
+      ...all,
       seq,
-      rowCount,
       protocolEventsAfter,
-      leaderChange: view.leaderChange,
-      rows,
-      skipped,
-      newest: view.newest(),
+      leaderChange,
+      newest: view.newest({ muted }),
       listNotices,
-      topicUpdate: this.#topicFilter?.changeOf(view, changed) ?? null,
+      shown: { ...this.#shownRows.changeOf(step, all), filter },
     });
-  }
-
-  #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewUpdate['skipped'] {
-    if (rowIndex <= this.#countedUpTo + 1) return null;
-    const after = Math.max(this.#countedUpTo, view.rowIndexOf(this.#unreadAfterSeq + 1) - 1);
-    return view.messagesBetween(after, rowIndex, this.#source.selfPerson);
   }
 
   #query(view: ViewDatabase, query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
     switch (query.kind) {
       case 'rows': {
-        const { from, limit, topic } = query;
-        return topic === undefined ? view.rows(from, limit) : view.rowsIn(topic, from, limit);
+        const { filter, from, limit } = query;
+        return view.rowsIn(filter, from, limit);
       }
       case 'rowIndex': {
         const rowIndex = view.rowIndexOf(query.seq);
-        return query.topic === undefined ? rowIndex : view.countIn(query.topic, rowIndex) + 1;
+        return query.filter === undefined ? rowIndex : view.countIn(query.filter, rowIndex) + 1;
       }
       case 'unread':
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
       case 'unread-rows':
         return view.unreadRows(query);
+      case 'unread-aside': {
+        const aside = view.unreadAside(query);
+        // The view in memory lacks the older answers, so it can't tell that they are read.
+        return view === this.#onDisk ? aside : { ...aside, threadsReadTo: 0 };
+      }
+      case 'mentions':
+        return view.mentionsOf(this.#source.selfPerson, query.limit);
       case 'unread-in': {
         const { topics, ...criteria } = query;
         const before = this.#answeredUnreadIn;
@@ -337,11 +329,13 @@ export class Projector {
       }
       case 'newest-by-author':
         return view.newestByAuthor(query.upTo);
-      case 'show':
-        this.#topicFilter =
-          query.topic === null ? null : new TopicFilter(query.topic, EMITTED_ROWS_MAX);
+      case 'show': {
+        const filter = query.topic ?? { muted: query.muted };
+        if (!isDeepEqual(filter, this.#shownRows.filter)) this.#shownRows = new RowFeed(filter);
+        this.#muted = query.muted;
         this.#emit(this.#shown ?? view, []);
         return null;
+      }
       case 'lists':
         return view.openLists(query.limit);
       case 'find':
@@ -429,6 +423,8 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   rowIndex: 1,
   unread: { count: 0, first: null, mentions: 0 },
   'unread-rows': { rows: [], parents: new Map(), unlisted: 0 },
+  'unread-aside': { rows: [], followed: [], threadsReadTo: 0 },
+  mentions: [],
   'unread-in': {},
   'newest-by-author': {},
   show: null,

@@ -2,6 +2,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import { firstDeviceOf, type PersonKey, type Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { isThreadOnly } from '../../shared/record/record.ts';
 import { type Deletion, type MessageChange, topicSetBy } from '../../shared/view/changes.ts';
 import type { FoldUpdate } from '../../shared/view/fold.ts';
 import { type ArrivalInfo, finalArrival } from '../../shared/view/late-arrival.ts';
@@ -11,19 +12,21 @@ import type { RowTimes, TimesLookup } from './carried-times.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
+import type { MentionsTable } from './mentions-table.ts';
 import type { ProofsTable } from './proofs-table.ts';
-import type { RepliesIndex } from './replies-index.ts';
 import type { SearchIndex } from './search-index.ts';
 import {
   COLUMNS,
   ERASED_ROW,
   idBytes,
+  IN_THREAD,
   keyBytes,
   columnsOf,
   type StoredRow,
   rowIdOf,
   rowOf,
 } from './stored-row.ts';
+import type { ThreadsIndex } from './threads-index.ts';
 import type { TopicsTable } from './topics-table.ts';
 
 const NO_ROWS: readonly RowIndex[] = [];
@@ -43,7 +46,8 @@ export interface Tables {
   readonly hidden: HiddenTable;
   readonly lists: ListsTable;
   readonly proofs: ProofsTable;
-  readonly replies: RepliesIndex;
+  readonly mentions: MentionsTable;
+  readonly threads: ThreadsIndex;
   readonly topics: TopicsTable;
   readonly search: SearchIndex;
 }
@@ -55,6 +59,8 @@ export class RowWriter {
   readonly #sql: ReturnType<typeof prepare>;
   readonly #tables: Tables;
   readonly #carriedTimesOf: TimesLookup | undefined;
+  /** The rows whose thread the current deletion has changed. */
+  #rethreaded = NO_ROWS;
   /** A cache of the `authors` table. */
   readonly #authors = new Map<PersonKey, number>();
 
@@ -92,16 +98,17 @@ export class RowWriter {
     );
   }
 
-  /** The row that `apply` modifies. Deleting or hiding a reply also changes the reply count of its parent. */
+  /** The row that `apply` modifies. Deleting or hiding an answer also changes what its root shows of the thread. */
   #rowsChangedBy(
     { kind, message }: MessageChange,
     apply: () => RowIndex | null,
   ): readonly RowIndex[] {
     const changesCount = kind === 'deletion' || kind === 'hiding';
-    const parent = changesCount ? this.#tables.replies.parentOf(idBytes(message)) : null;
+    const root = changesCount ? this.#tables.threads.rootOf(idBytes(message)) : null;
+    this.#rethreaded = NO_ROWS;
     const rowIndex = apply();
     if (rowIndex === null) return NO_ROWS;
-    return parent === null ? [rowIndex] : [rowIndex, parent];
+    return [rowIndex, ...(root === null ? [] : [root]), ...this.#rethreaded];
   }
 
   /** Inserts a row. Returns the indexes of older rows that it affects. */
@@ -110,9 +117,12 @@ export class RowWriter {
     const { arrivedAt, finalAt, writtenAt } =
       this.#carriedTimesOf?.(id) ?? timesOf(row, entry, timing);
     const { kind, body, more } = columnsOf(row, entry, writtenAt, arrivedAt);
+    const { mentions, threads, topics } = this.#tables;
     const { rowIndex, seq, topic = null } = row;
     const author = this.#authorNumberOf(row.author);
-    const replyTo = row.kind === 'text' && row.replyTo !== undefined ? idBytes(row.replyTo) : null;
+    const link = threads.linkOf(row);
+    const staysInThread =
+      entry.kind === 'message' && isThreadOnly(entry.body) && threads.staysInThread(row, link);
     this.#sql.add.run(
       rowIndex,
       seq,
@@ -122,16 +132,18 @@ export class RowWriter {
       entry.sentAt,
       body,
       more,
-      topic,
+      staysInThread ? IN_THREAD : topic,
       finalAt,
-      replyTo,
+      link.replyTo,
+      link.root,
     );
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     const namedBy = row.kind === 'text' && row.writtenIn !== undefined ? entry.id : entry.after;
-    if (row.topic !== undefined && namedBy !== null)
-      this.#tables.topics.add(row, row.topic, namedBy);
-    const parent = replyTo === null ? null : this.#tables.replies.parentOf(id);
-    if (parent !== null) return [parent];
+    if (staysInThread) topics.addInThread(row);
+    else if (row.topic !== undefined && namedBy !== null) topics.add(row, row.topic, namedBy);
+    if (row.kind === 'text' && row.mentions) mentions.add(id, row.author, row.mentions);
+    const root = link.root === null ? null : threads.rootOf(id);
+    if (root !== null) return [root];
     const leaver = memberLeftIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
   }
@@ -177,6 +189,8 @@ export class RowWriter {
         if (this.#find(message)?.[3] === ERASED_ROW) return null;
         if (change.kind !== 'reaction') this.#tables.search.beforeTextChange(message);
         this.#tables.changes.add(change, entry);
+        if (change.kind === 'edit')
+          this.#tables.mentions.add(message, change.author, change.mentions ?? []);
     }
     return this.rowIndexOfMessage(message);
   }
@@ -188,7 +202,7 @@ export class RowWriter {
     const [, , , kind] = stored;
     if (kind > ERASED_ROW) return null;
     const row = rowOf(stored);
-    const topic = topicSetBy(change, row);
+    const topic = row.staysInThread ? undefined : topicSetBy(change, row);
     if (topic !== undefined) this.#tables.topics.move(row, topic, change, entry);
     return row.rowIndex;
   }
@@ -221,7 +235,10 @@ export class RowWriter {
     this.#tables.proofs.remove(rowIndex);
     // A tombstone names no topic, and a rebuilt view must have the same rows.
     this.#tables.topics.remove(id, author);
+    if (this.#tables.threads.isThreadOnly(rowIndex)) this.#tables.topics.moveIntoThread(rowIndex);
+    this.#tables.mentions.remove(rowIndex);
     this.#sql.erase.run(ERASED_ROW, rowIndex);
+    this.#rethreaded = this.#tables.threads.cutChainAt(id, rowIndex);
     return rowIndex;
   }
 
@@ -254,8 +271,8 @@ function timesOf(row: Row, entry: Entry, { after, arrivals, at, clocks }: Commit
 function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
-      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at, reply_to)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at, reply_to, thread)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
     // The update changes nothing; without it, an existing row would not be returned.
     author: db
@@ -265,7 +282,7 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
     erase: db.prepare(
-      'UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, reply_to = NULL WHERE place = ?',
+      'UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, reply_to = NULL, thread = NULL WHERE place = ?',
     ),
     setDeleter: db.prepare(
       "UPDATE rows SET more = json_set(coalesce(more, '{}'), '$.by', ?) WHERE place = ?",

@@ -26,6 +26,7 @@ import {
   textOf,
   attachmentsInBody,
   WRITTEN_AT,
+  TOPIC,
 } from './stored-row.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
@@ -178,7 +179,7 @@ function dayOf(time: number): number {
 const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = ${TEXT_ROW}`;
 
 /** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */
-const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
+const IS_SEARCHED = `(@topics IS NULL OR ${TOPIC} IN (SELECT value FROM json_each(@topics)))
   AND place NOT IN (SELECT value FROM json_each(@hidden))`;
 
 function prepare(db: SqlDatabase) {

@@ -31,6 +31,8 @@ export type StoredRow = [
   more: string | null,
   topic: TopicId | null,
   movedAt: Seq | null,
+  threadRoot: Uint8Array | null,
+  staysInThread: 0 | 1,
 ];
 
 /** SQL for the key of a row's author. */
@@ -44,7 +46,15 @@ export function isBy(key: string): string {
 const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
-export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic, moved_at`;
+/** The column `topic` of an answer that stays in its thread. The counts of topics thus number the rows without such answers too. */
+export const IN_THREAD = '';
+
+export const STAYS_IN_THREAD = `topic IS '${IN_THREAD}'`;
+
+/** SQL for a row's topic. An answer that stays in its thread has that of its root, so a move of the root rewrites no answer. */
+export const TOPIC = `CASE WHEN ${STAYS_IN_THREAD} THEN (SELECT root.topic FROM rows AS root WHERE root.id = rows.thread) ELSE topic END`;
+
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, ${TOPIC}, moved_at, thread, ${STAYS_IN_THREAD}`;
 
 /**
  * Indexed by the stored `kind` code. Messages that can be unread come first, then the other messages.
@@ -90,6 +100,7 @@ export const CAN_BE_UNREAD = `(kind < ${HIDDEN_ROW} OR ${IS_MISSED_CALL})`;
 const IN_COLUMNS: ReadonlySet<string> = new Set([
   'author',
   'id',
+  'isThreadOnly',
   'kind',
   'rowIndex',
   'protocolEventsBefore',
@@ -155,7 +166,21 @@ function fieldsIn(more: string): object {
 }
 
 export function rowOf(stored: StoredRow): Row {
-  const [rowIndex, seq, id, kind, author, sentAt, body, , more, topic, movedAt] = stored;
+  const [
+    rowIndex,
+    seq,
+    id,
+    kind,
+    author,
+    sentAt,
+    body,
+    ,
+    more,
+    topic,
+    movedAt,
+    root,
+    staysInThread,
+  ] = stored;
   const base = {
     rowIndex,
     seq,
@@ -166,6 +191,8 @@ export function rowOf(stored: StoredRow): Row {
     ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
     ...(topic !== null && movedAt !== null && { isMoved: true }),
+    ...(root !== null && { threadRoot: idOf(root) }),
+    ...(staysInThread === 1 && { staysInThread: true }),
     kind: KINDS[kind],
   };
   return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadIn(body) } : base) as Row;

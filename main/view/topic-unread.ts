@@ -11,6 +11,7 @@ interface Counted {
   readonly count: number;
   readonly readTo: number | undefined;
   readonly shifts: number;
+  readonly isMuted: boolean;
 }
 
 export class TopicUnreadCounts {
@@ -34,10 +35,11 @@ export class TopicUnreadCounts {
   /** Capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
   of(topics: readonly TopicId[], query: UnreadQuery): Record<TopicId, number> {
     this.#changeQuery(query);
+    const muted = new Set(query.muted);
     const isCurrent = (topic: TopicId): boolean => {
       const known = this.#counted.get(topic);
       return (
-        known?.shifts === this.#topics.shiftsIn(topic) && known.readTo === query.readIn?.[topic]
+        known?.shifts === this.#topics.shiftsIn(topic) && known.readTo === query.readIn?.[topic] && known.isMuted === muted.has(topic)
       );
     };
     const find = this.#unread.finderFor(query, TOPIC_UNREAD_MAX);
@@ -45,7 +47,7 @@ export class TopicUnreadCounts {
     for (const topic of topics) {
       if (!isCurrent(topic)) {
         const [readTo, shifts] = [query.readIn?.[topic], this.#topics.shiftsIn(topic)];
-        this.#counted.set(topic, { count: find(topic).length, readTo, shifts });
+        this.#counted.set(topic, { count: find(topic).length, readTo, shifts, isMuted: muted.has(topic) });
       }
       const count = this.#counted.get(topic)?.count ?? 0;
       if (count > 0) counts[topic] = count;

@@ -1,14 +1,14 @@
 /**
- * Assigns rows to topics, and numbers the rows of each topic from 1. That position is not stored, because a move would
+ * Assigns rows to topics, and numbers the rows of each `RowFilter` from 1. That position is not stored, because a move would
  * change it for all later rows. The table counts a topic's rows per block of row indexes instead, so a lookup sums up blocks
- * and then counts within one.
+ * and then counts within one. The view of all topics subtracts the counts of the rows that it leaves out.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
-import type { RowIndex, Row } from '../../shared/view/row.ts';
-import { idBytes, keyBytes } from './stored-row.ts';
+import type { RowFilter, RowIndex, Row } from '../../shared/view/row.ts';
+import { idBytes, IN_THREAD, keyBytes } from './stored-row.ts';
 
 /** Rows per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;
@@ -29,7 +29,7 @@ CREATE TABLE moves (
 ) STRICT, WITHOUT ROWID;
 `;
 
-/** Maps each topic's positions to the row indexes of the whole conversation. */
+/** Maps each filter's positions to the row indexes of the whole conversation. */
 export class TopicsTable {
   readonly #sql: ReturnType<typeof prepare>;
   /** Per topic, how often a move has added or removed a row. */
@@ -43,6 +43,17 @@ export class TopicsTable {
   add({ author, rowIndex, seq }: Row, topic: TopicId, assignment: MessageId): void {
     this.#sql.addMove.run(rowIndex, seq, idBytes(assignment), keyBytes(author), topic);
     this.#sql.count.run(topic, blockOf(rowIndex), 1);
+  }
+
+  /** Registers a new row that stays in its thread. */
+  addInThread({ rowIndex }: Row): void {
+    this.#sql.count.run(IN_THREAD, blockOf(rowIndex), 1);
+  }
+
+  /** Takes a row out of the conversation for good. */
+  moveIntoThread(rowIndex: RowIndex): void {
+    this.#sql.removeMoves.run(rowIndex);
+    this.#applyLastMove(rowIndex, IN_THREAD);
   }
 
   /** Puts a row into the topic that a change has set. */
@@ -64,9 +75,10 @@ export class TopicsTable {
     return rowIndex ?? null;
   }
 
-  /** Sets a row's topic to that of its last move. */
-  #applyLastMove(rowIndex: RowIndex): void {
-    const [before, now] = this.#sql.topics.get(rowIndex) as [TopicId | null, TopicId | null];
+  /** Sets a row's topic to that of its last move, or else to `otherwise`. */
+  #applyLastMove(rowIndex: RowIndex, otherwise: TopicId | null = null): void {
+    const [before, last] = this.#sql.topics.get(rowIndex) as [TopicId | null, TopicId | null];
+    const now = last ?? otherwise;
     if (before === now) return;
     this.#sql.setTopic.run(now, rowIndex);
     if (before !== null) this.#shift(before, rowIndex, -1);
@@ -78,27 +90,51 @@ export class TopicsTable {
     this.#shifts.set(topic, this.shiftsIn(topic) + 1);
   }
 
-  /** A counter that changes whenever the positions of this topic's rows may have changed. */
-  shiftsIn(topic: TopicId): number {
-    return this.#shifts.get(topic) ?? 0;
+  /** A counter that changes whenever the positions of this filter's rows may have changed. */
+  shiftsIn(filter: RowFilter): number {
+    return countedFor(filter).reduce((sum, topic) => sum + (this.#shifts.get(topic) ?? 0), 0);
   }
 
-  /** The number of a topic's rows before a row index. */
-  countBefore(topic: TopicId, rowIndex: RowIndex): number {
+  /** The number of a filter's rows before a row index. */
+  countBefore(filter: RowFilter, rowIndex: RowIndex): number {
     const block = blockOf(rowIndex);
-    return this.#sql.before.get(topic, block, topic, block * BLOCK, rowIndex) as number;
+    const topics = JSON.stringify(countedFor(filter));
+    const count = this.#sql.before.get(topics, block, topics, block * BLOCK, rowIndex) as number;
+    return typeof filter === 'string' ? count : rowIndex - 1 - count;
   }
 
-  /** The indexes of up to `limit` rows of a topic, from a position on. */
-  rowIndexesFrom(topic: TopicId, position: number, limit: number): readonly RowIndex[] {
-    let skipped = position - 1;
-    for (const [block, size] of this.#sql.blocks.all(topic) as [number, number][]) {
-      if (skipped < size)
-        return this.#sql.rowIndexes.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
-      skipped -= size;
+  /** The indexes of up to `limit` rows of a filter, from a position on. `rowCount` is that of the whole conversation. */
+  rowIndexesFrom(
+    filter: RowFilter,
+    { from, limit }: { readonly from: number; readonly limit: number },
+    rowCount: RowIndex,
+  ): readonly RowIndex[] {
+    const topics = JSON.stringify(countedFor(filter));
+    const counts = new Map(this.#sql.blocks.all(topics) as [number, number][]);
+    const isTopic = typeof filter === 'string';
+    const select = isTopic ? this.#sql.within : this.#sql.without;
+    const found: RowIndex[] = [];
+    let skipped = from - 1;
+    for (let block = 0; block <= blockOf(rowCount) && found.length < limit; block++) {
+      const [first, last] = [
+        Math.max(1, block * BLOCK),
+        Math.min(rowCount, (block + 1) * BLOCK - 1),
+      ];
+      const count = counts.get(block) ?? 0;
+      const size = isTopic ? count : last - first + 1 - count;
+      if (skipped < size) {
+        const wanted = [isTopic ? filter : topics, first, last, limit - found.length, skipped];
+        found.push(...(select.all(...wanted) as RowIndex[]));
+      }
+      skipped = Math.max(0, skipped - size);
     }
-    return [];
+    return found;
   }
+}
+
+/** The values of the column `topic` that a topic consists of, or that the view of all topics leaves out. */
+export function countedFor(filter: RowFilter): readonly TopicId[] {
+  return typeof filter === 'string' ? [filter] : [IN_THREAD, ...filter.muted];
 }
 
 function blockOf(rowIndex: RowIndex): number {
@@ -106,7 +142,15 @@ function blockOf(rowIndex: RowIndex): number {
 }
 
 function prepare(db: SqlDatabase) {
+  const counted = '(SELECT value FROM json_each(?))';
+  const inBlock = (condition: string) =>
+    db
+      .prepare(
+        `SELECT place FROM rows WHERE ${condition} AND place BETWEEN ? AND ? ORDER BY place LIMIT +? OFFSET +?`,
+      )
+      .pluck();
   return {
+    removeMoves: db.prepare('DELETE FROM moves WHERE place = ?'),
     addMove: db.prepare('INSERT INTO moves (place, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)'),
     removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),
     topics: db
@@ -124,15 +168,14 @@ function prepare(db: SqlDatabase) {
     ),
     before: db
       .prepare(
-        `SELECT (SELECT coalesce(sum(size), 0) FROM blocks WHERE topic = ? AND block < ?)
-              + (SELECT count(*) FROM rows WHERE topic = ? AND place >= ? AND place < ?)`,
+        `SELECT (SELECT coalesce(sum(size), 0) FROM blocks WHERE topic IN ${counted} AND block < ?)
+              + (SELECT count(*) FROM rows INDEXED BY rows_in WHERE topic IN ${counted} AND topic IS NOT NULL AND place >= ? AND place < ?)`,
       )
       .pluck(),
-    blocks: db.prepare('SELECT block, size FROM blocks WHERE topic = ? ORDER BY block').raw(),
-    rowIndexes: db
-      .prepare(
-        'SELECT place FROM rows WHERE topic = ? AND place >= ? ORDER BY place LIMIT ? OFFSET ?',
-      )
-      .pluck(),
+    blocks: db
+      .prepare(`SELECT block, sum(size) FROM blocks WHERE topic IN ${counted} GROUP BY block`)
+      .raw(),
+    within: inBlock('topic = ?'),
+    without: inBlock(`(topic IS NULL OR topic NOT IN ${counted})`),
   };
 }

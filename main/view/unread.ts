@@ -1,13 +1,13 @@
 /**
- * Finds the unread messages of a conversation or of one topic. A message counts as read in a topic only if it was in that topic when
+ * Finds the unread messages of the view of all topics, of one topic, or of threads. A message counts as read in a topic only if it was in that topic when
  * the user read the topic. So moving a message can make it unread again, but never marks it as read.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
-import { TEXT } from '../../shared/record/record-types.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
-import { CAN_BE_UNREAD, hasType, idOf, isBy, keyBytes } from './stored-row.ts';
+import { CAN_BE_UNREAD, idBytes, idOf, isBy, keyBytes, STAYS_IN_THREAD } from './stored-row.ts';
+import { countedFor } from './topics-table.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether it can be a mention, a reply or an announcement. */
@@ -23,30 +23,55 @@ export class UnreadRows {
     this.#rowIndexOf = rowIndexOf;
   }
 
-  /**
-   * The first `limit` unread messages; for the whole conversation also the last ones, the newest first. There, muted topics yield only
-   * possible mentions and replies.
-   */
+  /** The first `limit` unread messages, or the last ones with the newest first. */
   find(
     query: UnreadQuery,
     limit = UNREAD_MAX,
     end: 'first' | 'last' = 'first',
   ): readonly UnreadColumns[] {
     const { muted = [], readIn = {}, topic } = query;
-    if (topic !== undefined) return this.finderFor(query, limit)(topic);
-    const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
+    if (topic !== undefined) return this.finderFor(query, limit, end)(topic);
+    const topics = {
+      readIn: JSON.stringify(readIn),
+      leftOut: JSON.stringify(countedFor({ muted })),
+    };
     const parameters = { ...this.#parametersOf(query, limit), ...topics };
     return this.#sql.inAll[end].all(parameters) as UnreadColumns[];
   }
 
   /** Like {@link find}, for one topic after another. */
-  finderFor(query: UnreadQuery, limit: number): (topic: TopicId) => readonly UnreadColumns[] {
+  finderFor(
+    query: UnreadQuery,
+    limit: number,
+    end: 'first' | 'last' = 'first',
+  ): (topic: TopicId) => readonly UnreadColumns[] {
+    const { after, muted = [], readIn = {} } = query;
     const common = this.#parametersOf(query, limit);
     return (topic) => {
-      const readTo = Math.max(query.after, query.readIn?.[topic] ?? 0);
-      const next = readTo === query.after ? common.from : this.#rowIndexOf(readTo + 1);
-      return this.#sql.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
+      const mark = readIn[topic];
+      const readTo = muted.includes(topic) ? (mark ?? after) : Math.max(after, mark ?? 0);
+      const next = readTo === after ? common.from : this.#rowIndexOf(readTo + 1);
+      return this.#sql.inTopic[end].all({ ...common, topic, readTo, next }) as UnreadColumns[];
     };
+  }
+
+  /** The last unread answers that stay in these threads, each of which comes with its read mark. */
+  inThreads(
+    query: UnreadQuery,
+    threads: readonly (readonly [MessageId, Seq])[],
+  ): readonly RowIndex[] {
+    const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, UNREAD_MAX);
+    const found = threads.flatMap(([root, readTo]) => {
+      const thread = { root: idBytes(root), next: this.#rowIndexOf(readTo + 1) };
+      return this.#sql.inThread.all({ ...common, ...thread }) as UnreadColumns[];
+    });
+    return found.map(([rowIndex]) => rowIndex).toSorted((a, b) => a - b);
+  }
+
+  /** The last answers from a row index on that stay in their threads and may mention everybody. The threads' read marks are not applied. */
+  toEverybodyInThreads(query: UnreadQuery, next: RowIndex): readonly RowIndex[] {
+    const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, UNREAD_MAX);
+    return (this.#sql.toEverybody.all({ ...common, next }) as UnreadColumns[]).map(([at]) => at);
   }
 
   #parametersOf(query: UnreadQuery, limit: number) {
@@ -77,8 +102,8 @@ export function idsAsJson(ids: readonly MessageId[]): string {
   return JSON.stringify(ids).replaceAll('-', '');
 }
 
-/** A plain text has neither mentions nor a parent, but counts as a mention if it is an announcement. */
-const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)} OR topic IN (SELECT value FROM json_each(@announcing)), 0)`;
+const MAY_MENTION_OR_REPLY = `coalesce(thread IS NOT NULL OR EXISTS (SELECT 1 FROM mentions WHERE place = rows.place)
+  OR topic IN (SELECT value FROM json_each(@announcing)), 0)`;
 
 /**
  * SQL for messages and missed calls by others, except those that the user read while they were pending, and those that precede a text that
@@ -104,12 +129,14 @@ function prepare(db: SqlDatabase) {
   const marks =
     'WITH marks (read_topic, read_to) AS MATERIALIZED (SELECT key, value FROM json_each(@readIn))';
   const isNewInTopic = 'coalesce(moved_at, seq) > coalesce(read_to, 0)';
-  const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
+  const isShown = 'topic NOT IN (SELECT value FROM json_each(@leftOut))';
   const movedIn = 'topic = +@topic AND moved_at > +@readTo AND place >= +@from AND place < +@next';
   const inAll = othersIn(
     'rows LEFT JOIN marks ON read_topic = +topic',
-    `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`,
+    `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${isShown})`,
   );
+  const inTopic = `${othersIn('rows INDEXED BY rows_moved', movedIn)}
+       UNION ALL ${othersIn('rows', 'topic = +@topic AND place >= +@next')}`;
   return {
     newestByAuthor: db
       .prepare(
@@ -121,10 +148,20 @@ function prepare(db: SqlDatabase) {
       first: ordered(`${marks} ${inAll}`, 'ASC'),
       last: ordered(`${marks} ${inAll}`, 'DESC'),
     },
-    inTopic: ordered(
-      `${othersIn('rows INDEXED BY rows_moved', movedIn)}
-       UNION ALL ${othersIn('rows', 'topic = +@topic AND place >= +@next')}`,
-      'ASC',
+    inTopic: { first: ordered(inTopic, 'ASC'), last: ordered(inTopic, 'DESC') },
+    toEverybody: ordered(
+      othersIn(
+        'rows',
+        `place IN (SELECT place FROM mentions WHERE person = x'' AND place >= +@next) AND +${STAYS_IN_THREAD}`,
+      ),
+      'DESC',
+    ),
+    inThread: ordered(
+      othersIn(
+        'rows INDEXED BY answers',
+        `thread = @root AND place >= +@next AND ${STAYS_IN_THREAD}`,
+      ),
+      'DESC',
     ),
   };
 }

@@ -8,6 +8,7 @@ import { titleOfOccurrence } from '../../shared/i18n/event-text.ts';
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
+import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
@@ -29,6 +30,7 @@ import type {
 } from '../../shared/view/query-results.ts';
 import {
   isMessageRow,
+  type RowFilter,
   type RowIndex,
   type ProtocolSummary,
   type Row,
@@ -43,9 +45,9 @@ import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-t
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable, type Steps } from './lists-table.ts';
+import { MentionsTable } from './mentions-table.ts';
 import { OpenLists } from './open-lists.ts';
 import { ProofsTable } from './proofs-table.ts';
-import { RepliesIndex } from './replies-index.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -62,16 +64,17 @@ import {
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
+import { ThreadsIndex } from './threads-index.ts';
 import { TopicUnreadCounts } from './topic-unread.ts';
-import { TopicsTable } from './topics-table.ts';
-import { UnreadRows } from './unread.ts';
+import { countedFor, TopicsTable } from './topics-table.ts';
+import { type UnreadColumns, UnreadRows } from './unread.ts';
 import {
   createViewSchema,
   openViewFile,
   stateAsStored,
   type StoredFoldState,
 } from './view-file.ts';
-import type { ViewSearchQuery, UnreadQuery, UnreadRowList } from './view-messages.ts';
+import type { ViewSearchQuery, UnreadAside, UnreadQuery, UnreadRowList } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import { listAt, pickedListsOf } from '../../shared/view/series.ts';
 import type { SeqRange } from '../../shared/holes/holes.ts';
@@ -110,7 +113,8 @@ export class ViewDatabase {
       hidden: new HiddenTable(db),
       lists: new ListsTable(db),
       proofs: new ProofsTable(db, this.#signatures),
-      replies: new RepliesIndex(db),
+      mentions: new MentionsTable(db),
+      threads: new ThreadsIndex(db),
       topics: new TopicsTable(db),
       search: new SearchIndex(db, () => this.#state.indexed),
     };
@@ -273,44 +277,94 @@ export class ViewDatabase {
     return low;
   }
 
-  /** The newest chat message or call; null if there is none. */
-  newest(): Row | null {
-    const stored = this.#sql.newest.get() as StoredRow | undefined;
+  /** The newest chat message or call in the view of all topics; null if there is none. */
+  newest(filter: Exclude<RowFilter, TopicId>): Row | null {
+    const count = this.countIn(filter);
+    const range = { from: Math.max(1, count), limit: 1 };
+    const [last = 0] =
+      count === this.rowCount
+        ? [count]
+        : this.#tables.topics.rowIndexesFrom(filter, range, this.rowCount);
+    const stored = this.#sql.newest.get({ last, ...parametersOf(filter) }) as StoredRow | undefined;
     return stored === undefined ? null : this.#read(stored);
   }
 
-  /** Counts the messages by others strictly between two row indexes. */
-  messagesBetween(after: RowIndex, before: RowIndex, selfPerson: PersonKey): SkippedRows | null {
-    const found = this.#sql.between.get(after, before, keyBytes(selfPerson));
-    const [count, first] = found as [number, RowIndex | null];
-    return first === null ? null : { count, first };
+  /** Counts the messages by others strictly between two row indexes. With a filter, `first` is a position within it. */
+  messagesBetween(
+    range: { readonly after: RowIndex; readonly before: RowIndex },
+    selfPerson: PersonKey,
+    filter?: RowFilter,
+  ): SkippedRows | null {
+    const parameters = { ...range, ...parametersOf(filter), self: keyBytes(selfPerson) };
+    const [count, first] = this.#sql.between.get(parameters) as [number, RowIndex | null];
+    if (first === null) return null;
+    return { count, first: filter === undefined ? first : this.countIn(filter, first) + 1 };
   }
 
-  /** Unread messages by others. For a topic, `first` is a position within it. */
+  /** Unread messages by others, in a topic or in the view of all topics. `first` is a position there. */
   unread(request: UnreadQuery): Unread {
     const { muted = [], topic } = request;
-    const found = this.#unread.find(request).flatMap(([rowIndex, mayMentionOrReply]) => {
-      const [row] = mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
-      const isMention = row !== undefined && this.#isMention(row, request);
-      const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
-      return isMuted ? [] : [{ rowIndex, isMention }];
-    });
-    const rowIndex = found[0]?.rowIndex ?? null;
-    const first =
-      rowIndex === null || topic === undefined ? rowIndex : this.countIn(topic, rowIndex) + 1;
-    const mentions = found.filter(({ isMention }) => isMention).length;
-    return { count: found.length, first, mentions };
+    const found = this.#unread.find(request);
+    const [rowIndex] = found[0] ?? [];
+    const first = rowIndex === undefined ? null : this.countIn(topic ?? { muted }, rowIndex) + 1;
+    return { count: found.length, first, mentions: this.#importantAmong(found, request).length };
+  }
+
+  #importantAmong(found: readonly UnreadColumns[], reader: UnreadQuery): readonly Row[] {
+    const rowIndexes = found.flatMap(([rowIndex, mayMentionOrReply]) =>
+      mayMentionOrReply === 1 ? rowIndex : [],
+    );
+    return this.#rowsAt(rowIndexes).filter((row) => this.#isMention(row, reader));
+  }
+
+  /** A person follows the threads in which they have written or are mentioned by name. */
+  unreadAside(request: UnreadQuery & { readonly threads: readonly MessageId[] }): UnreadAside {
+    const { muted = [], readIn = {}, selfPerson } = request;
+    const { mentions, threads } = this.#tables;
+    const isFollowed = (root: MessageId): boolean =>
+      threads.hasWrittenIn(idBytes(root), selfPerson) ||
+      mentions.isNamedIn(idBytes(root), selfPerson);
+    const allReadTo = readIn[ALL_THREADS] ?? 0;
+    const from = this.rowIndexOf(allReadTo + 1);
+    const marked = threads
+      .activeFrom(from)
+      .filter(isFollowed)
+      .map((root) => [root, Math.max(allReadTo, readIn[threadMarkKey(root)] ?? 0)] as const);
+    const unread = this.#unread.inThreads(request, marked);
+    const toEverybody = this.#unread
+      .toEverybodyInThreads(request, from)
+      .flatMap((rowIndex) => (unread.includes(rowIndex) ? [] : this.rows(rowIndex, 1)))
+      .filter(({ seq, threadRoot = '' }) => seq > (readIn[threadMarkKey(threadRoot)] ?? 0))
+      .filter((row) => row.kind === 'text' && isMentioned(row, selfPerson));
+    const answers = [...this.#rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
+    const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
+    const inMuted = muted.flatMap((topic) => this.#importantAmong(findInTopic(topic), request));
+    return {
+      rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
+      followed: request.threads.filter(isFollowed),
+      threadsReadTo: Math.min(threads.lastSeq, ...answers.map(({ seq }) => seq - 1)),
+    };
+  }
+
+  /** The newest messages by others that mention a person, the newest first. */
+  mentionsOf(person: PersonKey, limit: number): Row[] {
+    const found: Row[] = [];
+    for (let before = this.rowCount + 1; before > 0 && found.length < limit;) {
+      const page = this.#tables.mentions.newestOf(person, before, limit);
+      const rows = this.#rowsAt(page).toReversed();
+      found.push(...rows.filter((row) => row.kind === 'text' && isMentioned(row, person)));
+      before = page[limit - 1] ?? 0;
+    }
+    return found.slice(0, limit);
   }
 
   unreadRows(request: UnreadQuery): UnreadRowList {
-    const { muted = [] } = request;
     const rows: Row[] = [];
     let [others, unlisted] = [0, 0];
     for (const [rowIndex, mayMentionOrReply] of this.#unread.find(request, UNREAD_MAX, 'last')) {
       const hasRoom = others < UNREAD_ROWS_LISTED;
       const [row] = hasRoom || mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
       if (row !== undefined && this.#isMention(row, request)) rows.push(row);
-      else if (muted.includes(row?.topic ?? '')) continue;
       else if (row === undefined || !hasRoom) unlisted += 1;
       else {
         rows.push(row);
@@ -346,25 +400,32 @@ export class ViewDatabase {
     return this.#topicUnread.of(topics, request);
   }
 
-  /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
-  rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
-    const rowIndexes = JSON.stringify(this.#tables.topics.rowIndexesFrom(topic, from, limit));
-    const found = this.#sql.readAt.all(rowIndexes) as StoredRow[];
-    return found.map((stored, i) => ({
-      ...this.#read(stored),
-      rowIndex: from + i,
-      protocolEventsBefore: null,
-    }));
+  /** Up to `limit` rows of a filter from a position on. Their `rowIndex` is their position there. */
+  rowsIn(filter: RowFilter | undefined, from: RowIndex, limit: number): Row[] {
+    if (filter === undefined || this.countIn(filter) === this.rowCount)
+      return this.rows(from, limit);
+    const rowIndexes = this.#tables.topics.rowIndexesFrom(filter, { from, limit }, this.rowCount);
+    return this.#rowsAt(rowIndexes).map((row, i) => this.atPosition(filter, row, from + i));
   }
 
-  /** The number of a topic's rows before a row index; by default, all of them. */
-  countIn(topic: TopicId, before: RowIndex = this.rowCount + 1): number {
-    return this.#tables.topics.countBefore(topic, before);
+  /** A row as a filter shows it. A topic has no protocol events. */
+  atPosition(filter: RowFilter, row: Row, rowIndex: RowIndex): Row {
+    return { ...row, rowIndex, ...(typeof filter === 'string' && { protocolEventsBefore: null }) };
   }
 
-  /** A counter that changes whenever the positions of this topic's rows may have changed. */
-  shiftsIn(topic: TopicId): number {
-    return this.#tables.topics.shiftsIn(topic);
+  #rowsAt(rowIndexes: readonly RowIndex[]): Row[] {
+    const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
+    return found.map((stored) => this.#read(stored));
+  }
+
+  /** The number of a filter's rows before a row index; by default, all of them. */
+  countIn(filter: RowFilter, before: RowIndex = this.rowCount + 1): number {
+    return this.#tables.topics.countBefore(filter, before);
+  }
+
+  /** A counter that changes whenever the positions of this filter's rows may have changed. */
+  shiftsIn(filter: RowFilter): number {
+    return this.#tables.topics.shiftsIn(filter);
   }
 
   newestByAuthor(upTo: Seq): Record<PersonKey, MessageId> {
@@ -407,11 +468,10 @@ export class ViewDatabase {
     });
   }
 
-  /** The newest `limit` direct and indirect replies to a message with a seq below `before`, in log order. */
+  /** The newest `limit` answers in a thread with a seq below `before`, in log order. */
   thread(root: MessageId, before: Seq, limit: number): Row[] {
-    const rowIndexes = this.#tables.replies.threadOf(idBytes(root), before, limit);
-    const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
-    return found.map((stored) => this.#read(stored));
+    const { threads } = this.#tables;
+    return this.#rowsAt(threads.answersTo(idBytes(root), this.rowIndexOf(before), limit));
   }
 
   /** Null for a message that is not final. */
@@ -465,8 +525,8 @@ export class ViewDatabase {
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
   #read(stored: StoredRow, upTo = this.seq, steps: Steps = 'all'): Row {
     const signed = this.#readSigned(stored);
-    const replyCount = isMessageRow(signed) ? this.#tables.replies.countOf(stored[2]) : 0;
-    const row = replyCount === 0 ? signed : { ...signed, replyCount };
+    const summary = isMessageRow(signed) ? this.#tables.threads.summaryOf(stored[2]) : null;
+    const row = summary === null ? signed : { ...signed, ...summary };
     if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
     const changes = this.#tables.changes.of(row.id, stored[4]);
@@ -510,6 +570,14 @@ export class ViewDatabase {
   }
 }
 
+/** SQL for `passesFilter`, with the parameters of {@link parametersOf}. */
+const PASSES_FILTER = `coalesce(topic IN (SELECT value FROM json_each(@counted)), 0) = @isTopic`;
+
+function parametersOf(filter: RowFilter | undefined) {
+  const counted = JSON.stringify(filter === undefined ? [] : countedFor(filter));
+  return { counted, isTopic: Number(typeof filter === 'string') };
+}
+
 function prepare(db: SqlDatabase) {
   const rowsWhere = (rest: string) => db.prepare(`SELECT ${COLUMNS} FROM rows WHERE ${rest}`).raw();
   return {
@@ -520,12 +588,14 @@ function prepare(db: SqlDatabase) {
     readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND ${IS_LIST}`),
-    newest: rowsWhere(`kind IN (${TEXT_ROW}, ${CALL_ROW}) ORDER BY place DESC LIMIT 1`),
+    newest: rowsWhere(
+      `place <= @last AND kind IN (${TEXT_ROW}, ${CALL_ROW}) AND ${PASSES_FILTER} ORDER BY place DESC LIMIT 1`,
+    ),
     seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND ${CAN_BE_UNREAD} AND NOT ${isBy('?')}`,
+         WHERE place > @after AND place < @before AND ${CAN_BE_UNREAD} AND NOT ${isBy('@self')} AND ${PASSES_FILTER}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

@@ -7,16 +7,17 @@ import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
+import { MENTIONS_LAYOUT } from './mentions-table.ts';
 import { PROOFS_LAYOUT } from './proofs-table.ts';
-import { REPLIES_LAYOUT } from './replies-index.ts';
 import { SUMMARY_NAMES } from './stored-row.ts';
+import { THREADS_LAYOUT } from './threads-index.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 26;
+const VERSION = 27;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -43,7 +44,8 @@ CREATE TABLE rows (
   topic         TEXT,
   final_at      INTEGER,
   moved_at      INTEGER,
-  reply_to      BLOB
+  reply_to      BLOB,
+  thread        BLOB
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
@@ -56,8 +58,9 @@ CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NU
 ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}
+${MENTIONS_LAYOUT}
 ${PROOFS_LAYOUT}
-${REPLIES_LAYOUT}
+${THREADS_LAYOUT}
 ${TOPICS_LAYOUT}
 ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};

@@ -22,7 +22,7 @@ import type {
   SkippedRows,
   Unread,
 } from '../../shared/view/query-results.ts';
-import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type { RowFilter, RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import type { SeqRange } from '../../shared/holes/holes.ts';
@@ -79,37 +79,33 @@ export type ViewReply =
   | { readonly kind: 'bug'; readonly view: ViewNumber; readonly bug: Error }
   | { readonly kind: 'answered'; readonly token: number; readonly answer: unknown };
 
-/** An incremental update of a view. */
-export interface ViewUpdate {
+/** What has changed in all rows of a view, or in those of a filter. The `rowIndex` of a filter's row is its position there. */
+export interface RowChanges {
   /** The rows were renumbered: all rows read earlier are invalid. */
   readonly isRenumbered: boolean;
-  /** Seq of the last applied entry. */
-  readonly seq: Seq;
+  /** A message was moved into the filter or out of it: older rows may have other row indexes now. */
+  readonly isShifted: boolean;
   /** The index of the last row. */
   readonly rowCount: RowIndex;
-  /** Elections and voter-set changes since the last row. */
-  readonly protocolEventsAfter: ProtocolSummary | null;
-  readonly leaderChange: LeaderChange | undefined;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */
   readonly skipped: SkippedRows | null;
-  /** The newest chat message; null if there is none. */
+}
+
+/** An incremental update of a view. */
+export interface ViewUpdate extends RowChanges {
+  /** Seq of the last applied entry. */
+  readonly seq: Seq;
+  /** Elections and voter-set changes since the last row. */
+  readonly protocolEventsAfter: ProtocolSummary | null;
+  readonly leaderChange: LeaderChange | undefined;
+  /** The newest chat message in the view of all topics; null if there is none. */
   readonly newest: Row | null;
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
-  /** The same change in the topic that is shown; null while none is. */
-  readonly topicUpdate: TopicUpdate | null;
-}
-
-/** An incremental update of a topic. The `rowIndex` of its rows is their position in the topic. */
-export interface TopicUpdate extends Pick<
-  ViewUpdate,
-  'isRenumbered' | 'rowCount' | 'rows' | 'skipped'
-> {
-  readonly topic: TopicId;
-  /** A message was moved in or out: older rows may have other row indexes now. */
-  readonly isShifted: boolean;
+  /** The same change in the rows that the window shows. */
+  readonly shown: RowChanges & { readonly filter: RowFilter };
 }
 
 /** The result type of each query. */
@@ -118,6 +114,8 @@ export interface ViewAnswers {
   readonly rowIndex: RowIndex;
   readonly unread: Unread;
   readonly 'unread-rows': UnreadRowList;
+  readonly 'unread-aside': UnreadAside;
+  readonly mentions: readonly Row[];
   readonly 'unread-in': Patch<number>;
   readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
   readonly show: null;
@@ -129,23 +127,27 @@ export interface ViewAnswers {
 }
 
 export type ViewQuery =
-  /** Rows starting at an index. In every query that has a `topic`, row indexes are positions within that topic. */
+  /** Rows starting at an index. In every query that has a `filter`, row indexes are positions within that filter. */
   | {
       readonly kind: 'rows';
       readonly from: RowIndex;
       readonly limit: number;
-      readonly topic?: TopicId | undefined;
+      readonly filter?: RowFilter | undefined;
     }
   /** The index of the first row at or after this seq; one past the last row if there is none. */
-  | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly topic?: TopicId | undefined }
+  | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly filter?: RowFilter | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuery)
   | ({ readonly kind: 'unread-rows' } & UnreadQuery)
+  /** `threads` are the roots of the pending answers. */
+  | ({ readonly kind: 'unread-aside'; readonly threads: readonly MessageId[] } & UnreadQuery)
+  /** The newest messages that mention the user, the newest first. */
+  | { readonly kind: 'mentions'; readonly limit: number }
   /** How the unread counts per topic have changed since the last such query. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
   /** Each author's newest message up to a seq. It scans all rows. */
   | { readonly kind: 'newest-by-author'; readonly upTo: Seq }
-  /** Selects the topic for `ViewUpdate.topicUpdate`, or none. The first such change is emitted before the answer. */
-  | { readonly kind: 'show'; readonly topic: TopicId | null }
+  /** Selects the filter for `ViewUpdate.shown`. The first such change is emitted before the answer. */
+  | { readonly kind: 'show'; readonly topic: TopicId | null; readonly muted: readonly TopicId[] }
   /** The newest lists that are not closed. */
   | { readonly kind: 'lists'; readonly limit: number }
   /** Rows of messages, without those that are not final. */
@@ -191,6 +193,16 @@ export interface UnreadRowList {
   readonly unlisted: number;
 }
 
+/** The unread messages that concern the user, and that the view of all topics leaves out. */
+export interface UnreadAside {
+  /** The answers in the threads that the user follows, and the important messages in muted topics. */
+  readonly rows: readonly Row[];
+  /** Those of the query's threads that the user follows. */
+  readonly followed: readonly MessageId[];
+  /** No answer up to this seq is unread. */
+  readonly threadsReadTo: Seq;
+}
+
 /** Defines which messages are unread. */
 export interface UnreadQuery {
   readonly sentElsewhere?: SentElsewhere | undefined;
@@ -206,9 +218,9 @@ export interface UnreadQuery {
   readonly readByAuthor?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The members whose messages are never unread. */
   readonly blocked?: readonly PersonKey[] | undefined;
-  /** Read marks per topic. */
+  /** Read marks per topic and per thread (shared/protocol/topic-reads.ts). That of a muted topic or of a thread holds even below `after`. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
-  /** In these topics, only mentions and replies count for the whole conversation. */
+  /** The view of all topics leaves these out. */
   readonly muted?: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;
   /** Only the messages of this topic. */

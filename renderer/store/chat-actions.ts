@@ -12,10 +12,13 @@ import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { ShownText } from './conversation/rows.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';
 
-/** A final row, and its topic if that is known. */
+/** A final row. With its `id` comes all that is known of its place. */
 export interface RowAddress {
+  readonly id?: MessageId;
   readonly seq: Seq;
   readonly topic?: TopicId | undefined;
+  readonly threadRoot?: MessageId | undefined;
+  readonly staysInThread?: true | undefined;
 }
 
 export interface ChatActions
@@ -41,7 +44,7 @@ export interface ChatActions
   readonly proposeGroup: (proposal: GroupProposal | null) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
-   * Jumps to a row and highlights it briefly. With `keepsReturnPosition` the jump continues a series,
+   * Jumps to a row and highlights it briefly, in its thread if it stays there. With `keepsReturnPosition` the jump continues a series,
    * and `goBack` returns to the position before the first one.
    */
   readonly goTo: (row: RowAddress, keepsReturnPosition?: boolean) => void;

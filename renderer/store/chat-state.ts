@@ -14,7 +14,7 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../shared/ipc/people.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
-import type { MessageId, PeerError, PersonKey, TopicId } from '../../shared/model.ts';
+import type { MessageId, PeerError, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -58,7 +58,7 @@ export type DialogState =
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'reach' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }
-  | { readonly kind: 'bookmarks' | 'profile' }
+  | { readonly kind: 'bookmarks' | 'mentions' | 'profile' }
   | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
   | { readonly kind: 'restore-passkey' }
@@ -224,6 +224,8 @@ export interface ChatState {
   readonly searchRequest: OpenSearchRequest | null;
   /** The message whose thread is open. */
   readonly threadRoot: MessageId | null;
+  /** The answer in it that the last jump has gone to. Each jump is a new object, compared by identity. */
+  readonly soughtAnswer: { readonly id: MessageId; readonly seq: Seq | null } | null;
   readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;

@@ -8,7 +8,7 @@ import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
-import type { ChatActions, RowAddress } from './chat-actions.ts';
+import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { createComposerActions } from './composer/composer-actions.ts';
 import {
@@ -20,12 +20,7 @@ import {
   VIEWPORT_SLACK,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import {
-  hasLoadedSeq,
-  messageById,
-  pendingIndexOf,
-  rowIndexOf,
-} from './conversation/references.ts';
+import { createNavigation } from './conversation/navigation.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { Drafts, type DraftsState } from './composer/drafts.ts';
 import { createFeed } from './feed.ts';
@@ -33,10 +28,10 @@ import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
 import { SendOrder } from './files/send-order.ts';
 import { openJournal } from './open-journal.ts';
-import { type PlaceActions, PlaceSwitcher } from './composer/place-switcher.ts';
+import { PlaceSwitcher } from './composer/place-switcher.ts';
 import { reportReadInThread, reportReadMark, reportReadUpTo } from './read-mark.ts';
 import { INITIAL_STATE } from './reducer.ts';
-import { createIpcRequests, type IpcRequests } from './requests.ts';
+import { createIpcRequests, ignoreFailure, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
 import { createStateStore, type StateStore } from './state-store.ts';
 
@@ -73,6 +68,7 @@ export function createChatStore(
   const drafts: Drafts = new Drafts(journal, store);
   const stopDrafts = drafts.start();
   const switcher = new PlaceSwitcher({ bridge, drafts, feed, journal, requests, store });
+  const navigation = createNavigation(bridge, store, switcher.actions);
   const files = new DraftAttachments({ drafts, journal, order: sendOrder, requests, store });
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
@@ -80,7 +76,7 @@ export function createChatStore(
     ...createActions(requests, store),
     forwardMessage: createForwarding(requests, store),
     ...switcher.actions,
-    ...createNavigation(bridge, store, switcher.actions),
+    ...navigation.actions,
     ...createSelectionActions(store),
     ...fileActions,
     ...createAttachmentActions(requests, store),
@@ -106,6 +102,7 @@ export function createChatStore(
       stopFiles();
       stopReadReports();
       stopCommands();
+      navigation.stop();
     },
   };
 }
@@ -164,86 +161,6 @@ function createActions(requests: IpcRequests, store: StateStore) {
     },
     showWarning: store.showWarning,
     dismissWarning: () => store.setFields({ warning: null }),
-  } satisfies Partial<ChatActions>;
-}
-
-/** Search and navigation actions for the selected conversation. */
-function createNavigation(bridge: LockstepBridge, store: StateStore, places: PlaceActions) {
-  const selected = (): GroupRef | null => store.getState().app.selected;
-  let latestJump = 0;
-
-  function scrollToRow(rowIndex: RowIndex, keepsReturnPosition: boolean): void {
-    store.setFields({ scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition } });
-  }
-
-  /** Resolves once the conversation on screen has its rows. */
-  function whenLoaded(): Promise<void> {
-    return store.waitFor(({ destination }) => destination === null);
-  }
-
-  /** Leaves the topic on screen unless the row is known to be in it. */
-  async function goTo({ seq, topic }: RowAddress, keepsReturnPosition: boolean): Promise<void> {
-    const group = selected();
-    if (group === null) return;
-    latestJump += 1;
-    const generation = latestJump;
-    const { conversation } = store.getState();
-    const shown = conversation.topic;
-    const isInTopic = shown === undefined || shown === topic || hasLoadedSeq(conversation, seq);
-    if (!isInTopic) void places.selectTopic({ topic: null });
-    if (store.getState().destination !== null) await whenLoaded();
-    const rowIndex = await bridge.findRowIndex({
-      group,
-      seq,
-      ...topicFilterOf(store.getState().conversation),
-    });
-    // Drop the result if a newer jump or another group has superseded it.
-    if (generation !== latestJump || group !== selected()) return;
-    scrollToRow(Math.min(rowIndex, store.getState().conversation.rowCount), keepsReturnPosition);
-  }
-
-  /** The place must be chosen in the tap, so it is the view of all topics, unless the message is among the rows on screen. */
-  async function openMessage(group: GroupRef, messageId: MessageId): Promise<void> {
-    latestJump += 1;
-    const generation = latestJump;
-    const isSuperseded = (): boolean => generation !== latestJump || group !== selected();
-    const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, messageId);
-    if (group !== selected() || loaded() === null) void places.selectTopic({ group, topic: null });
-    await whenLoaded();
-    if (isSuperseded()) return;
-    const rowIndex =
-      loaded() ??
-      (await bridge.findMessages({ group, messages: [messageId] }))[0]?.rowIndex ??
-      null;
-    if (rowIndex !== null && !isSuperseded()) scrollToRow(rowIndex, false);
-  }
-
-  return {
-    openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
-    goTo: (row, keepsReturnPosition = false) => ignoreFailure(goTo(row, keepsReturnPosition)),
-    goToMessage: (message, keepsReturnPosition = false) => {
-      const pendingIndex = pendingIndexOf(store.getState().conversation, message);
-      const { seq, topic } = messageById(store.getState(), message) ?? {};
-      if (typeof seq === 'number') ignoreFailure(goTo({ seq, topic }, keepsReturnPosition));
-      if (pendingIndex === null) return;
-      latestJump += 1;
-      scrollToRow(pendingIndex, keepsReturnPosition);
-    },
-    goBack: () => {
-      latestJump += 1;
-      store.setFields({ scrollRequest: { kind: 'back' } });
-    },
-    openSearch: (query = null) =>
-      store.setFields({
-        dialog: null,
-        threadRoot: null,
-        searchRequest: { query },
-        highlightedQuery: query ?? '',
-      }),
-    openThread: (threadRoot) =>
-      store.setFields({ threadRoot, searchRequest: null, highlightedQuery: '' }),
-    endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
-    highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
 }
 
@@ -352,11 +269,4 @@ function createPageLoader(
     if (conversation !== before.conversation) loadMissingPages();
   });
   return { showRange, close };
-}
-
-/** For requests whose failure does not affect the UI. */
-function ignoreFailure(answer: Promise<unknown>): void {
-  answer.catch(() => {
-    // The main process logs its own failures, and the renderer has nothing to do or show.
-  });
 }

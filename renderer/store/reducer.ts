@@ -96,6 +96,7 @@ type PlainField =
   | 'heldTexts'
   | 'searchRequest'
   | 'threadRoot'
+  | 'soughtAnswer'
   | 'listNotice';
 
 /** The values of the selected group's fields while no group is selected. */
@@ -118,6 +119,7 @@ const NO_GROUP = {
   scrollRequest: null,
   searchRequest: null,
   threadRoot: null,
+  soughtAnswer: null,
   highlightedQuery: '',
   listNotice: null,
   warning: null,
@@ -374,6 +376,7 @@ function applySnapshot(
     bookmarks: new Set(snapshot.bookmarks),
     searchRequest,
     threadRoot: isSamePlace ? state.threadRoot : null,
+    soughtAnswer: isSamePlace ? state.soughtAnswer : null,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     storedDrafts:
       phase.kind === 'open' || phase.kind === 'joining'
@@ -429,7 +432,7 @@ function applyRows(state: ChatState, update: RowsUpdate): ChatState {
     ...state,
     conversation,
     attention: attentionAfterRows(state, conversation, update),
-    referencedRows: referencedAfter(state, update.rows),
+    referencedRows: referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]),
   };
 }
 

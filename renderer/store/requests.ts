@@ -56,3 +56,10 @@ export function createIpcRequests(ask: Ask, selected: () => GroupRef | null): Ip
 export function describeFailure(error: unknown): string {
   return t.errors.noAnswer(error instanceof Error ? error.message : '');
 }
+
+/** For requests whose failure does not affect the UI. */
+export function ignoreFailure(answer: Promise<unknown>): void {
+  answer.catch(() => {
+    // The main process logs its own failures, and the renderer has nothing to do or show.
+  });
+}

@@ -30,6 +30,7 @@ import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { Blocks } from '../../shared/view/concealment.ts';
+import { isThreadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';
@@ -115,14 +116,15 @@ function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerK
   ];
 }
 
-/** How far a person has read, in the group or in one topic, on whichever device; 0 if it is unknown. */
+/** How far a person has read, in the group, in one topic or in one thread, on whichever device; 0 if it is unknown. */
 export function readMarkOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
   topic = '',
 ): Seq {
   const markOf = (key: PeerKey): Seq =>
-    Math.max(presence.readReceipts[key] ?? 0, presence.readIn?.[key]?.[topic] ?? 0);
+    presence.readIn?.[key]?.[topic] ??
+    (isThreadMarkKey(topic) ? 0 : (presence.readReceipts[key] ?? 0));
   return Math.max(...deviceKeysOf(status, who).map(markOf));
 }
 
@@ -444,14 +446,19 @@ export const groupColours = lazyFor(
   },
 );
 
+/** The number of unread messages that mention the user, reply to them or are in their threads, in all groups. */
+export function unreadMentionsIn({ app }: ChatState): number {
+  return app.groups.reduce((sum, { mentions }) => sum + mentions, 0);
+}
+
 /** A group's unread count. The renderer keeps that of the selected group itself. */
 export function unreadIn(
   { app, attention, conversation, destination }: ChatState,
-  { ref, unread }: GroupCard,
+  { ref, unread, unreadAside = 0 }: GroupCard,
 ): number {
   // In a topic view the renderer does not see other topics' messages, so use the main process's count.
   return ref === app.selected && conversation.topic === undefined && destination === null
-    ? attention.unreadCount
+    ? attention.unreadCount + unreadAside
     : unread;
 }
 

@@ -53,6 +53,19 @@ export function topicFor(
   return topic === undefined ? {} : { topic };
 }
 
+/** Where a new message stands. In a thread it stays there, unless `isAlsoSent`. A reply outside a thread joins that of its parent. */
+export function placementFor(
+  state: ChatState,
+  place: Place,
+  { isAlsoSent, replyTo }: { readonly isAlsoSent: boolean; readonly replyTo: MessageId | null },
+): { readonly topic?: TopicId; readonly thread?: MessageId; readonly isThreadOnly?: true } {
+  const topic = topicFor(state, place, replyTo);
+  if (place.thread !== undefined)
+    return { ...topic, thread: place.thread, ...(!isAlsoSent && { isThreadOnly: true }) };
+  const parent = replyTo === null ? null : messageById(state, replyTo);
+  return parent ? { ...topic, thread: parent.threadRoot ?? parent.id } : topic;
+}
+
 /** Whether a topic that is not visible has a draft with text or files. Null stands for the view of all topics. */
 export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean {
   const { app, conversation, draftAttachments } = state;

@@ -102,6 +102,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return app.selected !== null && phase.kind !== 'joining';
     case 'search-all':
     case 'bookmarks':
+    case 'mentions':
       return app.groups.length > 0;
     case 'next-group':
     case 'previous-group':
@@ -221,6 +222,11 @@ export function createCommandRunner(
       case 'leave-group':
         if (selected !== null) openDialog({ kind: command, group: selected });
         return;
+      // The compiler matches a union of at most 25 kinds with `DialogState`.
+      case 'bookmarks':
+      case 'mentions':
+      case 'profile':
+        return openDialog({ kind: command });
       default:
         openDialog({ kind: command });
     }

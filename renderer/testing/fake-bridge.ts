@@ -50,7 +50,7 @@ export interface FakeAnswers {
   thread: readonly Row[];
   /** The result of any search. */
   found: SearchResult;
-  /** The saved messages, and the result of any search in all groups. */
+  /** The saved messages, the mentions, and the result of any search in all groups. */
   listing: MessageListing;
   start: Result<null, FormError>;
   join: Result<null, FormError>;
@@ -226,6 +226,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     search: () => answers.found,
     searchAllGroups: () => answers.listing,
     getBookmarks: () => answers.listing,
+    getMentions: () => answers.listing,
     // In the fixtures, a row's position equals its sequence number.
     findRowIndex: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),

@@ -143,6 +143,10 @@ export interface GroupCard extends Blocks {
   readonly unread: number;
   /** The number of unread messages that mention or reply to the user. */
   readonly mentions: number;
+  /** How many of both the view of all topics leaves out: they are in threads or in muted topics. Absent if there are none. */
+  readonly unreadAside?: number;
+  /** The roots of the threads with unread answers; absent if there are none. */
+  readonly unreadThreads?: readonly MessageId[];
   /** The group's notification level; null for the global setting. */
   readonly notificationLevel: NotificationLevel | null;
   /** The end of a timed mute, milliseconds since 1970; absent once it is over. */
@@ -461,6 +465,8 @@ export interface ConversationRows {
   readonly rowGeneration: number;
   /** The view has only this topic's rows, with their own indexes. Absent in the all-topics view. */
   readonly topic?: TopicId;
+  /** The topics that the all-topics view leaves out; absent if there are none. */
+  readonly muted?: readonly TopicId[];
   /** The last sequence number that the view covers. */
   readonly seq: Seq;
   /** The index of the last row; 0 if there is none. */
@@ -478,7 +484,7 @@ export interface PresenceView {
   readonly typing: readonly PeerKey[];
   /** Read receipts: each device's read mark. */
   readonly readReceipts: Readonly<Record<PeerKey, Seq>>;
-  /** Each device's read marks of the topics that it has read further. */
+  /** Each device's read marks of topics and threads (shared/protocol/topic-reads.ts). */
   readonly readIn?: Readonly<Record<PeerKey, Readonly<Record<TopicId, Seq>>>>;
   /**
    * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before
@@ -613,7 +619,9 @@ export interface RowsUpdate extends ConversationRows {
   readonly caughtUpAt: Seq;
   /** Entries up to here are not new even if they arrive now: the user has read them, or had not joined yet. */
   readonly unreadAfterSeq?: Seq;
-  /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */
+  /** New and changed rows that this view leaves out, with their indexes in the whole conversation. Absent if there are none. */
+  readonly elsewhere?: readonly Row[];
+  /** A message was moved into or out of the view, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
 }
 

@@ -10,7 +10,7 @@ import {
   positiveInteger,
   tap,
   text,
-  topic,
+  placement,
 } from './schemas.ts';
 import * as v from 'valibot';
 
@@ -31,7 +31,7 @@ const sending = v.object({
   /** Only one file of a batch carries `text` and `replyTo`. */
   text,
   replyTo: v.nullable(message),
-  topic: v.optional(topic),
+  ...placement,
   /** How many files share the size limit for reduced pictures; 0 in a group without a mailbox, which needs none. */
   batchSize: integer(0, Number.MAX_SAFE_INTEGER),
 });

@@ -1,4 +1,4 @@
-/** The IPC data types for features that span all groups: saved messages and search. */
+/** The IPC data types for features that span all groups: saved messages, mentions and search. */
 import type { Media } from '../files/attachment.ts';
 import type { MessageId } from '../model.ts';
 import type { HighlightRange } from '../view/search-text.ts';
@@ -22,6 +22,10 @@ export interface ListedMessage {
   readonly marks: readonly HighlightRange[];
   /** Absent without a file. */
   readonly media?: Media;
+  /** In the list of mentions: how many unread messages the line stands for. */
+  readonly unread?: number;
+  /** In the list of mentions: the beginning of the first message of the thread in which it stays. */
+  readonly threadTitle?: string;
 }
 
 export interface MessageListing {

@@ -26,7 +26,7 @@ import type { FileState } from '../status/peer.ts';
 import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import type { ListVersion } from '../view/query-results.ts';
-import type { RowIndex, Row } from '../view/row.ts';
+import { type RowIndex, type Row, UNREAD_MAX } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
 import { callReport, type CallSession, type ScreenSource } from './calls.ts';
@@ -81,6 +81,7 @@ import {
   newOption,
   occurrence,
   option,
+  placement,
   positiveInteger,
   schedule,
   settings,
@@ -223,7 +224,7 @@ export const GROUP_REQUESTS = {
 
 /** Read state of a group; handled by main/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
-  /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
+  /** Marks everything up to `seq`, and all pending messages, as read, apart from threads and muted topics; with `topic`, only that topic's messages. */
   markRead: groupRequest(
     'automatic',
     { seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) },
@@ -234,6 +235,16 @@ export const READ_STATE_REQUESTS = {
     'automatic',
     { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
     orNull<number>,
+  ),
+  /** Marks a thread's answers up to `seq`, and its answers in `pending`, as read. */
+  markThreadRead: groupRequest(
+    'automatic',
+    {
+      thread: message,
+      seq: integer(0, Number.MAX_SAFE_INTEGER),
+      pending: listOf(message, UNREAD_MAX),
+    },
+    noResult,
   ),
   /** While joining: the user has read the other guests' greetings up to the time `until`. */
   markGreetingsRead: groupRequest(
@@ -453,6 +464,12 @@ export const LISTING_REQUESTS = {
     { limit: integer(1, BOOKMARKS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
+  /** The unread messages that concern the user, with one line for each thread, and then the mentions that are read. */
+  getMentions: appRequest(
+    'transient',
+    { limit: integer(1, GROUP_HITS_MAX) },
+    (): MessageListing => EMPTY_LISTING,
+  ),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
   searchAllGroups: appRequest(
     'transient',
@@ -644,7 +661,7 @@ export const SAFETY_NUMBER_REQUESTS = {
 
 /** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
-  /** Final rows from a row index on; with `topic`, by their indexes within that topic. */
+  /** Final rows from a row index on, by their indexes within `topic` or else within the view of all topics. */
   loadRows: groupRequest(
     'transient',
     { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
@@ -654,7 +671,7 @@ export const QUERY_REQUESTS = {
   getLists: groupRequest('transient', { limit: integer(1, 100) }, orEmpty<ListVersion>),
   /** The rows of these messages; messages that are not final are omitted. */
   findMessages: groupRequest('transient', { messages: listOf(message, 100) }, orEmpty<Row>),
-  /** The newest final replies to a message and to its replies, with a seq below `before`, in log order. */
+  /** The newest final answers in a message's thread, with a seq below `before`, in log order. */
   getThread: groupRequest(
     'transient',
     { message, before: positiveInteger, limit: integer(1, 500) },
@@ -677,6 +694,8 @@ export const QUERY_REQUESTS = {
     { query: shortString, before: v.nullable(positiveInteger), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
+  /** The row with this sequence number, wherever it stands; null if that entry has none. */
+  findRow: groupRequest('transient', { seq: positiveInteger }, orNull<Row>),
   /** The index of the row with this sequence number, or of the next row: not every entry has one. */
   findRowIndex: groupRequest(
     'transient',
@@ -705,7 +724,7 @@ export const FILE_REQUESTS = {
       tap,
       text,
       replyTo: v.nullable(message),
-      topic: v.optional(topic),
+      ...placement,
     },
     orError<MessageId>,
   ),
@@ -739,7 +758,7 @@ export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: groupRequest(
     'journalled',
-    { text, replyTo: v.nullable(message), topic: v.optional(topic) },
+    { text, replyTo: v.nullable(message), ...placement },
     orError<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */

@@ -128,6 +128,13 @@ export const linkPreview = v.strictObject({
 /** The fields of a `DraftScope`. */
 export const draftScope = { topic: v.optional(topic), thread: v.optional(message) };
 
+/** Where a new message stands. See `Text`. */
+export const placement = {
+  topic: v.optional(topic),
+  thread: v.optional(message),
+  isThreadOnly: v.optional(v.boolean()),
+};
+
 export const draftTarget = v.variant('kind', [
   v.strictObject({ kind: v.literal('reply'), message }),
   v.strictObject({

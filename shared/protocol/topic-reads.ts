@@ -1,22 +1,45 @@
 /**
- * The part of a read receipt that covers topics which were read beyond its seq. It ends a presence frame or a letter, and is
- * left out if it is empty.
+ * The part of a read receipt that its seq does not speak for: the topics that were read further, and the threads and muted topics, which
+ * the view of all topics leaves out. It ends a presence frame or a letter, and is left out if it is empty.
  *
  *     count 1 · [topic 8 · seq 8]
  */
-import type { Seq, TopicId } from '../model.ts';
+import type { MessageId, Seq, TopicId } from '../model.ts';
 import type { ByteReader } from './wire/byte-reader.ts';
 import type { ByteWriter } from './wire/byte-writer.ts';
 
-const TOPICS_MAX = 16;
+/** For each of the three kinds of mark. */
+const MARKS_MAX = 16;
 const MARK_BYTES = 16;
 
 export type TopicReads = Readonly<Record<TopicId, Seq>>;
 
-/** The highest marks beyond `readTo`; undefined if there are none. */
-export function topicReadsOf(readIn: TopicReads | undefined, readTo: Seq): TopicReads | undefined {
-  const ahead = Object.entries(readIn ?? {}).filter(([, seq]) => seq > readTo);
-  const highest = ahead.toSorted((a, b) => a[1] - b[1]).slice(-TOPICS_MAX);
+const THREAD_PREFIX = 'ffff';
+
+/** The key of a mark that holds for every thread. Only the user's own devices get it. */
+export const ALL_THREADS = THREAD_PREFIX.padEnd(16, '0');
+
+/** A thread's mark is kept among those of the topics, under a key that ends like the id of its root. */
+export function threadMarkKey(root: MessageId): TopicId {
+  return THREAD_PREFIX + root.slice(-12);
+}
+
+export function isThreadMarkKey(key: TopicId): boolean {
+  return key.startsWith(THREAD_PREFIX);
+}
+
+/** The highest marks that `readTo` does not stand for; undefined if there are none. */
+export function topicReadsOf(
+  readIn: TopicReads | undefined,
+  readTo: Seq,
+  muted: readonly TopicId[] = [],
+): TopicReads | undefined {
+  const marks = Object.entries(readIn ?? {}).toSorted((a, b) => a[1] - b[1]);
+  const highest = [
+    marks.filter(([key, seq]) => seq > readTo && !isThreadMarkKey(key)),
+    marks.filter(([key, seq]) => seq <= readTo && muted.includes(key)),
+    marks.filter(([key]) => isThreadMarkKey(key)),
+  ].flatMap((ofKind) => ofKind.slice(-MARKS_MAX));
   return highest.length === 0 ? undefined : Object.fromEntries(highest);
 }
 

@@ -76,6 +76,8 @@ export type PushAlert = {
       readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
+      /** The text stays in its thread, and is news only for `mentioned`, which has the thread's followers too. */
+      readonly isThreadOnly?: true;
       /** The record is an edit of this message, and news only for the persons whom it adds to `mentioned`. */
       readonly edits?: MessageId;
       /** The record is no message, but news for the mentioned persons alone. `text` is then the question of the list that it is about. */
@@ -165,7 +167,8 @@ function wantedBy(
       return false;
     const needsMention =
       alert.kind === 'text' &&
-      ((alert.personal ?? alert.edits) !== undefined || subscription.muted.includes(alert.topic));
+      ((alert.personal ?? alert.edits ?? alert.isThreadOnly) !== undefined ||
+        subscription.muted.includes(alert.topic));
     const level = needsMention ? 'calls' : subscription.level;
     return notifies(level, isMention(alert, subscriber)) && !knows(alert) && alert.isValid();
   });

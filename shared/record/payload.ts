@@ -22,6 +22,7 @@ import {
   isAmendment,
   isControlRecord,
   isErased,
+  isThreadOnly,
   recordTypeOf,
   textIn,
 } from './record.ts';
@@ -48,7 +49,7 @@ export interface DecodedMessage {
 export type Payload =
   | PayloadOf<(typeof types)[keyof typeof types]>
   /** A tombstone: the author or the admin `by` has deleted the message, and peers have erased its content. */
-  | { readonly kind: 'erased'; readonly by?: DeviceOrPersonKey }
+  | { readonly kind: 'erased'; readonly by?: DeviceOrPersonKey; readonly isThreadOnly?: true }
   /** A message that this version cannot decode. */
   | { readonly kind: 'unknown' }
   /**
@@ -108,7 +109,11 @@ function decodePayload(bytes: Uint8Array): Payload {
   if (record === null) return UNKNOWN;
   if (isErased(bytes)) {
     const by = deletingAdminIn(bytes);
-    return by === null ? { kind: 'erased' } : { kind: 'erased', by };
+    return {
+      kind: 'erased',
+      ...(by !== null && { by }),
+      ...(isThreadOnly(bytes) && { isThreadOnly: true }),
+    };
   }
   return decodeContent(record.type, record.content);
 }

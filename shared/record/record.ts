@@ -191,6 +191,11 @@ export function hasFile(bytes: Uint8Array): boolean {
   return hasTrait(bytes[0], 'file');
 }
 
+/** True for an answer that was written to stay in its thread, also if it is erased. */
+export function isThreadOnly(bytes: Uint8Array): boolean {
+  return hasTrait((bytes[0] ?? 0) & ~ERASED, 'thread-only');
+}
+
 /** True for a message with a list, unless it is erased. */
 export function hasList(bytes: Uint8Array): boolean {
   return hasTrait(bytes[0], 'list');

@@ -124,7 +124,16 @@ export function hiderAfter(
 /** A final row after changes. */
 export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeftEvent)[]): Row {
   if (changes.length === 0 || !isMessageRow(row) || row.kind === 'erased') return row;
-  const { arrivedAt, isMoved, replyCount, topic: _, ...fields } = row;
+  const {
+    arrivedAt,
+    isMoved,
+    repliers,
+    replyCount,
+    staysInThread,
+    threadRoot,
+    topic: _,
+    ...fields
+  } = row;
   const { author, id, protocolEventsBefore, rowIndex, seq, writtenAt, ...content } = fields;
   const base = { rowIndex, seq, id, author, writtenAt, protocolEventsBefore };
   return {
@@ -132,7 +141,10 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
     ...topicAfter(row, changes),
     ...(arrivedAt !== undefined && { arrivedAt }),
     ...(isMoved && { isMoved }),
+    ...(repliers && { repliers }),
     ...(replyCount !== undefined && { replyCount }),
+    ...(threadRoot !== undefined && { threadRoot }),
+    ...(staysInThread && { staysInThread }),
     ...contentAfterChanges(content, author, changes),
   };
 }

@@ -10,7 +10,7 @@ import {
   topicAfter,
 } from './changes.ts';
 import type { PendingMessage } from './pending-message.ts';
-import type { MessageRowContent, Row } from './row.ts';
+import type { MessageRowContent, Row, ThreadPlace } from './row.ts';
 
 /** The messages that pending records hide, and the admin who hid each. */
 export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
@@ -34,16 +34,16 @@ export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
 }
 
 /** The row of a pending message. */
-export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowContent;
+export type PendingMessageRow = Omit<PendingMessage, 'payload'> & ThreadPlace & MessageRowContent;
 
-type PendingReply = PendingMessageRow & { readonly replyTo: MessageId };
+type PendingReply = PendingMessageRow & { readonly threadRoot: MessageId };
 
 export type PendingCall = PayloadOfKind<'call'> & Omit<PendingMessage, 'payload'>;
 
 /** Pending messages, folded for display. */
 export interface FoldedPending {
   readonly rows: readonly PendingMessageRow[];
-  /** The rows that are replies. A topic's view keeps those of all topics. */
+  /** The rows that are answers in a thread. A filtered view keeps them all. */
   readonly replies: readonly PendingReply[];
   /** Keyed by target message, in order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
@@ -92,17 +92,29 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   }
   if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
   if (callsSinceLastRow.length > 0) pendingCalls.set(null, callsSinceLastRow);
+  const answers = new Map<MessageId, PendingMessageRow>();
   const rows = rowSources.map(([message, payload]) => {
     const ownChanges = changes.get(message.id);
-    if (ownChanges !== undefined) return pendingRowOf(message, payload, ownChanges);
-    const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);
-    unchangedRows.set(message, row);
-    return row;
+    const known = ownChanges === undefined ? unchangedRows.get(message) : undefined;
+    const row = known ?? pendingRowOf(message, payload, ownChanges ?? []);
+    if (ownChanges === undefined) unchangedRows.set(message, row);
+    if (row.threadRoot === undefined && row.staysInThread === undefined) return row;
+    const placed = belowParent(row, answers.get(row.threadRoot ?? ''));
+    answers.set(row.id, placed);
+    return placed;
   });
-  const replies = rows.filter(
-    (row): row is PendingReply => row.kind === 'text' && row.replyTo !== undefined,
+  const replies = [...answers.values()].filter(
+    (row): row is PendingReply => row.threadRoot !== undefined && row.kind !== 'erased',
   );
   return { rows, replies, changes, pendingJoins, pendingCalls };
+}
+
+/** Applies the rules of main/view/threads-index.ts to an answer whose root is a pending answer itself. */
+function belowParent(row: PendingMessageRow, parent?: PendingMessageRow): PendingMessageRow {
+  if (parent === undefined || row.kind !== 'text') return row;
+  const { staysInThread: _, ...inConversation } = row;
+  if (row.thread !== undefined) return parent.staysInThread ? inConversation : row;
+  return { ...row, threadRoot: parent.threadRoot ?? parent.id };
 }
 
 /** The pending calls, in their order. */
@@ -119,8 +131,12 @@ function pendingRowOf(
   changes: readonly MessageChange[],
 ): PendingMessageRow {
   const { payload: _, topic: __, ...others } = message;
+  const threadRoot = content.kind === 'text' ? (content.thread ?? content.replyTo) : undefined;
+  const isPlaced = threadRoot !== message.id && message.barredTopics === undefined;
   return {
     ...others,
+    ...(threadRoot !== undefined && threadRoot !== message.id && { threadRoot }),
+    ...('isThreadOnly' in content && isPlaced && { staysInThread: true }),
     ...topicAfter(message, changes),
     ...contentAfterChanges(content, message.author, changes),
   };

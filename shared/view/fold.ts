@@ -21,7 +21,7 @@ import {
   type PayloadOfKind,
   verifiedPayloadOf,
 } from '../record/payload.ts';
-import { needsAdmin } from '../record/record.ts';
+import { isThreadOnly, needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Rulings, isRetiredAt, personAt, writerRightsAt } from '../record/roster/rulings.ts';
 import { isHole, type SeqRange, withSeq } from '../holes/holes.ts';
@@ -436,8 +436,10 @@ function addRow(
 ): FoldUpdate | null {
   // The view corrects the time when it stores the row (written-at.ts).
   const { author, id, sentAt: writtenAt, seq } = entry;
-  const { protocolEventsAfter: protocolEventsBefore } = state;
-  state.protocolEventsAfter = null;
+  // The conversation may not show an answer in a thread, so the events wait for the next row.
+  const takesEvents = entry.kind !== 'message' || !isThreadOnly(entry.body);
+  const protocolEventsBefore = takesEvents ? state.protocolEventsAfter : null;
+  if (takesEvents) state.protocolEventsAfter = null;
   state.rowCount += 1;
   const row: Row = {
     rowIndex: state.rowCount,

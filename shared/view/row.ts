@@ -13,10 +13,35 @@ export type RowIndex = number;
 /** Unread counts are capped here to bound their cost; the cap means “or more”. */
 export const UNREAD_MAX = 1_000;
 
+/** A thread's first message names this many of the people who have answered. */
+export const REPLIERS_MAX = 3;
+
 /** The cap per topic, which is lower because there may be many topics. */
 export const TOPIC_UNREAD_MAX = 100;
 
-interface RowBase {
+/** Where a message stands with regard to threads. */
+export interface ThreadPlace {
+  /** The first message of its thread. Missing if it answers nothing, or is deleted. */
+  readonly threadRoot?: MessageId;
+  /** Only its thread shows it. An answer whose root can't show it lacks this, and stands in the conversation. */
+  readonly staysInThread?: true;
+}
+
+/** The rows of one topic, or of the view of all topics, which leaves out the muted ones. Neither has the answers that stay in their threads. */
+export type RowFilter = TopicId | { readonly muted: readonly TopicId[] };
+
+export function passesFilter(
+  filter: RowFilter,
+  {
+    staysInThread,
+    topic,
+  }: { readonly topic?: TopicId | undefined; readonly staysInThread?: true | undefined },
+): boolean {
+  if (staysInThread) return false;
+  return typeof filter === 'string' ? topic === filter : !filter.muted.includes(topic ?? '');
+}
+
+interface RowBase extends ThreadPlace {
   readonly rowIndex: RowIndex;
   /** Seq of the entry that produced the row. */
   readonly seq: Seq;
@@ -32,12 +57,14 @@ interface RowBase {
   readonly arrivedAt?: number;
   /** Protocol events since the previous row; null if there were none. */
   readonly protocolEventsBefore: ProtocolSummary | null;
-  /** Missing if the row has no topic. */
+  /** Missing if the row has no topic. An answer that stays in its thread has that of its root. */
   readonly topic?: TopicId;
   /** The message has come into its topic by a final move. */
   readonly isMoved?: true;
-  /** The final direct replies that are neither deleted nor hidden. Missing if there are none. */
+  /** The number of final answers in its thread. Missing if there are none. */
   readonly replyCount?: number;
+  /** The authors of the newest answers, the newest first. */
+  readonly repliers?: readonly PersonKey[];
 }
 
 /** A final row. */

@@ -120,6 +120,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   saveCalendarFile: LOCAL,
 
   markPartlyRead: OWN_DEVICES,
+  markThreadRead: OWN_DEVICES,
   pinGroup: OWN_DEVICES,
   archiveGroup: OWN_DEVICES,
   bookmarkMessage: OWN_DEVICES,

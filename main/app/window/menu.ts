@@ -91,7 +91,7 @@ function menuTemplate(options: MenuOptions): Item[] {
     {
       label: t.menu.go,
       submenu: [
-        ...items('palette', 'search', 'search-all', 'bookmarks', 'gallery'),
+        ...items('palette', 'search', 'search-all', 'mentions', 'bookmarks', 'gallery'),
         SEPARATOR,
         ...items('next-unread', 'next-group', 'previous-group'),
       ],

@@ -130,7 +130,10 @@ export class EntryFormatter {
       case 'text': {
         const replyLabel =
           payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
-        const head = `${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
+        const { replyTo, thread } = payload;
+        const namesThread = thread !== undefined && (thread !== replyTo || payload.isThreadOnly);
+        const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
+        const head = `${threadLabel}${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
         if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;

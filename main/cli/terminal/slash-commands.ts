@@ -111,9 +111,10 @@ export class SlashCommands {
     '/log': (_, argument, name) => this.#history(argument, name),
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
-    '/reply': messageCommand((messages, replyTo, text) =>
-      messages.sendText({ text, replyTo, topic: this.#lists.topic }),
-    ),
+    '/reply': messageCommand(async (messages, replyTo, text) => {
+      const { thread } = await messages.threadOf(replyTo);
+      return messages.sendText({ text, replyTo, thread, topic: this.#lists.topic });
+    }),
     '/react': messageCommand((messages, message, emoji) =>
       messages.react({ message, emoji, isOn: true }),
     ),

@@ -27,16 +27,15 @@ import type { TopicState } from '../../../shared/topic-rights.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
+import { passesFilter, type Row, type RowFilter } from '../../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import { createGuard } from '../../util/guard.ts';
-import type { TopicUpdate, ViewUpdate } from '../../view/view-messages.ts';
+import type { ViewUpdate } from '../../view/view-messages.ts';
 import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
+import { NewestRows } from './newest-rows.ts';
 import { PendingMessages } from './pending-messages.ts';
 import { UnreadCounter, type UnreadCounterDeps } from './unread-counter.ts';
-
-/** Rows cached here: a few screens, so that a snapshot needs no further query. */
-const CACHED_ROWS_MAX = 200;
 
 /** The empty state, before any row is loaded. */
 export const NO_CONVERSATION_ROWS: ConversationRows = {
@@ -84,13 +83,13 @@ export class Conversation {
   readonly #viewHandle: ViewHandle;
   readonly #pending: PendingMessages;
   #allTopics = NO_CONVERSATION_ROWS;
-  /**
-   * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
-   * During a catch-up the last row may be missing: `#allTopics.rows` is then empty, and the rows wait here until it arrives.
-   */
-  #receivedRows: readonly Row[] = [];
-  /** The selected topic's rows; null in the all-topics view. */
-  #topicRows: ConversationRows | null = null;
+  #shown = NO_CONVERSATION_ROWS;
+  readonly #caches = { allTopics: new NewestRows(), shown: new NewestRows() };
+  /** What the view was last told to show. */
+  #selected: { readonly topic: TopicId | null; readonly muted: readonly TopicId[] } = {
+    topic: null,
+    muted: [],
+  };
   /** Topic assignments that arrived before their messages. */
   readonly #topicAssignments: TopicAssignments = {};
   /** See {@link RowsUpdate.caughtUpAt}. */
@@ -108,7 +107,7 @@ export class Conversation {
     this.unread = new UnreadCounter(deps, {
       guard,
       pending: this.#pending,
-      topic: () => this.#topicRows?.topic,
+      topic: () => this.#shown.topic,
       seq: () => this.#allTopics.seq,
       viewHandle: () => this.#viewHandle,
     });
@@ -136,9 +135,9 @@ export class Conversation {
    */
   async load(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
-    this.unread.trackStored(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
     this.judgePending();
+    this.unread.trackStored(pending);
     this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
@@ -260,20 +259,35 @@ export class Conversation {
     return { ...message, writtenAt: correctedTimeOf(message, this.#deps.clocks()) };
   }
 
-  /** The newest final rows of all topics. */
+  /** The newest final rows, wherever they stand. */
   get allTopics(): ConversationRows {
     return this.#allTopics;
   }
 
-  /** The newest final rows of the selected topic, or of all topics if none is selected. */
+  /** The newest final rows of the selected topic, or of the view of all topics. */
   get shown(): ConversationRows {
-    return this.#topicRows ?? this.#allTopics;
+    return this.#shown;
+  }
+
+  /** The filter of a topic, or of the view of all topics. */
+  filterFor(topic?: TopicId): RowFilter {
+    return topic ?? { muted: this.#selected.muted };
   }
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
   async selectTopic(topic: TopicId | null): Promise<void> {
-    if (topic !== null || this.#topicRows !== null)
-      await this.#viewHandle.query({ kind: 'show', topic });
+    const selected = { topic, muted: this.#deps.readState.topics().muted };
+    if (topic === null && this.#shown.topic === undefined && isDeepEqual(selected, this.#selected))
+      return;
+    this.#selected = selected;
+    await this.#viewHandle.query({ kind: 'show', ...selected });
+  }
+
+  /** Call when the muted topics may have changed. Resolves when the rows and the unread counts follow them. */
+  async applyMutes(): Promise<void> {
+    const { muted, topic } = this.#selected;
+    if (!isDeepEqual(muted, this.#deps.readState.topics().muted)) await this.selectTopic(topic);
+    await this.unread.recount();
   }
 
   /** The pending and detached messages, in the order in which they are shown. */
@@ -281,10 +295,12 @@ export class Conversation {
     return this.#pending.folded.messages;
   }
 
-  /** The newest text message with its edits applied, or call; null if there is none. */
+  /** The newest text message in the view of all topics with its edits applied, or call; null if there is none. */
   get newest(): MessageSummary | null {
     const { folded } = this.#pending;
-    const text = folded.rows.findLast(({ kind }) => kind === 'text');
+    const text = folded.rows.findLast(
+      (row) => row.kind === 'text' && passesFilter(this.filterFor(), row),
+    );
     const call = pendingCallsIn(folded).at(-1);
     const row =
       (call && call.writtenAt >= (text?.writtenAt ?? 0) ? call : text) ??
@@ -307,68 +323,36 @@ export class Conversation {
   }
 
   #onUpdate(update: ViewUpdate): void {
-    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, protocolEventsAfter } = update;
+    const { leaderChange, newest, protocolEventsAfter, rowCount, seq } = update;
+    const { filter, isRenumbered, isShifted, rows, skipped } = update.shown;
     const projected = this.#pending.removeUpTo(seq);
     for (const id of projected) this.unread.trackProjected(id);
-    // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
-    const isNewGeneration = isRenumbered || (topicUpdate === null && this.#topicRows !== null);
-    const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
-    const candidateRows = isRenumbered ? rows : [...this.#receivedRows, ...rows];
-    const cached = lastRows(candidateRows, rowCount);
-    this.#allTopics = {
-      rowGeneration,
-      seq,
-      rowCount,
-      protocolEventsAfter,
-      leaderChange: update.leaderChange,
-      rows: cached,
+    const rowGeneration = isRenumbered ? nextRowGeneration++ : this.#shown.rowGeneration;
+    const common = { rowGeneration, seq, protocolEventsAfter, leaderChange };
+    this.#allTopics = { ...common, rowCount, rows: this.#caches.allTopics.after(update) };
+    this.#shown = {
+      ...common,
+      ...(typeof filter === 'string'
+        ? { topic: filter, protocolEventsAfter: null }
+        : filter.muted.length > 0 && filter),
+      rowCount: update.shown.rowCount,
+      rows: this.#caches.shown.after(update.shown),
     };
-    const lacksLastRow = cached.length === 0;
-    this.#receivedRows = lacksLastRow
-      ? candidateRows.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
-      : cached;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
-    if (topicUpdate === null) this.#topicRows = null;
-    const shown =
-      topicUpdate === null
-        ? { ...this.#allTopics, rows, skipped: update.skipped }
-        : this.#onTopicUpdate(topicUpdate, seq);
-    const marks = { caughtUpAt: this.#caughtUpAt, unreadAfterSeq: this.unread.unreadAfterSeq };
-    this.#deps.listener.onRowsChanged({ ...shown, projected, ...marks });
+    const elsewhere = update.rows.filter((row) => !passesFilter(filter, row));
+    this.#deps.listener.onRowsChanged({
+      ...this.#shown,
+      rows,
+      skipped,
+      projected,
+      caughtUpAt: this.#caughtUpAt,
+      unreadAfterSeq: this.unread.unreadAfterSeqIn(this.#shown.topic),
+      ...(isShifted && { isShifted }),
+      ...(elsewhere.length > 0 && { elsewhere }),
+    });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }
-
-  /** Applies an update to the selected topic, and returns the update for the renderer. */
-  #onTopicUpdate(update: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'projected'> {
-    const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = update;
-    const before = isRenumbered ? null : this.#topicRows;
-    const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];
-    const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
-    const cached = lastRows(candidateRows, rowCount);
-    this.#topicRows = {
-      rowGeneration,
-      topic,
-      seq,
-      rowCount,
-      protocolEventsAfter: null,
-      leaderChange: this.#allTopics.leaderChange,
-      rows: cached,
-    };
-    return { ...this.#topicRows, rows, skipped, ...(isShifted && { isShifted }) };
-  }
-}
-
-/** The last contiguous rows. Of two rows with the same index, the later one wins. */
-function lastRows(candidateRows: readonly Row[], rowCount: RowIndex): readonly Row[] {
-  const byRowIndex = new Map(candidateRows.map((row) => [row.rowIndex, row]));
-  const rows: Row[] = [];
-  for (let rowIndex = rowCount; rows.length < CACHED_ROWS_MAX; rowIndex -= 1) {
-    const row = byRowIndex.get(rowIndex);
-    if (row === undefined) break;
-    rows.push(row);
-  }
-  return rows.reverse();
 }

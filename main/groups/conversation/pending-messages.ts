@@ -44,10 +44,6 @@ export class PendingMessages {
     return this.#ordered;
   }
 
-  get ids(): Iterable<MessageId> {
-    return this.#messages.keys();
-  }
-
   get finalIds(): readonly MessageId[] {
     return [...this.#final.keys()];
   }

@@ -3,8 +3,8 @@ import type { AnnouncementScope } from '../../../shared/announcements.ts';
 import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
-import type { UnreadMessages } from '../../../shared/notifications.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import { ALL_THREADS } from '../../../shared/protocol/topic-reads.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
@@ -14,13 +14,14 @@ import {
   type PendingMessageRow,
 } from '../../../shared/view/fold-pending.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
-import { UNREAD_MAX } from '../../../shared/view/row.ts';
+import { passesFilter, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { SentElsewhere, ViewQuery } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingMessages } from './pending-messages.ts';
 import {
+  type ListedUnread,
   UnreadList,
   type UnreadListDeps,
   type UnreadMessage,
@@ -33,7 +34,7 @@ const RECOUNT_DELAY_MS = 50;
 /** A group's topics, with the user's read state for them. */
 export interface TopicReadState {
   readonly topics: readonly TopicId[];
-  /** The read mark of each topic that was read on its own. */
+  /** The read mark of each topic and thread that was read on its own, and of the muted topics. */
   readonly readIn: Readonly<Record<TopicId, Seq>>;
   readonly muted: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;
@@ -47,6 +48,8 @@ export interface StoredReadState {
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** Like `readPending`, for messages that a cut of the log has given other numbers. */
   readonly readBeforeCut?: () => Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The messages in threads and muted topics that the user has read while they were not final. */
+  readonly readAside?: () => readonly MessageId[];
   /** The members whose messages are never unread. */
   readonly blocked?: () => readonly PersonKey[];
   /** The newest final text that the user has written on another device. */
@@ -69,14 +72,14 @@ export interface UnreadCounterDeps extends UnreadListDeps {
   readonly readState: StoredReadState;
   readonly listener: {
     /** The newest text or the number of unread messages may have changed. */
-    readonly onCounted: (unread: UnreadMessages<UnreadMessage>) => void;
+    readonly onCounted: (unread: ListedUnread) => void;
   };
 }
 
 /** The conversation's messages. */
 interface MessageSource {
   readonly guard: Guard;
-  readonly pending: Pick<PendingMessages, 'folded' | 'get' | 'has' | 'ids' | 'isFinal'>;
+  readonly pending: Pick<PendingMessages, 'folded' | 'get' | 'has' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
   /** The seq up to which the view has its rows. */
@@ -103,6 +106,9 @@ export class UnreadCounter {
   readonly #list: UnreadList;
   /** The important messages at the last recount. */
   #mentions: ReadonlySet<MessageId> = new Set();
+  /** Those of them that the view of all topics leaves out. */
+  #aside: readonly UnreadMessage[] = [];
+  #important: readonly UnreadMessage[] = [];
   readonly #recount = new Alarm(() => this.#source.guard(() => this.recount()));
   /** The number of view updates that added chat messages (`arrived`), and how many of them the last recount included (`counted`). */
   readonly #updates = { arrived: 0, counted: 0 };
@@ -127,8 +133,21 @@ export class UnreadCounter {
     pending: readonly DecodedMessage[],
     marks: StoredReadState['readPending'],
   ): void {
-    for (const message of pending)
+    for (const message of this.withoutAside(pending))
       if (wasReadWhilePending(message, marks)) this.#readIds.add(message.id);
+  }
+
+  /** Leaves out the pending messages that reading the view of all topics does not mark as read. */
+  withoutAside<Message extends Pick<PendingMessage, 'id'>>(
+    pending: readonly Message[],
+  ): readonly Message[] {
+    const { muted } = this.#deps.readState.topics();
+    const aside = new Set(
+      this.#source.pending.folded.rows.flatMap((row) =>
+        passesFilter({ muted }, row) ? [] : row.id,
+      ),
+    );
+    return pending.filter(({ id }) => !aside.has(id));
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
@@ -181,6 +200,14 @@ export class UnreadCounter {
     return Math.max(this.#readTo, this.admissionSeq);
   }
 
+  /** Like {@link unreadAfterSeq}, in a topic or in the view of all topics. A muted topic keeps its own mark. */
+  unreadAfterSeqIn(topic: TopicId | undefined): Seq {
+    if (topic === undefined) return this.unreadAfterSeq;
+    const { muted, readIn } = this.#deps.readState.topics();
+    const mark = muted.includes(topic) ? readIn[topic] : undefined;
+    return mark === undefined ? this.unreadAfterSeq : Math.max(mark, this.admissionSeq);
+  }
+
   /** The sequence number of the user's admission. Earlier messages are history and never unread. */
   get admissionSeq(): Seq {
     this.#admissionSeq ??= this.#deps.admissionSeq();
@@ -189,7 +216,7 @@ export class UnreadCounter {
 
   /** The unread messages in the current view; null if there are none, and the user has never viewed the group here. */
   get inView(): Unread | null {
-    const pending = [...this.#unreadPending, ...this.#unreadCalls].map(({ id }) => id);
+    const pending = this.#unreadPendingIn(this.#source.topic()).map(({ id }) => id);
     const unread = {
       ...(this.#unreadInTopic ?? this.#unread),
       ...(pending.length > 0 && { pending }),
@@ -200,20 +227,38 @@ export class UnreadCounter {
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get total(): Pick<Unread, 'count' | 'mentions'> {
-    const { muted } = this.#deps.readState.topics();
-    const pending = [...this.#unreadPending, ...this.#unreadCalls].filter(
-      ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
-    );
+    const pending = this.#unreadPendingIn(undefined);
     const mentions = pending.filter(({ id }) => this.#mentions.has(id));
     const { count, mentions: finalMentions } = this.#unread;
-    return { count: count + pending.length, mentions: finalMentions + mentions.length };
+    const aside = this.#aside.length;
+    return {
+      count: count + pending.length + aside,
+      mentions: finalMentions + mentions.length + aside,
+    };
+  }
+
+  /** The part of {@link total} that the view of all topics leaves out. */
+  get aside(): readonly UnreadMessage[] {
+    return this.#aside;
+  }
+
+  /** The unread messages that concern the user, oldest first. */
+  get important(): readonly UnreadMessage[] {
+    return this.#important;
+  }
+
+  #unreadPendingIn(topic: TopicId | undefined): readonly (PendingMessageRow | PendingCall)[] {
+    const filter = topic ?? { muted: this.#deps.readState.topics().muted };
+    return [...this.#unreadPending, ...this.#unreadCalls].filter((row) =>
+      passesFilter(filter, row),
+    );
   }
 
   /** The number of unread messages, final or pending, in each topic that has any. */
   get byTopic(): Readonly<Record<TopicId, number>> {
     const counts = { ...this.#unreadIn };
-    for (const { topic } of this.#unreadPending)
-      if (topic !== undefined) counts[topic] = (counts[topic] ?? 0) + 1;
+    for (const { staysInThread, topic } of this.#unreadPending)
+      if (topic !== undefined && !staysInThread) counts[topic] = (counts[topic] ?? 0) + 1;
     return counts;
   }
 
@@ -233,9 +278,12 @@ export class UnreadCounter {
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     const readBeforeCut = this.#deps.readState.readBeforeCut?.();
     const blocked = this.#deps.readState.blocked?.() ?? [];
+    const readAside = new Set(this.#deps.readState.readAside?.());
     return rows.filter(
       (row) =>
-        row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
+        row.writtenAt >
+          Math.max('staysInThread' in row ? -Infinity : sentElsewhereAt, readAsGuestUntil) &&
+        !readAside.has(row.id) &&
         (row.kind === 'call' ? !blocked.includes(row.author) : isShown(row, { blocked })) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
@@ -251,11 +299,13 @@ export class UnreadCounter {
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.writtenAt };
   }
 
-  /** Marks everything up to `seq`, and all pending messages, as read. */
+  /** Marks everything up to `seq`, and all pending messages, as read, apart from threads and muted topics. */
   markRead(seq: Seq): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readIds = new Set(this.#source.pending.ids);
+    this.#readIds = new Set(
+      this.withoutAside(this.#source.pending.folded.messages).map(({ id }) => id),
+    );
     this.recountSoon();
   }
 
@@ -270,7 +320,7 @@ export class UnreadCounter {
   /** Marks a topic's pending messages as read. `ReadState` persists the read mark for its final ones. */
   markReadIn(topic: TopicId): void {
     const { pending } = this.#source;
-    const inTopic = pending.folded.messages.filter((message) => message.topic === topic);
+    const inTopic = pending.folded.rows.filter((row) => passesFilter(topic, row));
     // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
     const earlier = [...this.#readIds];
     const final = earlier.filter((id) => !pending.has(id)).slice(-UNREAD_MAX);
@@ -292,8 +342,11 @@ export class UnreadCounter {
       blocked: this.#deps.readState.blocked?.(),
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),
+      except: [...this.#readIds, ...(this.#deps.readState.readAside?.() ?? [])].filter(
+        (id) => !pending.has(id) || pending.isFinal(id),
+      ),
       ...readState,
+      readIn: this.#fromAdmission(readState),
     };
     const topic = this.#source.topic();
     const { arrived } = this.#updates;
@@ -304,9 +357,23 @@ export class UnreadCounter {
       this.#recountTopics({ kind: 'unread-in', ...criteria, topics }),
     ]);
     [this.#unread, this.#unreadInTopic] = [unread, unreadInTopic];
-    this.#mentions = new Set(list.messages.flatMap(({ id, isMention }) => (isMention ? id : [])));
+    this.#important = list.messages.filter(({ isMention }) => isMention);
+    this.#mentions = new Set(this.#important.map(({ id }) => id));
+    this.#aside = this.#important.filter(({ isAside }) => isAside);
     this.#updates.counted = arrived;
     if (!this.#isClosed) this.#deps.listener.onCounted(list);
+  }
+
+  /** Raises the marks that hold below the group's mark to the user's admission. */
+  #fromAdmission({ muted, readIn }: Omit<TopicReadState, 'topics'>): TopicReadState['readIn'] {
+    const marks = {
+      ...readIn,
+      [ALL_THREADS]: Math.max(readIn[ALL_THREADS] ?? 0, this.admissionSeq),
+    };
+    return {
+      ...marks,
+      ...Object.fromEntries(muted.map((topic) => [topic, this.unreadAfterSeqIn(topic)])),
+    };
   }
 
   /** Each answer builds on the one before, so it is applied as it arrives. */

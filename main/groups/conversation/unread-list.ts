@@ -2,12 +2,16 @@
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { Mention, MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { isImportant, type UnreadMessages } from '../../../shared/notifications.ts';
+import {
+  followersAddedBy,
+  isImportant,
+  type UnreadMessages,
+} from '../../../shared/notifications.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
 import type { FoldedPending, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import type { Row } from '../../../shared/view/row.ts';
+import { passesFilter, type Row } from '../../../shared/view/row.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import type { UnreadQuery } from '../../view/view-messages.ts';
@@ -22,7 +26,11 @@ export interface UnreadMessage {
   readonly text: string;
   readonly mentions: readonly Mention[];
   readonly topic: TopicId | undefined;
-  /** See `isImportant`. */
+  /** The root of the thread in which it stays. */
+  readonly thread?: MessageId;
+  /** It is unread, and the view of all topics leaves it out. */
+  readonly isAside?: true;
+  /** See `isImportant`. Every answer in a thread that the user follows is important. */
   readonly isMention: boolean;
   /** The message has come, or has become important, since the last list. */
   readonly isNew: boolean;
@@ -45,6 +53,11 @@ export interface UnreadListDeps {
   readonly commit: Seq;
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
+}
+
+export interface ListedUnread extends UnreadMessages<UnreadMessage> {
+  /** See `UnreadAside.threadsReadTo`. */
+  readonly threadsReadTo: Seq;
 }
 
 export class UnreadList {
@@ -79,13 +92,28 @@ export class UnreadList {
     query: ViewHandle['query'],
     criteria: UnreadQuery,
     { edited, pending, seq, unreadRows }: UnreadSnapshot,
-  ): Promise<UnreadMessages<UnreadMessage>> {
+  ): Promise<ListedUnread> {
     const parentIds = unreadRows.flatMap((row) => (row.kind === 'text' && row.replyTo) || []);
     const ids = [...new Set([...parentIds, ...edited])];
-    const [final, found] = await Promise.all([
+    const threads = [
+      ...new Set(unreadRows.flatMap((row) => (row.staysInThread && row.threadRoot) ?? [])),
+    ];
+    const [inView, aside, found] = await Promise.all([
       query({ kind: 'unread-rows', ...criteria }),
+      query({ kind: 'unread-aside', ...criteria, threads }),
       ids.length === 0 ? [] : query({ kind: 'find', ids }),
     ]);
+    const final = {
+      ...inView,
+      rows: [...inView.rows, ...aside.rows].toSorted((a, b) => a.seq - b.seq),
+    };
+    const followed = new Set([...aside.followed, ...followedIn(pending, criteria.selfPerson)]);
+    const important = new Set(
+      aside.rows.flatMap((row) =>
+        (row.staysInThread ?? (row.kind === 'text' && row.replyTo)) ? row.id : [],
+      ),
+    );
+    const filter = { muted: criteria.muted ?? [] };
     const authors = new Map([...pending.rows, ...found].map(({ author, id }) => [id, author]));
     for (const [id, author] of final.parents) authors.set(id, author);
     const mentionedByEdit = [
@@ -103,10 +131,14 @@ export class UnreadList {
       // An edit that adds a mention brings a message here that is not unread.
       if (row.kind !== 'text' || !isShown(row, criteria)) return [];
       const { author, id, mentions = [], replyTo = '', topic, writtenAt } = row;
-      const isMention = isImportant(row, criteria, authors.get(replyTo));
+      const thread = row.staysInThread && row.threadRoot;
+      const isMention =
+        important.has(id) ||
+        (thread === undefined
+          ? isImportant(row, criteria, authors.get(replyTo))
+          : isMentioned(row, criteria.selfPerson) || (unread.has(id) && followed.has(thread)));
       known.set(id, isMention);
-      const isExcluded = !isMention && (!unread.has(id) || criteria.muted?.includes(topic ?? ''));
-      if (isExcluded === true) return [];
+      if (!isMention && !(unread.has(id) && passesFilter(filter, row))) return [];
       const isNew = this.#isNew(row, isMention);
       const wasSentWhileOffline = writtenAt <= this.#missedUntil && !(isMention && row.isEdited);
       const text = messageSummaryOf(row);
@@ -117,6 +149,8 @@ export class UnreadList {
         text,
         mentions,
         topic,
+        ...(thread !== undefined && { thread }),
+        ...(unread.has(id) && !passesFilter(filter, row) && { isAside: true as const }),
         isMention,
         isNew,
         wasSentWhileOffline,
@@ -125,7 +159,7 @@ export class UnreadList {
     this.#known = known;
     this.#isLoaded = seq >= this.#deps.commit;
     this.#listedTo = Math.max(this.#listedTo, seq, ...final.rows.map((row) => row.seq));
-    return { messages, unlisted: final.unlisted };
+    return { messages, unlisted: final.unlisted, threadsReadTo: aside.threadsReadTo };
   }
 
   #isNew(row: (Row | PendingMessageRow) & { readonly kind: 'text' }, isMention: boolean): boolean {
@@ -134,4 +168,11 @@ export class UnreadList {
     const isOld = this.#stored.has(row.id) || ('seq' in row && row.seq <= this.#listedTo);
     return !isOld || (isMention && row.isEdited === true && this.#isLoaded);
   }
+}
+
+/** The threads that pending messages make a person follow. */
+function followedIn({ rows }: FoldedPending, person: PersonKey): readonly MessageId[] {
+  return rows.flatMap((row) =>
+    followersAddedBy(row).includes(person) ? (row.threadRoot ?? row.id) : [],
+  );
 }

@@ -34,8 +34,9 @@ export class ConversationQueries {
     this.#deps = deps;
   }
 
-  loadRows(args: GroupArgs<'loadRows'>): Promise<ResponseTo<'loadRows'>> {
-    return this.#deps.conversation.query({ kind: 'rows', ...args });
+  loadRows({ from, limit, topic }: GroupArgs<'loadRows'>): Promise<ResponseTo<'loadRows'>> {
+    const { conversation } = this.#deps;
+    return conversation.query({ kind: 'rows', from, limit, filter: conversation.filterFor(topic) });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<ResponseTo<'getLists'>> {
@@ -94,8 +95,16 @@ export class ConversationQueries {
     return conversation.query({ kind: 'search', ...args, names, topics, pendingHidings });
   }
 
-  findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<ResponseTo<'findRowIndex'>> {
-    return this.#deps.conversation.query({ kind: 'rowIndex', ...args });
+  async findRow({ seq }: GroupArgs<'findRow'>): Promise<ResponseTo<'findRow'>> {
+    const { query } = this.#deps.conversation;
+    const from = await query({ kind: 'rowIndex', seq });
+    const [row] = await query({ kind: 'rows', from, limit: 1 });
+    return row?.seq === seq ? row : null;
+  }
+
+  findRowIndex({ seq, topic }: GroupArgs<'findRowIndex'>): Promise<ResponseTo<'findRowIndex'>> {
+    const { conversation } = this.#deps;
+    return conversation.query({ kind: 'rowIndex', seq, filter: conversation.filterFor(topic) });
   }
 
   /** An export source over the final messages and the pending ones. */

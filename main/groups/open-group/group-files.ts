@@ -53,10 +53,12 @@ export class GroupFiles {
   }
 
   sendFile({
+    isThreadOnly,
     replyTo,
     reducedPicture,
     tap,
     text,
+    thread,
     topic,
     ...attachment
   }: GroupArgs<'sendFile'>): Promise<ResponseTo<'sendFile'>> {
@@ -72,7 +74,9 @@ export class GroupFiles {
           text,
           replyTo: replyTo ?? undefined,
           reducedPicture,
+          isThreadOnly,
           tap,
+          thread,
           topic,
         }),
       );

@@ -7,6 +7,8 @@ import type { ListedMessage } from '../../../shared/ipc/overview.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
+import { isMentioned } from '../../../shared/mentions.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
@@ -46,6 +48,54 @@ export async function findInGroup(
     messages: shownTextsIn(group, rows).map((row) => toListedMessage(group, names, row, null)),
     erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
   };
+}
+
+/** The group's unread messages that concern the user, with a thread's first one standing for the rest, and its newest `limit` mentions. */
+export async function mentionsInGroup(
+  group: Source,
+  limit: number,
+): Promise<readonly ListedMessage[]> {
+  const conversation = group.openGroup?.conversation;
+  if (conversation === undefined) return [];
+  const { important } = conversation.unread;
+  const lines = new Map<MessageId, { readonly id: MessageId; readonly unread: number }>();
+  for (const { id, thread } of important) {
+    const key = thread === undefined ? id : `${thread} answers`;
+    const line = lines.get(key) ?? { id, unread: 0 };
+    lines.set(key, { ...line, unread: line.unread + 1 });
+  }
+  const counts = new Map([...lines.values()].slice(-limit).map(({ id, unread }) => [id, unread]));
+  const found = await Promise.all([
+    conversation.query({ kind: 'find', ids: [...counts.keys()] }),
+    conversation.query({ kind: 'mentions', limit }),
+  ]);
+  const rootsOf = (rows: readonly (Row | PendingMessageRow)[]): MessageId[] => [
+    ...new Set(rows.flatMap((row) => (row.staysInThread && row.threadRoot) ?? [])),
+  ];
+  const ids = rootsOf([...found.flat(), ...foldPending(conversation.pending).rows]);
+  const roots = await conversation.query({ kind: 'find', ids });
+  const { pending, status } = group.snapshot();
+  if (status === null) return [];
+  const [names, self, folded] = [
+    windowNamesOf(status.members),
+    personKeyOf(status),
+    foldPending(pending),
+  ];
+  const titles = new Map(
+    shownTextsIn(group, currentRows(roots, folded)).map((row) => [row.id, row]),
+  );
+  const unreadIds = new Set(important.map(({ id }) => id));
+  return shownTextsIn(group, currentRows(found.flat(), folded)).flatMap((row) => {
+    const unread = counts.get(row.id);
+    const isReadMention = row.author !== self && isMentioned(row, self) && !unreadIds.has(row.id);
+    if (unread === undefined && !isReadMention) return [];
+    const root = row.staysInThread && titles.get(row.threadRoot ?? '');
+    return {
+      ...toListedMessage(group, names, row, null),
+      ...(unread !== undefined && { unread }),
+      ...(root && { threadTitle: toListedMessage(group, names, root, null).text }),
+    };
+  });
 }
 
 /** The group's newest `limit` hits, and any that are pending; in no particular order. */

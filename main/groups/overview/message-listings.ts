@@ -1,5 +1,5 @@
 /**
- * Answers the queries across all groups: the saved messages, and the search. Each answer is read from the groups'
+ * Answers the queries across all groups: the saved messages, the mentions, and the search. Each answer is read from the groups'
  * views, also while their peers are suspended. The first change in any group after an answer marks that answer as outdated.
  */
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
@@ -9,7 +9,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { Bookmark } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { findInGroup, searchInGroup } from './group-messages.ts';
+import { findInGroup, mentionsInGroup, searchInGroup } from './group-messages.ts';
 
 export interface MessageListingsDeps {
   readonly manager: Pick<GroupManager, 'list'>;
@@ -63,6 +63,18 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
         limit,
         manager.list().filter(({ ref }) => refs.has(ref)),
       );
+    });
+  }
+
+  getMentions({ limit }: Args<'getMentions'>): Promise<MessageListing> {
+    return this.#runTrackedQuery(async () => {
+      const groups = this.#deps.manager.list();
+      const found = await Promise.all(groups.map((session) => mentionsInGroup(session, limit + 1)));
+      const isRead = ({ unread }: ListedMessage): number => Number(unread === undefined);
+      const messages = found
+        .flat()
+        .sort((a, b) => isRead(a) - isRead(b) || b.writtenAt - a.writtenAt);
+      return listingOf(messages, limit, groups);
     });
   }
 

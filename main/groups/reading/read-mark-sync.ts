@@ -13,7 +13,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { type TopicReads, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
@@ -27,6 +27,11 @@ export interface ReadMarkSyncDeps {
    * or the user reads on this device.
    */
   readonly onReadElsewhere: (unread: number) => void;
+}
+
+/** An answer in a thread implies nothing about the conversation. */
+function isInConversation(payload: Payload): boolean {
+  return payload.kind === 'text' && payload.isThreadOnly !== true;
 }
 
 export class ReadMarkSync {
@@ -110,7 +115,7 @@ export class ReadMarkSync {
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
-      payload.kind === 'text' &&
+      isInConversation(payload) &&
       device !== status?.key &&
       this.#devicesImplyingRead().has(device)
     );
@@ -123,7 +128,7 @@ export class ReadMarkSync {
       (entry) =>
         entry.kind === 'message' &&
         devices.has(entry.author) &&
-        payloadOf(entry.body).kind === 'text',
+        isInConversation(payloadOf(entry.body)),
     );
     if (sent !== undefined) this.#reportsReadElsewhere = true;
     return sent;
@@ -144,7 +149,8 @@ export class ReadMarkSync {
   #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#context.groupSettings?.readTo ?? 0;
-    const topics = topicReadsOf(this.#context.groupSettings?.readIn, seq);
+    const { muted, readIn } = this.#context.groupSettings ?? {};
+    const topics = topicReadsOf(readIn, seq, muted);
     for (const device of this.#connected.values()) {
       const { knows, knowsIn = {} } = device;
       const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);

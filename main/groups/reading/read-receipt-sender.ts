@@ -5,9 +5,10 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
-import { topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
+import { marksWithMuted } from './read-state.ts';
 
 /** Minimum interval between the user's read receipts. */
 const RECEIPT_INTERVAL_MS = 1_000;
@@ -31,7 +32,8 @@ export class ReadReceiptSender {
       ([author]) => author !== selfPerson,
     );
     const pending = others.length > 0 ? pendingReadsOf(Object.fromEntries(others)) : undefined;
-    const topics = topicReadsOf(groupSettings?.readIn, readTo);
+    const { [ALL_THREADS]: _, ...marks } = marksWithMuted(groupSettings);
+    const topics = topicReadsOf(marks, readTo, groupSettings?.muted);
     return { readTo, receipt: readReceiptOf(readTo, pending, topics) };
   }
 

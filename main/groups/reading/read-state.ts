@@ -5,13 +5,35 @@
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import {
+  ALL_THREADS,
+  isThreadMarkKey,
+  threadMarkKey,
+  type TopicReads,
+} from '../../../shared/protocol/topic-reads.ts';
+import { UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 
-/** How far the user has read: in the group, in each topic, and in each author's pending messages. */
+/** How far the user has read: in the group, in each topic and thread, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
+
+/** Of the threads' marks that {@link ALL_THREADS} covers, this many are kept for read receipts. */
+const COVERED_MARKS_MAX = 64;
+
+/** The marks of topics and threads, with one for each muted topic, for which `readTo` does not speak. */
+export function marksWithMuted(settings: GroupSettings | null): TopicReads {
+  return highest(settings?.readIn ?? {}, mutedSinceIn(settings));
+}
+
+function mutedSinceIn(settings: GroupSettings | null): TopicReads {
+  const { muted = [], mutedSince = {}, readTo = null } = settings ?? {};
+  return readTo === null
+    ? {}
+    : Object.fromEntries(muted.map((topic) => [topic, mutedSince[topic] ?? readTo]));
+}
 
 /** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
 export function highest<Mark extends Seq | MessageId>(
@@ -55,9 +77,11 @@ export class ReadState {
       void this.#markReadIn(topic, seq);
       return null;
     }
+    this.#keepMutedUnread();
     this.#context.conversation?.unread.markRead(seq);
+    const { conversation } = this.#context;
     const readTo = Math.max(seq, this.#context.groupSettings?.readTo ?? 0);
-    const marks = marksFor(this.#context.conversation?.pending ?? [], seq);
+    const marks = marksFor(conversation?.unread.withoutAside(conversation.pending) ?? [], seq);
     const storedPending = this.#context.groupSettings?.readPending;
     const readPending = Object.keys(marks).length === 0 ? undefined : marks;
     const hasOutlivedCut =
@@ -77,11 +101,64 @@ export class ReadState {
     const conversation = this.#context.conversation;
     if (conversation === null || this.#isRendererStale) return null;
     const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
-    const readPending = marksFor(conversation.pending.slice(0, end), seq);
+    const readPending = marksFor(
+      conversation.unread.withoutAside(conversation.pending.slice(0, end)),
+      seq,
+    );
     if (this.raise({ readTo: seq, readPending })) this.#onRead();
     await conversation.unread.recount();
     const unread = conversation.unread.inView;
     return unread && unread.count + (unread.pending?.length ?? 0);
+  }
+
+  markThreadRead({ pending, seq, thread }: GroupArgs<'markThreadRead'>): null {
+    if (!this.#isRendererStale) this.#markAsideRead({ [threadMarkKey(thread)]: seq }, pending);
+    return null;
+  }
+
+  /** Marks everything as read, also in threads and muted topics. */
+  markAllRead(): void {
+    const { conversation, groupSettings } = this.#context;
+    if (conversation === null || this.#isRendererStale) return;
+    const { seq } = conversation.allTopics;
+    const inView = new Set(conversation.unread.withoutAside(conversation.pending));
+    const hasAnswers = conversation.unread.aside.some(({ thread }) => thread !== undefined);
+    const keys = [...(groupSettings?.muted ?? []), ...(hasAnswers ? [ALL_THREADS] : [])];
+    this.#markAsideRead(
+      Object.fromEntries(keys.map((key) => [key, seq])),
+      conversation.pending.flatMap((message) => (inView.has(message) ? [] : message.id)),
+    );
+    this.markRead({ seq });
+  }
+
+  /** Stores that no answer up to `seq` is unread, so that neither the counts nor the marks grow with the number of threads. */
+  trackThreadsRead(seq: Seq): void {
+    const { readIn = {} } = this.#context.groupSettings ?? {};
+    if (seq <= (readIn[ALL_THREADS] ?? 0) || this.#isRendererStale) return;
+    const marks = Object.entries(readIn).toSorted((a, b) => b[1] - a[1]);
+    const covered = marks.filter(([key, to]) => isThreadMarkKey(key) && to <= seq);
+    const dropped = new Set(covered.slice(COVERED_MARKS_MAX));
+    const kept = Object.fromEntries(marks.filter((mark) => !dropped.has(mark)));
+    this.#context.updateSettingsLater({ readIn: { ...kept, [ALL_THREADS]: seq } });
+  }
+
+  #markAsideRead(marks: TopicReads, pending: readonly MessageId[]): void {
+    const { readAside = [], readIn = {} } = this.#context.groupSettings ?? {};
+    const raised = {
+      readIn: highest(readIn, marks),
+      readAside: [...new Set([...readAside, ...pending])].slice(-UNREAD_MAX),
+    };
+    if (isDeepEqual(raised, { readIn, readAside })) return;
+    this.#context.updateSettingsLater(raised);
+    this.#context.conversation?.unread.recountSoon();
+    this.#onRead();
+  }
+
+  /** Call before `readTo` is raised. */
+  #keepMutedUnread(): void {
+    const mutedSince = mutedSinceIn(this.#context.groupSettings);
+    if (!isDeepEqual(mutedSince, this.#context.groupSettings?.mutedSince ?? {}))
+      this.#context.updateSettingsLater({ mutedSince });
   }
 
   markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
@@ -107,6 +184,7 @@ export class ReadState {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
+    this.#keepMutedUnread();
     this.#context.updateSettingsLater(raised);
     this.#context.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
     return true;
@@ -120,37 +198,51 @@ export class ReadState {
     this.#context.updateSettingsLater({ lastSentElsewhere: { sentAt, seq } });
   }
 
-  /** Reading the last unread topic marks the whole group as read. */
+  /** Reading the last unread topic marks the view of all topics as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#context.conversation;
     if (conversation === null) return;
     this.#context.updateSettingsLater({
       readIn: { ...this.#context.groupSettings?.readIn, [topic]: seq },
     });
-    conversation.unread.markReadIn(topic);
+    const { muted = [] } = this.#context.groupSettings ?? {};
+    const isInTopic = ({ payload, topic: its }: PendingMessage): boolean =>
+      its === topic && !('isThreadOnly' in payload);
+    if (muted.includes(topic))
+      this.#markAsideRead(
+        {},
+        conversation.pending.filter(isInTopic).map(({ id }) => id),
+      );
+    else conversation.unread.markReadIn(topic);
     this.#onRead();
     await conversation.unread.recount();
+    const { aside, byTopic, total } = conversation.unread;
     const isAllRead =
-      conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
+      total.count === aside.length && Object.keys(byTopic).every((other) => muted.includes(other));
     if (isAllRead && conversation === this.#context.conversation) this.markRead({ seq });
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
     this.#context.settingsStore.muteTopic(this.#context.ref, topic, isMuted);
-    await this.#context.conversation?.unread.recount();
+    await this.#context.conversation?.applyMutes();
     return null;
   }
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read mark may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.groupSettings ?? {};
+    const {
+      lastSentElsewhere,
+      mutedSince,
+      readIn,
+      readTo = null,
+    } = this.#context.groupSettings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
     if (readTo !== null && readTo > after) this.#context.updateSettingsLater({ readTo: after });
-    const cappedMarks = Object.entries(readIn).map(
-      ([topic, seq]) => [topic, Math.min(seq, after)] as const,
-    );
-    if (cappedMarks.length > 0)
-      this.#context.updateSettingsLater({ readIn: Object.fromEntries(cappedMarks) });
+    const capped = (marks: TopicReads): TopicReads =>
+      Object.fromEntries(Object.entries(marks).map(([key, seq]) => [key, Math.min(seq, after)]));
+    if (readIn !== undefined) this.#context.updateSettingsLater({ readIn: capped(readIn) });
+    if (mutedSince !== undefined)
+      this.#context.updateSettingsLater({ mutedSince: capped(mutedSince) });
   }
 }

@@ -1,12 +1,13 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
 import { announcementScopeOf } from '../../../shared/announcements.ts';
+import type { Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StoredReadState } from '../conversation/unread-counter.ts';
 import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
-import { ReadState } from './read-state.ts';
+import { marksWithMuted, ReadState } from './read-state.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
 
 export class ReadTracker {
@@ -27,8 +28,9 @@ export class ReadTracker {
     this.sync = new ReadMarkSync(context, {
       raise: (marks) => this.state.raise(marks),
       onReadElsewhere: (unread) => {
+        const aside = context.conversation?.unread.aside.length ?? 0;
         if (unread === 0) notifier.onRead(context.ref, 'elsewhere');
-        context.emit({ kind: 'read-elsewhere', payload: unread });
+        context.emit({ kind: 'read-elsewhere', payload: unread - aside });
       },
     });
   }
@@ -43,21 +45,18 @@ export class ReadTracker {
       readTo,
       readAsGuestUntil: context.readAsGuestUntil,
       readBeforeCut: () => context.groupSettings?.readBeforeCut,
+      readAside: () => context.groupSettings?.readAside ?? [],
       blocked: () => context.groupSettings?.blocked ?? [],
       joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
       topics: () => {
-        const { muted = [], readIn = {} } = context.groupSettings ?? {};
+        const { muted = [] } = context.groupSettings ?? {};
+        const readIn = marksWithMuted(context.groupSettings);
         const topics = context.lastStatus?.topics?.map(({ id }) => id) ?? [];
         return { topics, readIn, muted, announcements: announcementScopeOf(context.lastStatus) };
       },
     };
-  }
-
-  markAllRead(): void {
-    const seq = this.#context.conversation?.allTopics.seq;
-    if (seq !== undefined) this.state.markRead({ seq });
   }
 
   /** Treats the messages before the user's newest message from another device as read. */
@@ -67,7 +66,8 @@ export class ReadTracker {
   }
 
   /** The conversation has counted its unread messages. */
-  onCounted(): void {
+  onCounted(threadsReadTo: Seq): void {
+    this.state.trackThreadsRead(threadsReadTo);
     this.sync.onCounted(() => this.#context.conversation?.unread.total.count ?? 0);
     this.#context.onCardChanged();
   }

@@ -52,9 +52,9 @@ export function createConversationListener(
         };
       }),
       unlisted,
-      arrivals: fresh.map(({ id, topic, wasSentWhileOffline }) => {
-        const isInOtherTopic = shownTopic !== undefined && shownTopic !== topic;
-        return { id, wasSentWhileOffline, isInOtherTopic };
+      arrivals: fresh.map(({ id, isAside, thread, topic, wasSentWhileOffline }) => {
+        const isInOtherTopic = shownTopic === undefined ? isAside === true : shownTopic !== topic;
+        return { id, wasSentWhileOffline, isInOtherTopic, ...(thread && { isInThread: true }) };
       }),
       hasOtherDeviceOnline: readTracker.sync.hasConnectedDevice,
     });
@@ -64,12 +64,13 @@ export function createConversationListener(
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
       if (attempt !== context.attempt || attempt?.isOpen !== true) return;
       emit({ kind: 'rows-changed', payload: update });
-      for (const { id } of update.rows.filter(isErasedOrHidden)) notifier.onMessageRemoved(ref, id);
+      for (const { id } of [...update.rows, ...(update.elsewhere ?? [])].filter(isErasedOrHidden))
+        notifier.onMessageRemoved(ref, id);
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: (unread) => {
       notify(unread);
-      readTracker.onCounted();
+      readTracker.onCounted(unread.threadsReadTo);
       tellSeatNews();
     },
     onListNotice,

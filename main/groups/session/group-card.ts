@@ -60,6 +60,8 @@ export function groupCardOf(
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
+  const aside = conversation?.unread.aside ?? [];
+  const unreadThreads = [...new Set(aside.flatMap(({ thread }) => thread ?? []))];
   const newest = conversation?.newest ?? null;
   // A peer that has no group yet reports no status by itself.
   const current = phase.kind === 'joining' ? context.peerHandle?.status() : status;
@@ -89,6 +91,8 @@ export function groupCardOf(
     ...(source.hasUnsent && { hasUnsent: true }),
     unread: count,
     mentions,
+    ...(aside.length > 0 && { unreadAside: aside.length }),
+    ...(unreadThreads.length > 0 && { unreadThreads }),
     notificationLevel: settings?.notificationLevel ?? null,
     ...(settings !== null &&
       isMutedForNow(settings, source.now) && { mutedUntil: settings.mutedUntil }),

@@ -93,7 +93,7 @@ export class GroupSession {
     });
     this.readTracker = new ReadTracker(context, notifier);
     this.groupListPreferences = new GroupListPreferences(context, () =>
-      this.readTracker.markAllRead(),
+      this.readTracker.state.markAllRead(),
     );
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
@@ -224,7 +224,7 @@ export class GroupSession {
 
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
-    await this.#context.conversation?.unread.recount();
+    await this.#context.conversation?.applyMutes();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */

@@ -22,6 +22,7 @@ import {
   type Reaction,
   type SendOutcome,
   TEXT_BYTES_MAX,
+  type TopicId,
 } from '../../../shared/model.ts';
 import type { CallSummary } from '../../../shared/calls/call-summary.ts';
 import {
@@ -32,6 +33,7 @@ import {
   type Text,
 } from '../../../shared/record/contents.ts';
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
   CALL,
@@ -130,6 +132,21 @@ export class MessageCommands {
       tap,
       () => new Promise((settle) => this.#enqueue(this.#encodeText(text), { settle, tap })),
     );
+  }
+
+  /**
+   * Where an answer to a message belongs: into that message's thread, or else into a new one that begins with it. `topic` is the one in which
+   * the message was written. A message that this peer lacks, or that is a reply without a root, leaves the thread to the view (main/view/threads-index.ts).
+   */
+  async threadOf(
+    parent: MessageId,
+  ): Promise<{ readonly thread?: MessageId; readonly topic?: TopicId }> {
+    const found = await this.#deps.history.find(parent);
+    const payload = found && payloadOf(found.body);
+    if (payload?.kind !== 'text') return {};
+    const { replyTo, thread, writtenIn } = payload;
+    const root = thread ?? (replyTo === undefined ? parent : undefined);
+    return { ...(root && { thread: root }), ...(writtenIn && { topic: writtenIn }) };
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */

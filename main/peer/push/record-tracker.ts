@@ -18,13 +18,14 @@ import type { ListIndex } from '../commands/list-index.ts';
 import type { GroupState } from '../group/group-state.ts';
 import type { History } from '../group/history.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { ThreadFollowers } from './thread-followers.ts';
 
 const RECORDS_MAX = 2_000;
 
 export interface PushRecordTrackerDeps {
   readonly directories: Pick<GroupParts['directories'], 'topics'>;
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
-  readonly history: Pick<History, 'find' | 'isTrusted'>;
+  readonly history: Pick<History, 'entries' | 'find' | 'isTrusted' | 'snapshot'>;
   readonly listIndex: Pick<ListIndex, 'listStateOf' | 'resultSoFar'>;
   readonly status: Pick<GroupParts['status'], 'current'>;
 }
@@ -56,10 +57,14 @@ export class PushRecordTracker {
   readonly #tracked = new Map<MessageId, TrackedRecord>();
   /** The replies, edits and seat notices whose target is not looked up yet, with its id. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
+  /** The answers that stay in their threads, and whose followers are not looked up yet, each with its root. */
+  #answers: (readonly [TextAlert, MessageId])[] = [];
+  readonly #followers: ThreadFollowers;
   #resolving: Promise<unknown> = Promise.resolve();
 
   constructor(deps: PushRecordTrackerDeps) {
     this.#deps = deps;
+    this.#followers = new ThreadFollowers(deps);
   }
 
   /** Returns the alerts for the texts that have not come from this source before. */
@@ -77,7 +82,7 @@ export class PushRecordTracker {
     });
   }
 
-  /** Completes the alerts that refer to a message: whom a reply answers, whom an edit mentions anew, a list's question, and an event's place. */
+  /** Completes the alerts that refer to a message: whom a reply answers, who follows a thread, whom an edit mentions anew, a list's question, and an event's place. */
   async resolveReplies(): Promise<void> {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
@@ -91,7 +96,15 @@ export class PushRecordTracker {
       if (alert.edits !== undefined) this.#keepAddedMentions(alert, found);
       else if (found !== null) alert.mentioned.push(group.personOf(found.author));
     });
-    await (this.#resolving = Promise.all([this.#resolving, ...lookups]).then(() => null));
+    await (this.#resolving = Promise.all([this.#resolving, this.#addFollowers(), ...lookups]).then(
+      () => null,
+    ));
+  }
+
+  async #addFollowers(): Promise<void> {
+    const answers = this.#answers.splice(0);
+    if (answers.length > 0) await this.#followers.catchUp().catch(() => null);
+    for (const [alert, root] of answers) alert.mentioned.push(...(await this.#followers.of(root)));
   }
 
   #keepAddedMentions(edit: TextAlert, original: TextAlert | Message | null): void {
@@ -152,6 +165,7 @@ export class PushRecordTracker {
     const { group, history } = this.#deps;
     const payload = payloadOf(record.body);
     const person = group.personOf(record.author);
+    if (payload.kind === 'text' && payload.thread !== undefined) this.#followers.track(record);
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
     if (payload.kind === 'seat-notice' || (payload.kind === 'appointment' && payload.isAdmin))
       tracked.alert = this.#personalAlertOf(record, payload);
@@ -228,7 +242,7 @@ export class PushRecordTracker {
 
   #alertOf(
     record: Message,
-    { file, mentions = [], replyTo, text, writtenIn }: Text,
+    { file, isThreadOnly, mentions = [], replyTo, text, thread, writtenIn }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
     const { directories, group, history } = this.#deps;
@@ -243,7 +257,9 @@ export class PushRecordTracker {
       text,
       ...(file && { file }),
       topic,
+      ...(isThreadOnly && { isThreadOnly }),
       isAnnouncement: () =>
+        !isThreadOnly &&
         topic !== '' &&
         group.roster.admins.has(author) &&
         directories.topics.all.some((one) => one.id === topic && one.isForAnnouncements),
@@ -254,6 +270,8 @@ export class PushRecordTracker {
         (isTrusted ??= history.isTrusted(record)),
     };
     if (replyTo !== undefined) this.#lookUpLater(alert, replyTo);
+    if (isThreadOnly && thread !== undefined)
+      this.#answers = [...this.#answers, [alert, thread] as const].slice(-RECORDS_MAX);
     return alert;
   }
 }

@@ -3,6 +3,7 @@
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
+import { ALL_THREADS, isThreadMarkKey } from '../../../shared/protocol/topic-reads.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../../groups/reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../common/note-bus.ts';
@@ -22,9 +23,11 @@ export function ownDeviceProofIn(
 
 export function readMarksIn({ session, settings: stored }: SyncedGroup): ReadMarks {
   const settings = session.settings ?? stored;
-  const { readIn = {}, readPending } = settings;
+  const { muted = [], readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
-  const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
+  const ahead = Object.entries(readIn).filter(([key, seq]) =>
+    isThreadMarkKey(key) ? seq >= (readIn[ALL_THREADS] ?? 0) : seq > readTo || muted.includes(key),
+  );
   return {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
@@ -38,8 +41,13 @@ export function readMarksIn({ session, settings: stored }: SyncedGroup): ReadMar
  */
 export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
   const { session, settings, siblings, syncState, status } = membership;
-  if (siblings.length === 0 || settings.activeAt === syncState.told.activeAt) return false;
+  if (siblings.length === 0) return false;
   const marks = readMarksIn(membership);
+  // The marks of threads advance only over answers.
+  const hasReadThreads = Object.entries(marks.readIn ?? {}).some(
+    ([key, seq]) => isThreadMarkKey(key) && seq > (syncState.told.marks.readIn?.[key] ?? 0),
+  );
+  if (settings.activeAt === syncState.told.activeAt && !hasReadThreads) return false;
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)

@@ -13,7 +13,7 @@ test('first texts are not sealed for a device that was retired after its invitat
     origin: 'ab'.repeat(16),
     status: { key: ada },
     session: {
-      openGroup: { queries: { loadRows: async () => rows } },
+      openGroup: { conversation: { query: async () => rows } },
       snapshot: () => ({ pending: [] }),
     },
     peer: { history: { find: async () => ({ author: ada }) } },

@@ -43,7 +43,7 @@ export async function ownTextsIn(
   const { pending } = session.snapshot();
   const texts = new Map<MessageId, TextRow>();
   for (let from = 1; ; from += PAGE_ROWS) {
-    const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });
+    const rows = await source.conversation.query({ kind: 'rows', from, limit: PAGE_ROWS });
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }

@@ -21,18 +21,19 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
-import { replyToAt } from '../../store/composer/composer-actions.ts';
+import { replyToOf } from '../../store/composer/composer-actions.ts';
 import type { SubmittedText } from '../../store/composer/drafts.ts';
 import { isImageUrlOnly } from '../../store/files/dropped-files.ts';
 import type { Place } from '../../store/composer/place.ts';
 import { describeNamesake, describeTyping, groupTitle, isAdmin } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions, useChat, useDraft } from '../../store/store-context.tsx';
 import { topicById } from '../../store/topics.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor, TextArea } from '../../ui/text-area.tsx';
 import { KeyChord } from '../../ui/keys.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
@@ -133,7 +134,7 @@ export function Composer(props: {
         <VoiceRecorder
           isHeld={recording === 'held'}
           place={place}
-          replyTo={replyToAt(place, draftTarget)}
+          replyTo={replyToOf(draftTarget)}
           onEnd={() => setRecording(null)}
         />
       )}
@@ -152,12 +153,25 @@ export function Composer(props: {
         <VoiceButton hidden={!offersVoice} start={setRecording} />
         <SendButton hidden={offersVoice} isReady={text.trim() !== '' || hasFiles} />
       </div>
+      {isThread && draftTarget?.kind !== 'edit' && <AlsoSend place={place} />}
       {compose.question}
       <FormatBar field={field} text={text} />
       <div className="composer-line" id={`${id}-line`}>
         <StatusLine error={compose.error} hint={hint} bytes={compose.bytes} text={text} />
       </div>
     </form>
+  );
+}
+
+function AlsoSend({ place }: { readonly place: Place }) {
+  const { setAlsoSent } = useActions();
+  const checked = useDraft(place, ({ isAlsoSent }) => isAlsoSent);
+  return (
+    <ToggleField
+      label={t.thread.alsoSend}
+      checked={checked}
+      onChange={(isOn) => setAlsoSent(place, isOn)}
+    />
   );
 }
 

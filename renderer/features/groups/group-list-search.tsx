@@ -1,10 +1,11 @@
-/** The row above the group list: the search in all groups, and the button for the saved messages. */
-import { Bookmark, Search, X } from 'lucide-react';
+/** The row above the group list: the search in all groups, and the buttons for the mentions and the saved messages. */
+import { AtSign, Bookmark, Search, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseJoinText } from '../../../shared/invites/join-text.ts';
 import { LINE_LENGTH_MAX } from '../../../shared/ipc/schemas.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import { unreadMentionsIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
@@ -66,7 +67,30 @@ export function GroupListSearch() {
           />
         )}
       </div>
+      <MentionsButton />
       <IconButton Icon={Bookmark} label={t.bookmarks.title} onClick={() => run('bookmarks')} />
     </div>
+  );
+}
+
+const MENTIONS_SHOWN_MAX = 99;
+
+function MentionsButton() {
+  const { run } = useActions();
+  const count = useChat(unreadMentionsIn);
+  const title = t.commands.mentions;
+  return (
+    <span className="groups-mentions">
+      <IconButton
+        Icon={AtSign}
+        label={count === 0 ? title : `${title}, ${count} ${t.groups.newAloud}`}
+        onClick={() => run('mentions')}
+      />
+      {count > 0 && (
+        <span className="group-unread" aria-hidden>
+          {count > MENTIONS_SHOWN_MAX ? `${MENTIONS_SHOWN_MAX}+` : count}
+        </span>
+      )}
+    </span>
   );
 }

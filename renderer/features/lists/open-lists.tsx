@@ -66,7 +66,7 @@ export function ListLinks({ lists }: { readonly lists: ReturnType<typeof useOpen
   const { goTo, goToMessage } = useActions();
   const { mounted, refAt } = useIncrementalList(lists);
   const show = ({ id, seq, topic }: ShownText): void =>
-    seq === null ? goToMessage(id) : goTo({ seq, topic });
+    seq === null ? goToMessage(id) : goTo({ id, seq, topic });
   return (
     <ul className="open-lists">
       {mounted.map(({ list, row }, at) => (

@@ -1,5 +1,5 @@
 /** Quick action buttons of the hovered or focused message. */
-import { CornerUpLeft, Ellipsis, SmilePlus } from 'lucide-react';
+import { CornerUpLeft, Ellipsis, MessagesSquare, SmilePlus } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
@@ -11,7 +11,7 @@ import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
 export function MessageActions({ message }: { readonly message: ShownText }) {
-  const { setDraftTarget } = useActions();
+  const { openThread, setDraftTarget } = useActions();
   const place = usePlace();
   const { closeAnchoredTo, open } = useMessagePopups();
   const canRespond = useChat(({ status }) => canSendToGroup(status));
@@ -36,6 +36,14 @@ export function MessageActions({ message }: { readonly message: ShownText }) {
               size={16}
               label={t.message.reply}
               onClick={() => setDraftTarget(place, { kind: 'reply', message: message.id })}
+            />
+          )}
+          {!isClosed && place.thread === undefined && (
+            <IconButton
+              Icon={MessagesSquare}
+              size={16}
+              label={t.thread.start}
+              onClick={() => openThread(message.threadRoot ?? id)}
             />
           )}
         </>

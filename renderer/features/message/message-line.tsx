@@ -325,6 +325,8 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   const isTouch = useIsTouch();
   // In touch mode, `AlbumCaption` shows an album's text below its last picture instead.
   const hasText = !isTouch || props.part === 'alone';
+  // In the conversation, an answer from a thread names that thread by its first message.
+  const quoted = replyTo ?? (props.staysInThread ? undefined : content.thread);
   const agenda = list?.event === undefined ? '' : agendaOf(text);
   const shown = {
     text: agenda === '' ? text : titleOf(text),
@@ -334,7 +336,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   };
   return (
     <div className="row-body">
-      {replyTo !== undefined && <Quote id={replyTo} isTabbable={isActive} />}
+      {quoted !== undefined && <Quote id={quoted} isTabbable={isActive} />}
       {file !== undefined && (
         // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile
@@ -395,7 +397,13 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
 function repliesButtonOf(row: MessageLineProps & { readonly isActive: boolean }) {
   const { columns, id, isActive, replies } = row;
   return (
-    <RepliesButton messageId={id} count={replies} isTabbable={isActive} isTile={columns > 1} />
+    <RepliesButton
+      messageId={id}
+      repliers={row.repliers}
+      count={replies}
+      isTabbable={isActive}
+      isTile={columns > 1}
+    />
   );
 }
 

@@ -15,6 +15,7 @@ import {
   Hash,
   Images,
   Info,
+  MessagesSquare,
   PenLine,
   SmilePlus,
   SquareCheck,
@@ -170,7 +171,7 @@ interface PopupProps {
 
 function OpenedPopup(props: PopupProps) {
   const { container, onClose, onOpen, opened } = props;
-  const { setDraftTarget, react } = useActions();
+  const { openThread, setDraftTarget, react } = useActions();
   const composerPlace = usePlace();
   const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
@@ -213,6 +214,13 @@ function OpenedPopup(props: PopupProps) {
                       onClick={() =>
                         setDraftTarget(composerPlace, { kind: 'reply', message: message.id })
                       }
+                    />
+                  )}
+                  {!isClosed && composerPlace.thread === undefined && (
+                    <MenuItem
+                      Icon={MessagesSquare}
+                      label={t.thread.start}
+                      onClick={() => openThread(message.threadRoot ?? message.id)}
                     />
                   )}
                   {!isTouch && (
@@ -268,7 +276,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
     <>
       <BookmarkItem messageId={message.id} />
       <PinItem messageId={message.id} />
-      <MoveToTopicMenu message={message} />
+      {!message.staysInThread && <MoveToTopicMenu message={message} />}
     </>
   );
   return (

@@ -49,7 +49,18 @@ export function MessageListingPanel(props: {
                   {formatShortDay(message.writtenAt, today)}
                 </time>
               </span>{' '}
-              <ListedText message={message} />
+              {message.threadTitle !== undefined && (
+                <bdi className="listed-thread truncate">
+                  {t.mentions.inThread(message.threadTitle)}
+                </bdi>
+              )}{' '}
+              <ListedText message={message} />{' '}
+              {message.unread !== undefined && (
+                <span className="group-unread">
+                  {message.unread}
+                  <span className="sr-only"> {t.groups.newAloud}</span>
+                </span>
+              )}
             </button>
             {props.action?.(message)}
           </li>

@@ -82,13 +82,13 @@ export function ChatWindow(props: {
   return (
     <div
       className="window"
-      data-searching={isSearching && !isNarrow}
+      data-searching={isSearching && !isNarrow && !hasThread}
       data-stacked={sides.isStacked}
     >
       <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header health={health} sides={sides} />
         {sides.isStacked && detailsPanel}
-        {isSearching && <SearchPanel above={isNarrow} />}
+        {isSearching && <SearchPanel above={isNarrow || hasThread} />}
         <InfoBar />
         <TopicBar />
         <NowPlaying />
@@ -138,7 +138,7 @@ export function ChatWindow(props: {
       {isLoaded && hasThread && (
         <ThreadPanel
           key={thread}
-          conversation={place}
+          group={place.group}
           root={thread}
           selfPerson={personKeyOf(phase)}
           subtitle={isNarrow && !isTouch && <LeadLine health={health} />}

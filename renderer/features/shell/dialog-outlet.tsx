@@ -79,6 +79,9 @@ const SIMPLE_DIALOGS = {
   diagnostics: lazy(async () => ({
     default: (await import('../status/diagnostics-dialog.tsx')).DiagnosticsDialog,
   })),
+  mentions: lazy(async () => ({
+    default: (await import('../overview/mentions-dialog.tsx')).MentionsDialog,
+  })),
   bookmarks: lazy(async () => ({
     default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
   })),

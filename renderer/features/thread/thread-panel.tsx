@@ -5,15 +5,18 @@
 import { X } from 'lucide-react';
 import { type KeyboardEvent, lazy, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import type { Place } from '../../store/composer/place.ts';
+import { draftArgsOf } from '../../store/composer/place.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
+import { isClosedToUser, topicById } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { Composer } from '../composer/composer.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import './thread-panel.css';
 
 const ThreadReplies = lazy(async () => ({
@@ -21,8 +24,7 @@ const ThreadReplies = lazy(async () => ({
 }));
 
 export function ThreadPanel(props: {
-  /** The place from which the thread was opened. */
-  readonly conversation: Place;
+  readonly group: GroupRef;
   readonly root: MessageId;
   readonly selfPerson: PersonKey;
   /** Stands below the title: what the covered header must go on saying. */
@@ -32,8 +34,12 @@ export function ThreadPanel(props: {
   /** Another screen hides the panel. */
   readonly isCovered: boolean;
 }) {
-  const { conversation, isCovered, isCovering, root, selfPerson } = props;
-  const place = useMemo(() => ({ ...conversation, thread: root }), [conversation, root]);
+  const { group, isCovered, isCovering, root, selfPerson } = props;
+  // A thread belongs to the topic of its first message, from whichever view it is opened.
+  const rootTopic = useMessage(root)?.topic;
+  const topic = useChat((state) => topicById(state, rootTopic)?.id);
+  const isClosed = useChat((state) => isClosedToUser(state.status, topicById(state, topic)));
+  const place = useMemo(() => draftArgsOf({ group, topic, thread: root }), [group, root, topic]);
   const { openThread } = useActions();
   const close = (): void => openThread(null);
   const canAnswer = useChat(({ status }) => canSendToGroup(status));
@@ -73,6 +79,7 @@ export function ThreadPanel(props: {
           <ThreadReplies {...{ followsEndRef, isCovered, root, selfPerson }} />
         </OnDemand>
       </PlaceContext>
+      {isClosed && <p className="thread-closed">{t.thread.closed}</p>}
       {canAnswer && (
         <Composer
           place={place}

@@ -1,4 +1,4 @@
-/** A message with its direct and indirect replies. */
+/** A thread's first message, with its answers. */
 import { memo, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
@@ -6,6 +6,7 @@ import { useLanguage } from '../../hooks/use-language.ts';
 import { useToday } from '../../hooks/use-today.ts';
 import { SINGLE_TILE } from '../../store/conversation/albums.ts';
 import { isText, type ShownMessage } from '../../store/conversation/rows.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { ConversationRow, RowErrorFallback } from '../conversation/conversation-row.tsx';
@@ -28,14 +29,24 @@ export function ThreadReplies(props: {
 }) {
   const { followsEndRef, isCovered, root, selfPerson } = props;
   const message = useMessage(root);
-  const { replies, showEarlier } = useReplies(root);
+  const sought = useChat((state) => state.soughtAnswer);
+  const { replies, showEarlier } = useReplies(root, sought?.seq ?? null);
   const list = useRef<HTMLDivElement>(null);
   const language = useLanguage();
   const messages = message ? [message, ...replies] : replies;
-  const { above, below, mounted, onScroll } = useMountedReplies(list, messages);
+  const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages);
   useLayoutEffect(() => {
     if (followsEndRef.current && list.current) list.current.scrollTop = list.current.scrollHeight;
   }, [above, followsEndRef, replies]);
+  const soughtAt = messages.findIndex(({ id }) => id === sought?.id);
+  const isSoughtMounted = mounted.some(({ id }) => id === sought?.id);
+  const reached = useRef<typeof sought>(null);
+  useLayoutEffect(() => {
+    if (soughtAt === -1 || reached.current === sought) return;
+    if (!isSoughtMounted) return mountAt(soughtAt);
+    reached.current = sought;
+    list.current?.querySelector('[data-sought]')?.scrollIntoView({ block: 'center' });
+  }, [isSoughtMounted, mountAt, sought, soughtAt]);
   useThreadReading(list, root, replies, isCovered);
   return (
     <div
@@ -54,7 +65,8 @@ export function ThreadReplies(props: {
             className="list-slot"
             data-id={row.id}
             data-root={row.id === root}
-            data-answers-root={isText(row) && row.content.replyTo === root}
+            data-sought={row.id === sought?.id || undefined}
+            data-answers-root={isText(row) && (row.content.replyTo ?? row.content.thread) === root}
           >
             <ThreadRow row={row} selfPerson={selfPerson} isLast={index === mounted.length - 1} />
             {row.id === root && showEarlier !== null && (
@@ -77,6 +89,8 @@ const ThreadRow = memo(function ThreadRow(props: {
   readonly isLast: boolean;
 }) {
   const today = useToday();
+  // A selection finds its messages in the store.
+  useMessage(props.row.id);
   const [unfolded, setUnfolded] = useState(false);
   return (
     <ErrorBoundary fallback={<RowErrorFallback seq={props.row.seq} />}>

@@ -31,6 +31,8 @@ export function useMountedReplies(
     mounted: messages.slice(from, from + count),
     above: heightOf(messages.slice(0, from)),
     below: heightOf(messages.slice(from + count)),
+    /** Mounts the rows around this one. */
+    mountAt: setFirstInView,
     onScroll: (scrollTop: number): void => {
       let bottom = 0;
       const at = messages.findIndex(

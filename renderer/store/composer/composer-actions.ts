@@ -5,6 +5,8 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { joinLines } from '../../../shared/util/join-lines.ts';
 import { editTargetFor, isEditable, lastMessage } from '../conversation/references.ts';
+import { isText, type ShownText } from '../conversation/rows.ts';
+import { repliesIn } from '../conversation/threads.ts';
 import type { Drafts } from './drafts.ts';
 import type { DraftAttachments } from '../files/draft-attachments.ts';
 import type { SendOrder } from '../files/send-order.ts';
@@ -14,7 +16,7 @@ import { reportReadByWriting } from '../read-mark.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { StateStore } from '../state-store.ts';
 import type { TapJournal } from '../tap-journal.ts';
-import { topicFor } from '../topics.ts';
+import { placementFor } from '../topics.ts';
 
 export interface ComposerActions extends Pick<IpcRequests, 'deleteMessage'> {
   /** Sets the text in the field: that of the edit in progress, or else that of the new message. */
@@ -23,8 +25,10 @@ export interface ComposerActions extends Pick<IpcRequests, 'deleteMessage'> {
   readonly showDraftError: (place: Place, error: string) => void;
   /** Sets the reply or edit target; null for a plain message. It asks before another target replaces a changed edit. */
   readonly setDraftTarget: (place: Place, target: DraftTarget | null) => void;
-  /** Starts editing the user's last message, if there is one near the end. In a thread that is the last direct reply. */
+  /** Starts editing the user's last message, if there is one near the end. In a thread that is the last answer. */
   readonly editLast: (place: Place) => void;
+  /** Sets whether a thread's next answer goes to the conversation too. */
+  readonly setAlsoSent: (place: Place, isAlsoSent: boolean) => void;
   /** Sends the draft with its attachments, and empties it. `text` is the stored form of its text. If it is refused, it returns. */
   readonly sendDraft: (place: Place, text: string, preview?: LinkPreview | null) => Promise<void>;
   /** Saves the edit in progress as `text`, and ends it. If it is refused, it returns. */
@@ -43,9 +47,12 @@ interface ComposerDeps {
   readonly switcher: Pick<PlaceSwitcher, 'writeToPerson'>;
 }
 
-/** The message that a new one answers: the one that the user has chosen, or else the thread's root. */
-export function replyToAt({ thread }: Place, target: DraftTarget | null): MessageId | null {
-  return target?.kind === 'reply' ? target.message : (thread ?? null);
+/** `editLast` looks among this many of a thread's newest answers. */
+const LAST_ANSWERS = 50;
+
+/** The message that a new one quotes. */
+export function replyToOf(target: DraftTarget | null): MessageId | null {
+  return target?.kind === 'reply' ? target.message : null;
 }
 
 export function createComposerActions(deps: ComposerDeps): ComposerActions {
@@ -65,16 +72,8 @@ export function createComposerActions(deps: ComposerDeps): ComposerActions {
       else if (next.kind !== 'edit' || next.message !== edit.message)
         store.setFields({ dialog: { kind: 'discard-edit', place, next } });
     },
-    editLast: (place) => {
-      const { conversation, status } = store.getState();
-      const last = lastMessage(
-        conversation,
-        (message) =>
-          isEditable(status, message) &&
-          (place.thread === undefined || message.content.replyTo === place.thread),
-      );
-      if (last !== null) drafts.setTarget(place, editTargetFor(status, last));
-    },
+    editLast: (place) => void editLast(deps, place),
+    setAlsoSent: (place, isAlsoSent) => drafts.setAlsoSent(place, isAlsoSent),
     sendDraft: (place, text, preview = null) => sendDraft(deps, place, text, preview),
     saveEdit: (place, text) => saveEdit(deps, place, text),
     sendHeldTexts: ({ group }) => sendOrder.releaseAll(group),
@@ -86,6 +85,21 @@ export function createComposerActions(deps: ComposerDeps): ComposerActions {
   };
 }
 
+async function editLast({ drafts, requests, store }: ComposerDeps, place: Place): Promise<void> {
+  const { thread } = place;
+  const before = Number.MAX_SAFE_INTEGER;
+  const final =
+    thread && (await requests.getThread({ message: thread, before, limit: LAST_ANSWERS }));
+  const { conversation, status } = store.getState();
+  const isOwn = (message: ShownText): boolean => isEditable(status, message);
+  const last =
+    thread && final
+      ? repliesIn(conversation, thread, final).filter(isText).findLast(isOwn)
+      : lastMessage(conversation, isOwn);
+  // The user may have begun to type meanwhile.
+  if (last && drafts.at(place).text === '') drafts.setTarget(place, editTargetFor(status, last));
+}
+
 async function sendDraft(
   deps: ComposerDeps,
   place: Place,
@@ -93,8 +107,8 @@ async function sendDraft(
   preview: LinkPreview | null,
 ): Promise<void> {
   const { drafts, files } = deps;
-  const { target } = drafts.at(place);
-  const replyTo = replyToAt(place, target);
+  const { isAlsoSent, target } = drafts.at(place);
+  const replyTo = replyToOf(target);
   // Submit first: the journal then stores the end of the draft together with the tap.
   const submitting =
     files.unsentAt(place).length > 0
@@ -102,7 +116,9 @@ async function sendDraft(
       : submitText(deps, place, { text, replyTo }, preview);
   if (target !== null) drafts.setTarget(place, null);
   drafts.setText(place, '');
+  drafts.setAlsoSent(place, false);
   if (await submitting) return;
+  if (drafts.isLoaded(place)) drafts.setAlsoSent(place, isAlsoSent);
   const { error, target: chosenSince } = drafts.at(place);
   if (target === null || chosenSince !== null || !drafts.isLoaded(place)) return;
   drafts.setTarget(place, target);
@@ -117,7 +133,7 @@ async function submitText(
   preview: LinkPreview | null,
 ): Promise<boolean> {
   const { group, person } = place;
-  const { text: typed } = drafts.at(place);
+  const { isAlsoSent, text: typed } = drafts.at(place);
   if (person !== undefined) return switcher.writeToPerson(place, message.text, typed);
   const state = store.getState();
   reportReadByWriting(requests, state, place);
@@ -125,7 +141,7 @@ async function submitText(
   const batch = sendOrder.lastBatchIn(group);
   const hide = batch === undefined ? drafts.showSubmitted(place, typed) : null;
   // In the view of all topics a reply is sent to its parent's topic, but its text belongs to that view's draft.
-  const args = { group, ...message, ...topicFor(state, place, message.replyTo) };
+  const args = { group, ...message, ...placementFor(state, place, { ...message, isAlsoSent }) };
   const sent = await journal.sendText(args, draftArgsOf(place), batch);
   hide?.();
   // The text is already sent. If this fails, the link just has no preview.

@@ -23,6 +23,8 @@ export interface Draft extends StoredDraft {
   /** Why the last attempt to send has failed. */
   readonly error: string | null;
   readonly submitted: readonly SubmittedText[];
+  /** The next answer in a thread goes to the conversation too. This is not stored. */
+  readonly isAlsoSent: boolean;
 }
 
 interface Entry extends Draft {
@@ -46,6 +48,7 @@ const BLANK = {
   target: null,
   error: null,
   submitted: [],
+  isAlsoSent: false,
   isChanged: false,
   returned: '',
   handedOver: '',
@@ -105,6 +108,10 @@ export class Drafts {
   setTarget(place: Place, target: DraftTarget | null): void {
     const entry = this.#update(place, { target, error: null, isChanged: true, laterEdit: null });
     if (entry.isLoaded) this.#saver.saveTarget(place, target);
+  }
+
+  setAlsoSent(place: Place, isAlsoSent: boolean): void {
+    if (isAlsoSent !== this.at(place).isAlsoSent) this.#update(place, { isAlsoSent });
   }
 
   setError(place: Place, error: string | null): void {

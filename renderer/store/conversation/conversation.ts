@@ -5,13 +5,17 @@
  */
 import type { ConversationRows, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
-import { type FoldedPending, foldPending } from '../../../shared/view/fold-pending.ts';
+import {
+  type FoldedPending,
+  foldPending,
+  type PendingMessageRow,
+} from '../../../shared/view/fold-pending.ts';
 import {
   BY_POSITION,
   orderPending,
   type PendingOrder,
 } from '../../../shared/view/pending-order.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
+import { passesFilter, type RowIndex, type Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
@@ -36,8 +40,10 @@ export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   readonly order: PendingOrder;
   /** The first detached message, above which the history gap is shown; null if none is detached, or no earlier message is missing. */
   readonly messageBelowGap: MessageId | null;
-  /** The pending messages projected for display; in a topic view, only that topic's. */
+  /** The pending messages projected for display; only those that this view shows. */
   readonly foldedPending: FoldedPending;
+  /** The pending rows that it leaves out. */
+  readonly pendingElsewhere: ReadonlyMap<MessageId, PendingMessageRow>;
   /** Row index of the viewport, which decides eviction. */
   readonly viewport: RowIndex;
 }
@@ -53,6 +59,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   order: BY_POSITION,
   messageBelowGap: null,
   foldedPending: foldPending([]),
+  pendingElsewhere: new Map(),
   viewport: 0,
 };
 
@@ -173,19 +180,39 @@ function withPendingReplaced(
   pending: readonly PendingMessage[],
 ): ConversationState {
   const all = foldPending(pending);
-  const { topic } = conversation;
-  const foldedPending =
-    topic === undefined
-      ? all
-      : {
-          ...all,
-          rows: all.rows.filter((row) => row.topic === topic),
-          pendingJoins: new Map(),
-          pendingCalls: new Map(),
-        };
+  const { muted = [], topic } = conversation;
+  const isShown = (row: PendingMessageRow): boolean => passesFilter(topic ?? { muted }, row);
+  const rows = all.rows.filter(isShown);
+  const pendingElsewhere = new Map(
+    all.rows.flatMap((row) => (isShown(row) ? [] : [[row.id, row] as const])),
+  );
+  const linesOf = <Line>(lines: ReadonlyMap<MessageId | null, readonly Line[]>) =>
+    topic === undefined ? aboveShownRows(lines, all.rows, pendingElsewhere) : new Map();
+  const foldedPending = {
+    ...all,
+    rows,
+    pendingJoins: linesOf(all.pendingJoins),
+    pendingCalls: linesOf(all.pendingCalls),
+  };
   const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
   const belowGap = detached !== undefined && mayLackMessages(pending) ? detached.id : null;
-  return { ...conversation, pending, foldedPending, messageBelowGap: belowGap };
+  return { ...conversation, pending, foldedPending, pendingElsewhere, messageBelowGap: belowGap };
+}
+
+/** Moves the system lines above a row that is left out to the next row that is shown. */
+function aboveShownRows<Line>(
+  lines: ReadonlyMap<MessageId | null, readonly Line[]>,
+  rows: readonly PendingMessageRow[],
+  leftOut: Pick<ReadonlySet<MessageId>, 'has'>,
+): ReadonlyMap<MessageId | null, readonly Line[]> {
+  if (lines.size === 0) return lines;
+  const moved = new Map<MessageId | null, readonly Line[]>();
+  const waiting: Line[] = [];
+  for (const id of [...rows.map((row) => row.id), null]) {
+    waiting.push(...(lines.get(id) ?? []));
+    if (waiting.length > 0 && !leftOut.has(id ?? '')) moved.set(id, waiting.splice(0));
+  }
+  return moved;
 }
 
 /**

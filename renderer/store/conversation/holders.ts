@@ -2,6 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
+import { threadMarkKey } from '../../../shared/protocol/topic-reads.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';
@@ -97,10 +98,17 @@ export function readersOf(
     id,
     isMoved,
     seq,
+    staysInThread,
+    threadRoot = '',
     topic,
-  }: Pick<ShownMessage, 'author' | 'id' | 'isMoved' | 'seq' | 'topic'>,
+  }: Pick<
+    ShownMessage,
+    'author' | 'id' | 'isMoved' | 'seq' | 'staysInThread' | 'threadRoot' | 'topic'
+  >,
 ): readonly PersonKey[] {
-  const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
+  // Only its thread's mark covers an answer that stays there.
+  const marks =
+    isSelfPerson(status, author) && !staysInThread ? Object.entries(presence.readOwnTo ?? {}) : [];
   const storedBy = marks.some(([, last]) => id < last)
     ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
     : [];
@@ -111,7 +119,8 @@ export function readersOf(
       : [],
   );
   // A moved message may have come into its topic after the person has read there.
-  const readIn = isMoved ? undefined : topic;
+  const inTopic = isMoved ? undefined : topic;
+  const readIn = staysInThread ? threadMarkKey(threadRoot) : inTopic;
   const hasRead = (who: PersonKey): boolean =>
     readersByMessageId.includes(who) ||
     (seq !== null && readMarkOf({ presence, status }, who, readIn) >= seq);

@@ -14,6 +14,7 @@ import {
   isText,
   type ShownMessage,
   rowAt,
+  shownPending,
   totalRowCount,
   withPendingChanges,
   type ShownRow,
@@ -58,6 +59,8 @@ export function messageById(
 ): ShownMessage | null | undefined {
   const pending = pendingIndexOf(conversation, id);
   if (pending !== null) return messageOf(rowAt(conversation, pending));
+  const elsewhere = conversation.pendingElsewhere.get(id);
+  if (elsewhere !== undefined) return shownPending(elsewhere);
   const row = loadedRow(conversation, id) ?? referencedRows.get(id);
   return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
 }

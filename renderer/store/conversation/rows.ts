@@ -68,7 +68,11 @@ export interface ShownMessage {
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly finalList?: List | undefined;
   readonly topic?: TopicId | undefined;
-  /** Counts final replies only: see `replyCountOf`. */
+  /** See `ThreadPlace`. */
+  readonly threadRoot?: MessageId | undefined;
+  readonly staysInThread?: true | undefined;
+  /** Of the final answers only: see `replyCountOf` and `repliersOf`. */
+  readonly repliers?: readonly PersonKey[] | undefined;
   readonly replyCount?: number | undefined;
   /** The message was written outside its topic. */
   readonly isMoved?: boolean;
@@ -254,12 +258,13 @@ function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
   if (!isMessageRow(row))
     return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
   const finalList = stored.kind === 'text' ? stored.list : undefined;
-  const { replyCount } = row;
+  const { repliers, replyCount } = row;
   const shown = toShownMessage(row, {
     state: 'final',
     seq,
     protocolEventsBefore,
     finalList,
+    repliers,
     replyCount,
   });
   return row.isMoved === true || row.topic !== stored.topic ? { ...shown, isMoved: true } : shown;
@@ -269,11 +274,12 @@ function toShownMessage(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
   progress: Pick<
     ShownMessage,
-    'state' | 'seq' | 'protocolEventsBefore' | 'finalList' | 'replyCount'
+    'state' | 'seq' | 'protocolEventsBefore' | 'finalList' | 'repliers' | 'replyCount'
   >,
 ): ShownMessage {
-  const { arrivedAt, author, id, writtenAt, topic } = content;
-  return { kind: 'message', id, author, writtenAt, content, topic, arrivedAt, ...progress };
+  const { arrivedAt, author, id, writtenAt, staysInThread, threadRoot, topic } = content;
+  const place = { topic, threadRoot, staysInThread };
+  return { kind: 'message', id, author, writtenAt, content, arrivedAt, ...place, ...progress };
 }
 
 /**

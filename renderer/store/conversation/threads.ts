@@ -1,52 +1,66 @@
-/** Adds pending records to the reply counts and threads that the view reports. Pure. */
-import type { MessageId } from '../../../shared/model.ts';
-import type { Row } from '../../../shared/view/row.ts';
+/** Adds pending records to the threads that the view reports. Pure. */
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { REPLIERS_MAX, type Row } from '../../../shared/view/row.ts';
+import type { FoldedPending } from '../../../shared/view/fold-pending.ts';
+import type { ChatState } from '../chat-state.ts';
 import type { ConversationState } from './conversation.ts';
-import { loadedRow } from './references.ts';
-import { isText, type ShownMessage, shownPending, withPendingChanges } from './rows.ts';
+import { type ShownMessage, shownPending, withPendingChanges } from './rows.ts';
 
-const countChangesCache = new WeakMap<ConversationState, ReadonlyMap<MessageId, number>>();
+const authorsCache = new WeakMap<FoldedPending, ReadonlyMap<MessageId, readonly PersonKey[]>>();
 
-/** The number of a message's direct replies that are neither deleted nor hidden. */
+/** The author of each pending answer in a thread, in order. */
+function pendingAuthorsIn(
+  { foldedPending }: ConversationState,
+  root: MessageId,
+): readonly PersonKey[] {
+  const known = authorsCache.get(foldedPending);
+  if (known !== undefined) return known.get(root) ?? [];
+  const authors = new Map<MessageId, PersonKey[]>();
+  for (const { author, threadRoot } of foldedPending.replies) {
+    if (!authors.has(threadRoot)) authors.set(threadRoot, []);
+    authors.get(threadRoot)?.push(author);
+  }
+  authorsCache.set(foldedPending, authors);
+  return authors.get(root) ?? [];
+}
+
+/** The number of answers that a message's thread shows. */
 export function replyCountOf(
   conversation: ConversationState,
   { id, replyCount = 0 }: Pick<ShownMessage, 'id' | 'replyCount'>,
 ): number {
-  const changes = countChangesCache.get(conversation) ?? countChangesIn(conversation);
-  countChangesCache.set(conversation, changes);
-  return replyCount + (changes.get(id) ?? 0);
+  return replyCount + pendingAuthorsIn(conversation, id).length;
 }
 
-/** By parent: its pending replies, less its loaded final ones that a pending record hides or deletes. */
-function countChangesIn(conversation: ConversationState): ReadonlyMap<MessageId, number> {
-  const { changes, replies } = conversation.foldedPending;
-  const counts = new Map<MessageId, number>();
-  const add = (parent: MessageId, step: number) =>
-    counts.set(parent, (counts.get(parent) ?? 0) + step);
-  for (const { replyTo } of replies) add(replyTo, 1);
-  for (const [id, ofMessage] of changes) {
-    if (!ofMessage.some(({ kind }) => kind === 'hiding' || kind === 'deletion')) continue;
-    const row = loadedRow(conversation, id);
-    if (row?.kind !== 'text' || row.replyTo === undefined) continue;
-    if (!isText(withPendingChanges(conversation, row))) add(row.replyTo, -1);
-  }
-  return counts;
+/** The authors of the newest answers in a message's thread, the newest first. */
+export function repliersOf(
+  conversation: ConversationState,
+  { id, repliers = [] }: Pick<ShownMessage, 'id' | 'repliers'>,
+): readonly PersonKey[] {
+  const pending = pendingAuthorsIn(conversation, id).toReversed();
+  return [...new Set([...pending, ...repliers])].slice(0, REPLIERS_MAX);
 }
 
-/** A thread's `final` replies with their pending changes, and then its pending replies. */
+export function hasUnreadAnswers({ app }: ChatState, root: MessageId): boolean {
+  return app.groups.some(
+    ({ ref, unreadThreads }) => ref === app.selected && unreadThreads?.includes(root),
+  );
+}
+
+/** A thread's `final` answers with their pending changes, and then its pending answers. */
 export function repliesIn(
   conversation: ConversationState,
   root: MessageId,
   final: readonly Row[],
 ): readonly ShownMessage[] {
-  const ids = new Set([root, ...final.map(({ id }) => id)]);
-  const replies = final
-    .map((row) => withPendingChanges(conversation, row))
-    .filter((row) => row.kind === 'message');
-  for (const pending of conversation.foldedPending.replies) {
-    if (ids.has(pending.id) || !ids.has(pending.replyTo)) continue;
-    ids.add(pending.id);
-    replies.push(shownPending(pending));
-  }
-  return replies;
+  const ids = new Set(final.map(({ id }) => id));
+  const pending = conversation.foldedPending.replies.filter(
+    ({ id, threadRoot }) => threadRoot === root && !ids.has(id),
+  );
+  return [
+    ...final
+      .map((row) => withPendingChanges(conversation, row))
+      .filter((row) => row.kind === 'message'),
+    ...pending.map(shownPending),
+  ];
 }

@@ -13,7 +13,7 @@ import type { Drafts } from '../composer/drafts.ts';
 import { newTapId } from '../open-journal.ts';
 import { draftArgsOf, type Place } from '../composer/place.ts';
 import type { TapJournal } from '../tap-journal.ts';
-import { topicFor } from '../topics.ts';
+import { placementFor } from '../topics.ts';
 import type { DraftAttachment } from './draft-attachments.ts';
 import {
   type AttachmentMetadata,
@@ -43,7 +43,7 @@ export interface FileSenderDeps {
   readonly store: StateStore;
   readonly order: SendOrder;
   readonly journal: Pick<TapJournal, 'sendText'>;
-  readonly drafts: Pick<Drafts, 'restore'>;
+  readonly drafts: Pick<Drafts, 'at' | 'restore'>;
   /** Undefined once the user has removed the file. */
   readonly metadataOf: (id: number) => Promise<AttachmentMetadata> | undefined;
   readonly update: (id: number, part: Partial<DraftAttachment>) => void;
@@ -87,14 +87,21 @@ export class FileSender {
   send(place: Place, files: readonly DraftAttachment[], caption: Caption): Promise<string> {
     const { group } = place;
     const state = this.#deps.store.getState();
-    const topicArg = topicFor(state, place, caption.replyTo);
+    const { isAlsoSent } = this.#deps.drafts.at(place);
+    const placement = placementFor(state, place, { ...caption, isAlsoSent });
+    // Outside a thread only the file with the caption is a reply.
+    const { thread: _, ...inConversation } = placement;
     const batchSize = hasMailbox(state, group) ? files.length : 0;
     // The time names the batch, so it must differ from those that are still under way.
     const taken = state.draftAttachments.map(({ sending }) => (sending?.at ?? 0) + 1);
-    const shared = { ...topicArg, at: Math.max(Date.now(), ...taken), batchSize };
+    const shared = {
+      ...(place.thread === undefined ? inConversation : placement),
+      at: Math.max(Date.now(), ...taken),
+      batchSize,
+    };
     const batch = files.map((file, index) => {
       const perFile = {
-        ...(index === 0 ? caption : NO_CAPTION),
+        ...(index === 0 ? { ...caption, ...placement } : NO_CAPTION),
         tap: newTapId(),
         wasProbed: file.fileMetadata !== null,
       };
@@ -103,7 +110,7 @@ export class FileSender {
     for (const { id, sending } of batch) this.#deps.update(id, { sending });
     this.#deps.order.begin(group, shared.at);
     return this.#enqueue(group, shared.at, () =>
-      this.#sendAll(place, batch, { ...caption, ...topicArg }),
+      this.#sendAll(place, batch, { ...caption, ...placement }),
     );
   }
 
@@ -152,7 +159,13 @@ export class FileSender {
   async #sendAll(
     place: Place,
     batch: readonly OutgoingFile[],
-    { replyTo, text, topic }: Caption & Pick<PendingSend, 'topic'>,
+    {
+      isThreadOnly,
+      replyTo,
+      text,
+      thread,
+      topic,
+    }: Caption & Pick<PendingSend, 'isThreadOnly' | 'thread' | 'topic'>,
   ): Promise<string> {
     const { detach, drafts, journal, requests, store, update } = this.#deps;
     const draft = draftArgsOf(place);
@@ -178,7 +191,13 @@ export class FileSender {
       caption = NO_CAPTION;
     }
     if (caption.text === '') return '';
-    const args = { group: place.group, ...caption, ...(topic && { topic }) };
+    const args = {
+      group: place.group,
+      ...caption,
+      ...(topic && { topic }),
+      ...(thread && { thread }),
+      ...(isThreadOnly && { isThreadOnly }),
+    };
     const outcome = await journal.sendText(args, draft);
     if (outcome.ok) return '';
     store.showWarning(outcome.error.message);

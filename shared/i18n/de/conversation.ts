@@ -179,11 +179,15 @@ export const conversation = {
   },
 
   thread: {
-    title: 'Antworten',
+    title: 'Thread',
     replies: (count) => (count === 1 ? '1 Antwort' : `${count} Antworten`),
     earlier: 'Frühere Antworten zeigen',
-    answer: 'Hier antworten',
-    close: 'Antworten schließen',
+    answer: 'Im Thread antworten',
+    close: 'Thread schließen',
+    start: 'In einem Thread antworten',
+    alsoSend: 'Auch in die Unterhaltung senden',
+    unread: 'neu',
+    closed: 'Das Thema dieses Threads ist geschlossen.',
   },
   table: {
     title: 'Tabelle',

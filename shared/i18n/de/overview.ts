@@ -26,6 +26,11 @@ export const overview = {
     until: (time: string) => `Stumm bis ${time}`,
   },
 
+  mentions: {
+    nothing:
+      'Hier findest du Nachrichten, die dich erwähnen, und neue Antworten in deinen Threads.',
+    inThread: (title: string) => `Thread: ${title}`,
+  },
   bookmarks: {
     title: 'Gemerkte Nachrichten',
     add: 'Nachricht merken',

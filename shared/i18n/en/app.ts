@@ -26,6 +26,7 @@ export const app = {
     search: 'Search the conversation',
     'search-all': 'Search all groups',
     bookmarks: 'Saved messages',
+    mentions: 'Mentions and threads',
     gallery: 'Photos and files',
     poll: 'New poll…',
     event: 'New event…',
@@ -260,6 +261,7 @@ export const app = {
   exported: {
     timeUnknown: 'Time unknown',
     to: <Part>(message: Part) => sentence`to ${message}`,
+    inThread: <Part>(root: Part) => sentence`in the thread of ${root}`,
     edited: 'edited',
     unsigned: 'not signed by them',
     notFinal: 'not final',

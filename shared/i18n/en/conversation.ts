@@ -189,6 +189,10 @@ export const conversation = {
     earlier: 'Show earlier replies',
     answer: 'Reply in the thread',
     close: 'Close the thread',
+    start: 'Reply in a thread',
+    alsoSend: 'Also send to the conversation',
+    unread: 'new',
+    closed: 'The topic of this thread is closed.',
   },
   table: {
     title: 'Table',

@@ -26,6 +26,10 @@ export const overview = {
     until: (time: string) => `Muted until ${time}`,
   },
 
+  mentions: {
+    nothing: 'Here you find the messages that mention you, and new replies in your threads.',
+    inThread: (title: string) => `Thread: ${title}`,
+  },
   bookmarks: {
     title: 'Saved messages',
     add: 'Add to saved messages',

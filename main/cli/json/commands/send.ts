@@ -11,14 +11,28 @@ import {
 import { withTarget } from './target-message.ts';
 import { storedText } from '../../../../shared/markup/typed-text.ts';
 
-export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
-  const error = send(fields, context);
-  if (error !== null) context.events.reject('invalid-argument', error, context.correlationId);
-  return null;
-});
+export const sendCommand: JsonCommand = withTarget(
+  'thread',
+  withTarget('re', (fields, context) => {
+    const submit = (parent: ParentThread): void => {
+      const error = send(fields, context, parent);
+      if (error !== null) context.events.reject('invalid-argument', error, context.correlationId);
+    };
+    const { re, thread = re } = fields;
+    if (isMessageIdField(thread)) return context.peer.messages.threadOf(thread).then(submit);
+    submit({});
+    return null;
+  }),
+);
+
+type ParentThread = Awaited<ReturnType<JsonCommandContext['peer']['messages']['threadOf']>>;
 
 /** Returns the error for the first invalid field, or null once the message is submitted. */
-function send(fields: CommandFields, context: JsonCommandContext): string | null {
+function send(
+  fields: CommandFields,
+  context: JsonCommandContext,
+  parent: ParentThread,
+): string | null {
   const { file, format = false, re, strict = false, topic: topicField, unchanged } = fields;
   const { text: typed = file === undefined ? undefined : '' } = fields;
   const { events, peer, correlationId } = context;
@@ -28,9 +42,15 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   const text = format ? storedText(typed) : typed;
   if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
-  const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
+  const { thread: named, threadOnly: isThreadOnly = false } = fields;
+  if (named !== undefined && !isMessageIdField(named)) return '"thread" is not the id of a message';
+  if (typeof isThreadOnly !== 'boolean') return '"threadOnly" is true or false';
+  if (isThreadOnly && (named ?? re) === undefined) return '"threadOnly" needs a "thread" or "re"';
+  const thread = parent.thread ?? named ?? (isThreadOnly ? re : undefined);
+  const inherited = named !== undefined || isThreadOnly ? parent.topic : undefined;
+  const topic = topicField === undefined ? inherited : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.enqueueText({ text, replyTo: re, topic }, (outcome) =>
+    peer.messages.enqueueText({ text, replyTo: re, thread, isThreadOnly, topic }, (outcome) =>
       events.answer(outcome, correlationId),
     );
     return null;
@@ -46,6 +66,8 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
     isStrict: strict,
     onWarning,
     replyTo: re,
+    thread,
+    isThreadOnly,
     topic,
   };
   void events.answerLater(sendFileAt(peer, file, options), correlationId);

@@ -1,0 +1,177 @@
+/**
+ * Threads, read from the column `thread` of the rows: the id of the first message. A message names that root in its record. A reply that
+ * names none is *chained*: it has the column `reply_to`, and belongs to its parent's thread.
+ *
+ * A tombstone keeps only its type, so every rule here gives the same rows whether a message is erased before or after it is folded.
+ */
+import type { SqlDatabase } from '#platform/sql';
+import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import { readKey } from '../../shared/protocol/wire/key.ts';
+import { THREAD_FILE, THREAD_TEXT } from '../../shared/record/record-types.ts';
+import { REPLIERS_MAX, type Row, type RowIndex } from '../../shared/view/row.ts';
+import {
+  AUTHOR,
+  ERASED_ROW,
+  hasType,
+  idBytes,
+  idOf,
+  isBy,
+  keyBytes,
+  STAYS_IN_THREAD,
+  TEXT_ROW,
+} from './stored-row.ts';
+
+export const THREADS_LAYOUT = `
+CREATE INDEX replies ON rows (reply_to) WHERE reply_to IS NOT NULL;
+CREATE INDEX answers ON rows (thread) WHERE thread IS NOT NULL;
+CREATE INDEX answers_by ON rows (thread, author_number) WHERE thread IS NOT NULL;
+CREATE INDEX thread_only ON rows (place, thread, topic) WHERE ${STAYS_IN_THREAD};
+`;
+
+/** A chained reply that is further from its root belongs to its parent alone. This bounds the work of a deletion in the chain. */
+const CHAIN_MAX = 50;
+
+/** A thread's repliers are those of its newest answers. */
+const REPLIERS_AMONG = 50;
+
+export interface ThreadLink {
+  readonly root: Uint8Array | null;
+  /** The parent of a chained reply. */
+  readonly replyTo: Uint8Array | null;
+}
+
+const NO_LINK: ThreadLink = { root: null, replyTo: null };
+
+type ChainColumns = [rowIndex: RowIndex, replyTo: Uint8Array | null, root: Uint8Array | null];
+
+export class ThreadsIndex {
+  readonly #sql: ReturnType<typeof prepare>;
+
+  constructor(db: SqlDatabase) {
+    this.#sql = prepare(db);
+  }
+
+  /** The columns for a row that is about to be added. */
+  linkOf(row: Row): ThreadLink {
+    if (row.kind !== 'text') return NO_LINK;
+    const { id, replyTo, thread } = row;
+    const parent = thread === undefined && replyTo !== undefined ? idBytes(replyTo) : null;
+    const root = thread === undefined ? parent && this.#rootAbove(parent) : idBytes(thread);
+    return root === null ? NO_LINK : { root: idOf(root) === id ? null : root, replyTo: parent };
+  }
+
+  /** Follows only earlier rows, so a cycle ends. */
+  #rootAbove(parent: Uint8Array): Uint8Array {
+    let [id, below, belowIndex] = [parent, parent, Infinity];
+    for (let distance = 1; distance <= CHAIN_MAX; distance++) {
+      const found = this.#sql.chain.get(id) as ChainColumns | undefined;
+      if (found === undefined || found[0] >= belowIndex) return below;
+      const [rowIndex, replyTo, root] = found;
+      if (replyTo === null) return root ?? id;
+      [id, below, belowIndex] = [replyTo, id, rowIndex];
+    }
+    return parent;
+  }
+
+  /**
+   * Whether a new row of a thread-only type stays in its thread. A text does only if its root stands in the conversation and its topic has taken it
+   * (topic-rights.ts), so no answer is invisible. Any other row has nothing to show.
+   */
+  staysInThread(row: Row, { root }: ThreadLink): boolean {
+    if (row.kind !== 'text') return true;
+    const isBarred = row.writtenIn !== undefined && row.topic === undefined;
+    return !isBarred && root !== null && this.#sql.canBeRoot.get(root) === 1;
+  }
+
+  /** Whether a stored row has a thread-only type. */
+  isThreadOnly(rowIndex: RowIndex): boolean {
+    return this.#sql.isThreadOnly.get(rowIndex) === 1;
+  }
+
+  /**
+   * Makes an erased message the root of the chained replies below it, since its tombstone names no parent. Returns the rows that this changes:
+   * those replies, and their former roots.
+   */
+  cutChainAt(message: Uint8Array, rowIndex: RowIndex): readonly RowIndex[] {
+    const below = this.#sql.chainBelow.all(message, rowIndex, message) as [
+      RowIndex,
+      RowIndex | null,
+    ][];
+    for (const [reply] of below) this.#sql.setRoot.run(message, reply);
+    return below.flat().filter((changed) => changed !== null);
+  }
+
+  /** What a thread's first message shows of it. */
+  summaryOf(root: Uint8Array): Pick<Row, 'repliers' | 'replyCount'> | null {
+    const replyCount = this.#sql.count.get(root) as number;
+    if (replyCount === 0) return null;
+    const authors = (this.#sql.repliers.all(root) as Uint8Array[]).map((key) => readKey(key, 0));
+    return { replyCount, repliers: [...new Set(authors)].slice(0, REPLIERS_MAX) };
+  }
+
+  /** The row of the first message of a message's thread, if there is one. */
+  rootOf(message: Uint8Array): RowIndex | null {
+    return (this.#sql.root.get(message) as RowIndex | undefined) ?? null;
+  }
+
+  /** The newest `limit` answers above a row index. */
+  answersTo(root: Uint8Array, before: RowIndex, limit: number): readonly RowIndex[] {
+    return this.#sql.answers.all(root, before, limit) as RowIndex[];
+  }
+
+  /** The threads in which answers stay from a row index on. */
+  activeFrom(rowIndex: RowIndex): readonly MessageId[] {
+    return (this.#sql.active.all(rowIndex) as Uint8Array[]).map(idOf);
+  }
+
+  /** The seq of the newest answer that stays in its thread; 0 if there is none. */
+  get lastSeq(): Seq {
+    return (this.#sql.lastSeq.get() as Seq | undefined) ?? 0;
+  }
+
+  /** Whether a person has written the root or an answer. */
+  hasWrittenIn(root: Uint8Array, person: PersonKey): boolean {
+    return this.#sql.hasWritten.get({ root, person: keyBytes(person) }) === 1;
+  }
+}
+
+function prepare(db: SqlDatabase) {
+  const value = (select: string) => db.prepare(select).pluck();
+  const isThreadOnly = `(${STAYS_IN_THREAD} OR coalesce(${hasType(THREAD_TEXT, THREAD_FILE)}, 0))`;
+  const threadOnlyRows = `rows INDEXED BY thread_only WHERE ${STAYS_IN_THREAD}`;
+  return {
+    chain: db.prepare('SELECT place, reply_to, thread FROM rows WHERE id = ?').raw(),
+    chainBelow: db
+      .prepare(
+        `WITH RECURSIVE below (id, place, thread, distance) AS (
+           SELECT ?, ?, NULL, 0 UNION ALL
+           SELECT rows.id, rows.place, rows.thread, distance + 1 FROM below
+           JOIN rows ON reply_to = below.id AND rows.place > below.place WHERE distance < ${CHAIN_MAX}
+         )
+         SELECT place, (SELECT place FROM rows WHERE id = below.thread) FROM below
+         WHERE distance > 0 AND thread IS NOT ?`,
+      )
+      .raw(),
+    setRoot: db.prepare('UPDATE rows SET thread = ? WHERE place = ?'),
+    canBeRoot: value(`SELECT kind <= ${ERASED_ROW} AND NOT ${isThreadOnly} FROM rows WHERE id = ?`),
+    isThreadOnly: value(`SELECT ${isThreadOnly} FROM rows WHERE place = ?`),
+    count: value('SELECT count(*) FROM rows WHERE thread = ?'),
+    repliers: value(
+      `SELECT ${AUTHOR} FROM (
+         SELECT author_number, kind FROM rows INDEXED BY answers WHERE thread = ? ORDER BY place DESC LIMIT ${REPLIERS_AMONG}
+       ) AS rows WHERE kind = ${TEXT_ROW}`,
+    ),
+    root: value('SELECT place FROM rows WHERE id = (SELECT thread FROM rows WHERE id = ?)'),
+    answers: value(
+      'SELECT place FROM rows INDEXED BY answers WHERE thread = ? AND place < ? ORDER BY place DESC LIMIT ?',
+    ),
+    active: value(
+      `SELECT DISTINCT thread FROM ${threadOnlyRows} AND place >= ? AND thread IS NOT NULL`,
+    ),
+    lastSeq: value(`SELECT seq FROM ${threadOnlyRows} ORDER BY place DESC LIMIT 1`),
+    hasWritten: value(
+      `SELECT EXISTS (SELECT 1 FROM rows WHERE id = @root AND ${isBy('@person')})
+           OR EXISTS (SELECT 1 FROM rows WHERE thread = @root AND ${isBy('@person')})`,
+    ),
+  };
+}
