@@ -135,7 +135,7 @@ test('a table and formulas are shown and copied as their source, and their threa
   await thread.getByText('Any remarks?').waitFor();
   await thread.getByRole('textbox').fill('All fine');
   await page.keyboard.press('Enter');
-  await recordAt(ben, { text: 'All fine', replyTo: id });
+  await recordAt(ben, { text: 'All fine', thread: id, isThreadOnly: true });
   await thread.locator('[data-state="final"]', { hasText: 'All fine' }).waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await page.keyboard.press('Escape');

@@ -60,7 +60,10 @@ test('a change in one topic is counted for that topic alone, and sends no other 
     const { status, topicUnread } = group.snapshot();
     expect([screen.status.topics, screen.topicUnread]).toEqual([status.topics, topicUnread]);
     expect([before.status.topics, before.topicUnread]).not.toEqual([status.topics, topicUnread]);
-    expect(JSON.stringify([events, [...counted]])).not.toMatch(
+    // A mute renumbers the view of all topics, whose rows are then sent again.
+    const isRenumbered = screen.conversation.rowGeneration !== before.conversation.rowGeneration;
+    const others = events.filter(({ kind }) => !isRenumbered || kind !== 'rows-changed');
+    expect(JSON.stringify([others, [...counted]])).not.toMatch(
       new RegExp(`${food.id}|${boats.id}`),
     );
     expect(screen.status.topics[1]).toBe(food);

@@ -1,18 +1,20 @@
-/** Lists and topics in a view. The result at each seq does not depend on how the view was built. */
+/** Lists, topics and threads in a view. The result at each seq does not depend on how the view was built. */
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
+import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';
-import { textIn } from '../../shared/record/record.ts';
+import { deletedIdIn, textIn } from '../../shared/record/record.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
-import type { Row } from '../../shared/view/row.ts';
+import { passesFilter, type Row } from '../../shared/view/row.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { messageRecordOf, type NewMessage } from '../peer/commands/message-record.ts';
 import { createIdentity, sha256 } from '../peer/keys/identity.ts';
 import { RecordWriter } from '../peer/record/record-writer.ts';
-import { TopicFilter } from './topic-filter.ts';
+import { RowFeed } from './row-feed.ts';
 import { ViewDatabase } from './view-database.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -80,6 +82,16 @@ class Author {
 
   moves(message: MessageId, topic: TopicId | null, type = types.TOPIC_MOVE): Message {
     return this.writes(type, encodeValue(types.TOPIC_MOVE, { message, topic }));
+  }
+
+  posts(text: string, place: Partial<NewMessage> = {}): Message {
+    const { content, type } = messageRecordOf({ text, ...place });
+    return this.writes(type, content);
+  }
+
+  /** An answer that stays in its thread. */
+  answers(text: string, root: Pick<Message, 'id'>, place: Partial<NewMessage> = {}): Message {
+    return this.posts(text, { thread: root.id, isThreadOnly: true, ...place });
   }
 
   deletes({ id }: Message): Message {
@@ -253,11 +265,9 @@ test('a move does not mark a message as read, and a mention counts even in a mut
   );
   const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
   const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 7 } };
-  expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
-    count: 1,
-    first: 2,
-    mentions: 1,
-  });
+  const muted = { ...question, muted: [FOOD], threads: [] };
+  expect(viewOf(before).unread(muted)).toEqual({ count: 0, first: null, mentions: 0 });
+  expect(textsOf(viewOf(before).unreadAside(muted).rows)).toEqual(['2 @Ben']);
   const view = viewOf([...before, ann.moves(call.id, TRIP)]);
   expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, mentions: 1 });
   expect([
@@ -288,12 +298,15 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
     ...ann.says(['four', FOOD], ['five', TRIP]),
     ann.moves(first[2]?.id ?? '', TRIP),
   );
-  const [view, lens] = [viewOf(first), new TopicFilter(TRIP, 200)];
+  const [view, lens] = [viewOf(first), new RowFeed(TRIP)];
   const after = (entries: readonly Entry[]) => {
-    const { isRenumbered, isShifted, rows } = lens.changeOf(
+    const { isRenumbered, isShifted, rows } = lens.changeOf({
       view,
-      view.applyEntries(entries, SEEN, RULINGS) as number[],
-    );
+      changed: view.applyEntries(entries, SEEN, RULINGS) as number[],
+      isBehind: false,
+      selfPerson: ben.key,
+      unreadAfterSeq: 0,
+    });
     return { isRenumbered, isShifted, rows: textsOf(rows) };
   };
   expect(after([])).toEqual({ isRenumbered: true, isShifted: false, rows: ['1 one', '2 three'] });
@@ -434,4 +447,156 @@ test('a message that names its topic can be moved, and leaves the topic when it 
   ]);
   expect(view.rows(1, 9).at(-1)).toMatchObject({ kind: 'erased' });
   expect(view.rows(1, 9).at(-1)).not.toHaveProperty('topic');
+});
+
+const EVERYTHING = { muted: [] };
+
+/** The log as a peer stores it after all its deletions. */
+function erased(log: readonly Message[]): Message[] {
+  const deletions = new Map(log.map((deletion) => [deletedIdIn(deletion.body), deletion]));
+  return log.map((message) => {
+    const deletion = deletions.get(message.id);
+    return { ...message, body: (deletion && erase(sha256, message, deletion)) ?? message.body };
+  });
+}
+
+test('an answer stays in its thread, moves with its root, and leaves nothing when it is deleted', () => {
+  const root = ann.posts('root', { writtenIn: TRIP });
+  const [first, second] = [ben, cleo].map((author, i) =>
+    author.answers(`lake ${i}`, root, { writtenIn: TRIP }),
+  );
+  const shared = ann.answers('shared', root, { writtenIn: TRIP, isThreadOnly: false });
+  const log = [root, first, second, shared];
+  const view = viewOf(log);
+  expect(textsOf(view.rowsIn(TRIP, 1, 9))).toEqual(['1 root', '2 shared']);
+  expect(textsOf(view.rowsIn(EVERYTHING, 2, 9))).toEqual(['2 root', '3 shared']);
+  expect(view.find([root.id])).toMatchObject([
+    { replyCount: 3, repliers: [ann.key, cleo.key, ben.key] },
+  ]);
+  const later = viewOf([...log, ann.moves(root.id, FOOD), ben.deletes(first)]);
+  expect(textsOf(later.thread(root.id, 99, 9))).toEqual(['4 lake 1', '5 shared']);
+  expect(textsOf(later.rowsIn(EVERYTHING, 2, 9))).toEqual(['2 root', '3 shared']);
+  const topics = [{ id: FOOD, name: 'Food', by: ann.key, isClosed: false }];
+  const { hits } = later.search({ query: 'lake in:food', topics, before: null, limit: 9 });
+  expect(hits).toMatchObject([{ row: { id: second.id, topic: FOOD, staysInThread: true } }]);
+});
+
+test('a deletion in a long chain of stored replies gives the threads of a rebuilt view', () => {
+  const log = [ann.posts('root')];
+  for (let i = 0; i < 120; i++) log.push(ann.posts(`reply ${i}`, { replyTo: log[i].id }));
+  expect(viewOf(log).find([log[0].id])).toMatchObject([{ replyCount: 50 }]);
+  log.push(ann.deletes(log[30]), ann.deletes(log[60]));
+  expect(viewOf(log).rows(1, 200)).toEqual(viewOf(erased(log)).rows(1, 200));
+});
+
+test('whatever answers name, each is seen, and a live view and its feed equal a rebuilt view', () => {
+  const act = fc.tuple(
+    fc.constantFrom(ann, ben),
+    fc.nat(7),
+    fc.nat(),
+    fc.constantFrom(TRIP, FOOD, undefined),
+  );
+  const filters = [TRIP, EVERYTHING, { muted: [FOOD] }];
+  const histories = fc.property(
+    fc.array(act, { minLength: 10, maxLength: 30 }),
+    fc.nat(),
+    (acts, late) => {
+      const log = [ann.posts('first')];
+      for (const [author, kind, at, writtenIn] of acts) {
+        const about = log[at % log.length];
+        const writes = [
+          () => author.posts('text', { writtenIn }),
+          () => author.posts('stored reply', { replyTo: about.id }),
+          () => author.posts('reply', { replyTo: about.id, thread: about.id, writtenIn }),
+          () => author.moves(about.id, writtenIn ?? null),
+          () => (about.author === ann.key ? ann : ben).deletes(about),
+        ];
+        log.push(writes[kind]?.() ?? author.answers('answer', about, { writtenIn }));
+      }
+      // The first root comes after some of its answers, or never.
+      const [first] = log.splice(0, 1);
+      const isDeleted = log.some((deletion) => erase(sha256, first, deletion) !== null);
+      if (!isDeleted && log.every(({ body }) => body[0] !== types.TOPIC_MOVE))
+        log.splice(late % 5, 0, first);
+      const live = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
+      const [all, ...feeds] = [undefined, ...filters].map((filter) => new RowFeed(filter));
+      const shown: Row[][] = filters.map(() => []);
+      for (const entry of story([1], ...log)) {
+        const changed = live.applyEntries([entry], SEEN, RULINGS) as number[];
+        const step = {
+          view: live,
+          changed,
+          isBehind: false,
+          selfPerson: ann.key,
+          unreadAfterSeq: 0,
+        };
+        const ofAll = all.changeOf(step);
+        feeds.forEach((feed, i) => {
+          const { isShifted, rows } = feed.changeOf(step, ofAll);
+          if (isShifted) shown[i] = [];
+          for (const row of rows) shown[i][row.rowIndex - 1] = row;
+        });
+      }
+      const afresh = viewOf(erased(log));
+      const rows = live.rows(1, 99);
+      // Only a live view knows of a move that was deleted, or that changed nothing.
+      const placed = (all: readonly Row[]) => all.map(({ isMoved: _, ...row }) => row);
+      expect(placed(afresh.rows(1, 99))).toEqual(placed(rows));
+      filters.forEach((filter, i) => {
+        const wanted = rows
+          .filter((row) => passesFilter(filter, row))
+          .map((row, at) => afresh.atPosition(filter, row, at + 1));
+        expect([shown[i], placed(afresh.rowsIn(filter, 1, 99))]).toEqual([wanted, placed(wanted)]);
+      });
+      const seen = afresh.rowsIn(EVERYTHING, 1, 99).flatMap((row) => {
+        const answers = afresh.thread(row.id, 99, 99);
+        expect(answers).toHaveLength(row.replyCount ?? 0);
+        return [row, ...answers].map(({ id }) => id);
+      });
+      expect(rows.filter(({ id, kind }) => kind === 'text' && !seen.includes(id))).toEqual([]);
+      for (const view of [live, afresh]) view.abandon();
+    },
+  );
+  fc.assert(histories, { seed: 31, numRuns: 40, endOnFailure: true });
+});
+
+test('the view of all topics numbers its rows across blocks that it leaves out', () => {
+  const records = Array.from({ length: 3_200 }, (_, i) =>
+    messageRecordOf({
+      text: `m${i}`,
+      writtenIn: i % 2 === 0 || (i > 900 && i < 2_200) ? FOOD : undefined,
+    }),
+  );
+  const view = viewOf(ann.writesAll(records));
+  const filter = { muted: [FOOD] };
+  expect(view.countIn(filter)).toBe(951);
+  expect(textsOf(view.rowsIn(filter, 451, 2))).toEqual(['451 m899', '452 m2201']);
+  expect(textsOf(view.rowsIn(filter, 951, 9))).toEqual(['951 m3199']);
+});
+
+test('an answer is unread for those who wrote or are named in its thread, until its own mark', () => {
+  const root = ann.posts('root');
+  const mentionOf = (who: string | null) => ({ mentions: [{ name: 'x', who }] });
+  const view = viewOf([
+    root,
+    ben.answers('one', root),
+    ben.answers('@x', root, mentionOf(cleo.key)),
+    ben.answers('@x all', root, mentionOf(null)),
+    ann.answers('last', root),
+  ]);
+  const unreadOf = ({ key }: Author, readIn = {}) => {
+    const query = { after: 99, selfPerson: key, except: [], readIn, threads: [] };
+    expect(view.unread({ ...query, after: 2 }).count).toBe(0);
+    const { rows, threadsReadTo } = view.unreadAside(query);
+    return [rows.map(({ seq }) => seq), threadsReadTo];
+  };
+  expect([ann, ben, cleo, stranger].map((reader) => unreadOf(reader))).toEqual([
+    [[3, 4, 5], 2],
+    [[6], 5],
+    [[3, 4, 5, 6], 2],
+    [[5], 4],
+  ]);
+  expect(unreadOf(cleo, { [threadMarkKey(root.id)]: 5 })).toEqual([[6], 5]);
+  expect(unreadOf(cleo, { [ALL_THREADS]: 6 })).toEqual([[], 6]);
+  expect(textsOf(view.mentionsOf(cleo.key, 9))).toEqual(['5 @x all', '4 @x']);
 });

@@ -48,8 +48,10 @@ import {
   seriesRows,
   tableRows,
   taskRows,
+  threadOnlyRows,
   threadRows,
 } from './sent-things.ts';
+import { EMPTY_LISTING } from '../../shared/ipc/overview.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
@@ -556,11 +558,30 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   replies: () => showing(threadRows()),
   'album-replies': () =>
     showing(albumRows().map((row) => (row.seq % 2 === 0 ? { ...row, replyCount: 2 } : row))),
-  thread: () => ({
-    ...showing(threadRows()),
-    thread: threadRows().slice(2),
-    clicks: { names: [t.thread.replies(2)] },
+  'thread-unread': () => ({
+    ...showing(threadOnlyRows().slice(0, 2)),
+    app: appView({
+      groups: [groupCard({ unread: 2, mentions: 2, unreadAside: 2, unreadThreads: ['m1'] })],
+    }),
   }),
+  thread: () => ({
+    ...showing(threadOnlyRows().slice(0, 2)),
+    thread: threadOnlyRows().slice(2),
+    clicks: { names: [t.thread.replies(3)] },
+  }),
+  'dialog-mentions': () => {
+    const listed = { group: 'here', author: 'Chiara', writtenAt: Date.now(), marks: [] };
+    const threadTitle = 'Who has the key to the boathouse?';
+    const messages = [
+      { ...listed, id: 'm4', text: 'True, I will bring it along.', unread: 2, threadTitle },
+      { ...listed, id: 'm2', text: '@Ann could you book the hall for Saturday?' },
+    ];
+    return {
+      ...sceneOf('thread-unread'),
+      listing: { ...EMPTY_LISTING, messages },
+      dialog: { kind: 'mentions' },
+    };
+  },
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
   'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.common.more] } }),
   'touch-submenu': () => ({

@@ -192,11 +192,22 @@ export function formulaRows(): readonly Row[] {
 
 /** A question, an unrelated message, and the question's replies. */
 export function threadRows(): readonly Row[] {
+  const repliers = [keyOf(4), keyOf(3), keyOf(1)];
+  const inThread = { thread: 'm1', threadRoot: 'm1' };
   return rowsOf([
-    { text: 'Who has the key to the boathouse?', replyCount: 2 },
+    { text: 'Who has the key to the boathouse?', replyCount: 3, repliers },
     { author: keyOf(3), text: 'Training starts at six today.' },
-    { author: keyOf(1), text: 'I gave it to Chiara on Sunday.', replyTo: 'm1', replyCount: 1 },
-    { author: keyOf(3), text: 'True, I will bring it along.', replyTo: 'm3' },
-    { author: keyOf(4), text: 'There is a spare one at the kiosk.', replyTo: 'm1' },
+    { author: keyOf(1), text: 'I gave it to Chiara on Sunday.', replyTo: 'm1', ...inThread },
+    { author: keyOf(3), text: 'True, I will bring it along.', replyTo: 'm3', ...inThread },
+    { author: keyOf(4), text: 'There is a spare one at the kiosk.', ...inThread },
   ]);
+}
+
+/** The same question, with answers that stay in its thread. */
+export function threadOnlyRows(): readonly Row[] {
+  return threadRows().map((row) =>
+    row.kind === 'text' && row.thread !== undefined
+      ? { ...row, isThreadOnly: true, staysInThread: true }
+      : row,
+  );
 }

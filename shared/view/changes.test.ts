@@ -110,7 +110,7 @@ test('pending messages are folded on top of the final rows', () => {
     { ...base, id: 'a', provisionalSeq: 1, kind: 'text', text: 'Hi', isEdited: true, reactions },
     { ...base, id: 'b', kind: 'erased' },
     { ...base, id: 'e', kind: 'text', text: 'Mine?', mayBeForged: true },
-    { ...base, id: 'h', kind: 'text', text: 'To you', replyTo: 'a' },
+    { ...base, id: 'h', kind: 'text', text: 'To you', replyTo: 'a', threadRoot: 'a' },
   ]);
   const old = {
     id: 'z',

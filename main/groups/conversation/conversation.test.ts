@@ -1,8 +1,9 @@
 /** How a conversation tracks pending messages. */
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
-import { edits, says, story } from '../../../shared/view/testing/log-builder.ts';
+import { answersInThread, edits, says, story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
 import { localViews } from '../testing/local-views.ts';
@@ -164,4 +165,26 @@ test('a new text is never all read, not even before it is counted', async () => 
   conversation.unread.markRead(3);
   await conversation.unread.recount();
   expect(conversation.unread.isAllRead).toBe(true);
+});
+
+test('a pending answer is unread in a thread of the user alone, and stays read once it is final', async () => {
+  const answers = [answersInThread(9, 2, 7, 'Me'), answersInThread(10, 3, 8, 'No')];
+  const log = story([1], says(7, 1, 'Who drives?'), says(8, 2, 'Rain?'), ...answers);
+  let [final, readAside] = [3, []];
+  const readState = { readTo: 3, readAside: () => readAside };
+  const conversation = open(log, () => final, { commit: 3, readState });
+  await conversation.load(answers.map((answer) => decodedMessageOf(answer, null, () => true)));
+  conversation.unread.markRead(3);
+  await conversation.unread.recount();
+  expect(conversation.unread.total).toEqual({ count: 1, mentions: 1 });
+  expect(conversation.unread.aside).toMatchObject([{ text: 'Me', thread: idOf(7) }]);
+  expect([conversation.newest.text, conversation.unread.inView.pending]).toEqual([
+    'Rain?',
+    undefined,
+  ]);
+  [final, readAside] = [5, [idOf(9)]];
+  conversation.addFinal(log.slice(3));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(5));
+  await conversation.unread.recount();
+  expect([conversation.unread.total.count, conversation.shown.rowCount]).toEqual([0, 3]);
 });

@@ -10,7 +10,7 @@ test.each([
     { author: 'ada', id: 'a3', isDetached: true },
     { author: 'ben', id: 'b2', isDetached: true },
   ];
-  const conversation = { pending, unread: { markRead: vi.fn() } };
+  const conversation = { pending, unread: { withoutAside: (all) => all, markRead: vi.fn() } };
   const updateSettingsLater = vi.fn();
   new ReadState({ conversation, updateSettingsLater }, vi.fn()).markRead({ seq });
   expect(updateSettingsLater).toHaveBeenCalledWith({ readTo: seq, readPending });

@@ -1,5 +1,12 @@
 /** Which texts may ring when their deletions and hidings arrive with them, or before them. */
-import { answers, deletes, hides, says } from '../../../shared/view/testing/log-builder.ts';
+import {
+  answers,
+  answersInThread,
+  deletes,
+  hides,
+  says,
+} from '../../../shared/view/testing/log-builder.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { PushRecordTracker } from './record-tracker.ts';
 import { expect, test } from 'vitest';
 
@@ -62,4 +69,20 @@ test('a receipt covers a record by its seq, or by a head in its author’s chain
     covered(0, { first: null, last: 'c' }),
     covered(0, { first: 'b', last: 'c' }),
   ]).toEqual(['ab', 'abc', 'bc']);
+});
+
+test('an answer that stays in its thread is news for those who have written there, also before this start', async () => {
+  const stored = [answersInThread(2, CLEO, 1, 'earlier'), answersInThread(3, 4, 9, 'elsewhere')];
+  const records = new PushRecordTracker({
+    group: { roster: { isAuthorised: () => true }, personOf: (key) => key },
+    history: {
+      find: async () => says(1, ADMIN, 'root'),
+      entries: async () => stored.map((message) => ({ ...message, kind: 'message' })),
+      snapshot: () => ({ commit: 3, uncommitted: [] }),
+    },
+  });
+  const [alert] = records.add([answersInThread(4, BEN, 1, 'answer')]);
+  await records.resolveReplies();
+  expect(alert.isThreadOnly).toBe(true);
+  expect(new Set(alert.mentioned)).toEqual(new Set([ADMIN, BEN, CLEO].map(keyOf)));
 });

@@ -32,37 +32,66 @@ function start(part: Partial<FakeAnswers> = {}, width?: number) {
 const asked = (fake: FakeBridge, name: string) =>
   fake.requests.filter((request) => request.name === name).map(({ args }) => args);
 
-async function openThread(replies = 2) {
+async function openThread(replies = 3) {
   await userEvent.click(
     await screen.findByRole('button', { name: new RegExp(`^${t.thread.replies(replies)}`) }),
   );
   return within(await screen.findByRole('complementary', { name: t.thread.title }));
 }
 
-test('a pending reply is counted and shown, and a pending hiding takes one away', async () => {
+test('a pending answer is counted and shown in its thread alone', async () => {
   const fake = start();
   const panel = await openThread();
   await panel.findByText('True, I will bring it along.');
   expect(panel.queryByText('Training starts at six today.')).toBeNull();
-  const reply = waitingMessage('', { payload: { kind: 'text', text: 'Thanks', replyTo: 'm1' } });
-  act(() => fake.emit('message-pending', [reply]));
+  const payload = { kind: 'text', text: 'Thanks', thread: 'm1', isThreadOnly: true } as const;
+  act(() => fake.emit('message-pending', [waitingMessage('', { payload })]));
   await panel.findByText('Thanks');
   const list = within(screen.getByRole('log'));
-  list.getByText(t.thread.replies(3));
-  const hiding = waitingMessage('', { payload: { kind: 'hiding', message: 'm5', isHidden: true } });
-  act(() => fake.emit('message-pending', [hiding]));
-  await list.findByText(t.thread.replies(2));
-  await expect.poll(() => panel.queryByText('There is a spare one at the kiosk.')).toBeNull();
+  list.getByText(t.thread.replies(4));
+  expect(list.queryByText('Thanks')).toBeNull();
 });
 
-test('an answer outlasts Escape, and is sent as a reply to the root', async () => {
+test('an answer goes to the conversation too if that is ticked, and a plain reply names its root', async () => {
+  const fake = start();
+  const panel = await openThread();
+  await userEvent.click(panel.getByRole('checkbox', { name: t.thread.alsoSend }));
+  await userEvent.type(panel.getByRole('textbox'), 'Both{Enter}Here{Enter}{Escape}');
+  fireEvent.contextMenu(screen.getByText('True, I will bring it along.'));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.message.reply }));
+  await userEvent.type(screen.getByRole('textbox', { name: 'Message' }), 'Plain{Enter}');
+  await expect
+    .poll(() => asked(fake, 'sendText'))
+    .toEqual([
+      { group: 'here', text: 'Both', replyTo: null, thread: 'm1' },
+      { group: 'here', text: 'Here', replyTo: null, thread: 'm1', isThreadOnly: true },
+      { group: 'here', text: 'Plain', replyTo: 'm4', thread: 'm1' },
+    ]);
+});
+
+test('a notification opens the thread at an early answer, and marks the thread as read', async () => {
+  const place = { thread: 'm1', threadRoot: 'm1', staysInThread: true } as const;
+  const thread = Array.from({ length: 60 }, (_, at) => textRow(10 + at, place));
+  const fake = start({ thread, far: thread });
+  await screen.findByText('Training starts at six today.');
+  act(() => fake.emit('notification-clicked', 'm12'));
+  const panel = within(await screen.findByRole('complementary', { name: t.thread.title }));
+  expect((await panel.findByText('message 12')).closest('[data-sought]')).not.toBeNull();
+  document.querySelector('.thread-list').getBoundingClientRect = () =>
+    new DOMRect(0, 0, 400, 9_000);
+  await expect
+    .poll(() => asked(fake, 'markThreadRead')[0])
+    .toMatchObject({ thread: 'm1', pending: [] });
+});
+
+test('an answer outlasts Escape, and is sent to the thread', async () => {
   const fake = start();
   await userEvent.type((await openThread()).getByRole('textbox'), 'Good{Escape}');
   expect(screen.queryByRole('complementary', { name: t.thread.title })).toBeNull();
   const field = (await openThread()).getByRole<HTMLTextAreaElement>('textbox');
   await userEvent.type(field, '!{Enter}');
   const sent = () => fake.requests.filter(({ name }) => name === 'sendText');
-  await expect.poll(sent).toMatchObject([{ args: { text: 'Good!', replyTo: 'm1' } }]);
+  await expect.poll(sent).toMatchObject([{ args: { text: 'Good!', thread: 'm1' } }]);
   expect(field.value).toBe('');
 });
 
@@ -78,7 +107,7 @@ test('a refused answer returns to the thread’s field and its stored draft', as
 test('a stored answer is marked, shown in its thread only, and saved for it', async () => {
   const threadDrafts = [{ thread: 'm1', text: 'June is', target: null }];
   const fake = start({ snapshot: snapshot({ conversation, threadDrafts }) });
-  const name = new RegExp(`${t.thread.replies(2)} ?${t.groups.draft}`);
+  const name = new RegExp(`${t.thread.replies(3)} ?${t.groups.draft}`);
   await userEvent.click(await screen.findByRole('button', { name }));
   await userEvent.keyboard(' bad');
   await expect
@@ -97,7 +126,7 @@ test('a file that is pasted into a thread is sent there, and not with another me
   await userEvent.type(field, 'The map{Enter}');
   await expect
     .poll(() => asked(fake, 'sendFile'))
-    .toMatchObject([{ name: 'map.txt', text: 'The map', replyTo: 'm1' }]);
+    .toMatchObject([{ name: 'map.txt', text: 'The map', thread: 'm1', isThreadOnly: true }]);
   expect(asked(fake, 'sendText')).toMatchObject([{ text: 'The fee', replyTo: null }]);
   expect(asked(fake, 'saveDraftFile')[0]).toMatchObject({ thread: 'm1' });
 });

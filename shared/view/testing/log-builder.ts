@@ -25,6 +25,7 @@ import {
   SEAT_NOTICE,
   TEXT,
   TEXT_WITH_REFERENCES,
+  THREAD_TEXT,
 } from '../../record/record-types.ts';
 import { encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../../record/record.ts';
 
@@ -49,6 +50,11 @@ export function answers(n: number, author: number, re: number, text: string): Me
     TEXT_WITH_REFERENCES,
     encodeValue(TEXT_WITH_REFERENCES, { replyTo: idOf(re), text }),
   );
+}
+
+/** An answer that stays in the thread of message number `root`. */
+export function answersInThread(n: number, author: number, root: number, text: string): Message {
+  return record(n, author, THREAD_TEXT, encodeValue(THREAD_TEXT, { thread: idOf(root), text }));
 }
 
 /** An edit of message number `of`. */

@@ -42,9 +42,9 @@ function send(
   const text = format ? storedText(typed) : typed;
   if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
-  const { thread: named, threadOnly: isThreadOnly = false } = fields;
+  const { thread: named, threadOnly: isThreadOnly } = fields;
   if (named !== undefined && !isMessageIdField(named)) return '"thread" is not the id of a message';
-  if (typeof isThreadOnly !== 'boolean') return '"threadOnly" is true or false';
+  if (isThreadOnly !== undefined && typeof isThreadOnly !== 'boolean') return '"threadOnly" is true or false';
   if (isThreadOnly && (named ?? re) === undefined) return '"threadOnly" needs a "thread" or "re"';
   const thread = parent.thread ?? named ?? (isThreadOnly ? re : undefined);
   const inherited = named !== undefined || isThreadOnly ? parent.topic : undefined;

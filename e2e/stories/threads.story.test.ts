@@ -1,0 +1,95 @@
+/** Threads and muted topics between apps: what is shown, what is unread, and who has read what. */
+import { expect, test } from 'vitest';
+import { valueOf } from '../../main/peer/testing/peers.ts';
+import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
+import { open } from '../../main/user/people/testing/people.ts';
+import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { advance } from '../host/clock.ts';
+
+type App = Awaited<ReturnType<typeof open>>[number];
+
+async function say(app: App, text: string, place = {}): Promise<string> {
+  const id = valueOf(await peerIn(app, 'Club').messages.sendText({ text, ...place }));
+  await advance(2_000);
+  return id;
+}
+
+const textsOf = (app: App) =>
+  app
+    .group('Club')
+    .snapshot()
+    .conversation.rows.flatMap((row) => row.text ?? []);
+
+async function read(app: App, topic?: string): Promise<void> {
+  const group = app.group('Club');
+  group.readTracker.state.markRead({ seq: group.lastStatus.commit, topic });
+  await advance(2_000);
+}
+
+async function readerCountOf(author: App, id: string): Promise<number> {
+  const group = author.group('Club');
+  const [row] = await group.openGroup.queries.findMessages({ messages: [id] });
+  return readersOf({ deliveries: [], ...group.snapshot() }, row).length;
+}
+
+const listOf = async ({ session }: App) =>
+  (await session.listings.getMentions({ limit: 9 })).messages;
+
+test('an answer is news only in its thread, and only reading that thread marks it as read', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben, cleo);
+  const thread = await say(ada, 'Who drives?');
+  const first = await say(ben, 'I do', { thread, isThreadOnly: true });
+  await say(ben, 'At six', { thread, isThreadOnly: true });
+  for (const app of [ada, cleo]) await read(app);
+  const group = ada.group('Club');
+  expect(textsOf(ada)).toEqual(['Who drives?']);
+  expect(group.card()).toMatchObject({
+    unread: 2,
+    unreadThreads: [thread],
+    newest: { text: 'Who drives?' },
+  });
+  expect(cleo.group('Club').card().unread).toBe(0);
+  expect(await listOf(ada)).toMatchObject([{ id: first, unread: 2, threadTitle: 'Who drives?' }]);
+  expect([await readerCountOf(ada, thread), await readerCountOf(ben, first)]).toEqual([1, 0]);
+
+  group.readTracker.state.markThreadRead({ thread, seq: group.lastStatus.commit, pending: [] });
+  await advance(2_000);
+  expect([group.card().unread, await listOf(ada), await readerCountOf(ben, first)]).toEqual([
+    0,
+    [],
+    1,
+  ]);
+
+  await say(ben, '@Cleo too?', { thread, isThreadOnly: true });
+  expect([ada, cleo].map((app) => app.group('Club').card().unread)).toEqual([1, 1]);
+  cleo.group('Club').groupListPreferences.markUnread({ isOn: false });
+  await advance(2_000);
+  expect(cleo.group('Club').card().unread).toBe(0);
+  expect(await listOf(cleo)).toMatchObject([{ text: '@Cleo too?' }]);
+});
+
+test('a muted topic stays out of the view of all topics and unread, and its mentions are listed', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  await say(ada, 'Build 1', { topic: { name: 'CI' } });
+  await read(ben);
+  const group = ben.group('Club');
+  const [{ id: topic }] = group.lastStatus.topics;
+  await group.readTracker.state.muteTopic({ topic, isMuted: true });
+  const build = await say(ada, 'Build 2', { topic });
+  await say(ada, '@Ben broke it', { topic });
+  await say(ada, 'Lunch?');
+  await read(ben);
+  expect([textsOf(ben), group.topicUnread.unread, group.card().unread]).toEqual([
+    ['Lunch?'],
+    { [topic]: 2 },
+    1,
+  ]);
+  expect(await listOf(ben)).toMatchObject([{ text: '@Ben broke it', unread: 1 }]);
+  expect(await readerCountOf(ada, build)).toBe(0);
+  await read(ben, topic);
+  expect([group.card().unread, await readerCountOf(ada, build)]).toEqual([0, 1]);
+  await group.readTracker.state.muteTopic({ topic, isMuted: false });
+  expect(textsOf(ben)).toEqual(['Build 1', 'Build 2', '@Ben broke it', 'Lunch?']);
+});
