@@ -237,10 +237,15 @@ test('a topic has its own unread count and search filter, and a muted topic is n
   );
   const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 3 } };
   expect(view.unreadIn([TRIP, FOOD], question)).toEqual({ [TRIP]: 1, [FOOD]: 1 });
-  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 2, mentions: 0 });
-  expect([view.unread(question).count, view.unread({ ...question, muted: [FOOD] }).count]).toEqual([
-    3, 2,
-  ]);
+  expect(view.news.unread({ ...question, topic: TRIP })).toEqual({
+    count: 1,
+    first: 2,
+    mentions: 0,
+  });
+  expect([
+    view.news.unread(question).count,
+    view.news.unread({ ...question, muted: [FOOD] }).count,
+  ]).toEqual([3, 2]);
   const topics = [{ id: TRIP, name: 'Our trip', by: ann.key, isClosed: false }];
   const found = (query: string) =>
     textsOf(view.search({ query, topics, before: null, limit: 9 }).hits.map(({ row }) => row));
@@ -266,13 +271,17 @@ test('a move does not mark a message as read, and a mention counts even in a mut
   const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
   const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 7 } };
   const muted = { ...question, muted: [FOOD], threads: [] };
-  expect(viewOf(before).unread(muted)).toEqual({ count: 0, first: null, mentions: 0 });
-  expect(textsOf(viewOf(before).unreadAside(muted).rows)).toEqual(['2 @Ben']);
+  expect(viewOf(before).news.unread(muted)).toEqual({ count: 0, first: null, mentions: 0 });
+  expect(textsOf(viewOf(before).news.unreadAside(muted).rows)).toEqual(['2 @Ben']);
   const view = viewOf([...before, ann.moves(call.id, TRIP)]);
-  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, mentions: 1 });
+  expect(view.news.unread({ ...question, topic: TRIP })).toEqual({
+    count: 1,
+    first: 1,
+    mentions: 1,
+  });
   expect([
-    view.unread(question).count,
-    view.unread({ ...question, readIn: { [TRIP]: 8 } }).count,
+    view.news.unread(question).count,
+    view.news.unread({ ...question, readIn: { [TRIP]: 8 } }).count,
   ]).toEqual([2, 1]);
 });
 
@@ -412,7 +421,10 @@ test('cached unread counts equal fresh ones, whatever has changed since', () => 
       for (const [entries, changed] of steps) {
         view.applyEntries(log.slice(view.seq, view.seq + entries), SEEN, rulings);
         query = { ...query, ...changed };
-        const fresh = [TRIP, FOOD].map((topic) => [topic, view.unread({ ...query, topic }).count]);
+        const fresh = [TRIP, FOOD].map((topic) => [
+          topic,
+          view.news.unread({ ...query, topic }).count,
+        ]);
         expect(view.unreadIn([TRIP, FOOD], query)).toEqual(
           Object.fromEntries(fresh.filter(([, count]) => count > 0)),
         );
@@ -586,8 +598,8 @@ test('an answer is unread for those who wrote or are named in its thread, until 
   ]);
   const unreadOf = ({ key }: Author, readIn = {}) => {
     const query = { after: 99, selfPerson: key, except: [], readIn, threads: [] };
-    expect(view.unread({ ...query, after: 2 }).count).toBe(0);
-    const { rows, threadsReadTo } = view.unreadAside(query);
+    expect(view.news.unread({ ...query, after: 2 }).count).toBe(0);
+    const { rows, threadsReadTo } = view.news.unreadAside(query);
     return [rows.map(({ seq }) => seq), threadsReadTo];
   };
   expect([ann, ben, cleo, stranger].map((reader) => unreadOf(reader))).toEqual([
@@ -598,5 +610,5 @@ test('an answer is unread for those who wrote or are named in its thread, until 
   ]);
   expect(unreadOf(cleo, { [threadMarkKey(root.id)]: 5 })).toEqual([[6], 5]);
   expect(unreadOf(cleo, { [ALL_THREADS]: 6 })).toEqual([[], 6]);
-  expect(textsOf(view.mentionsOf(cleo.key, 9))).toEqual(['5 @x all', '4 @x']);
+  expect(textsOf(view.news.mentionsOf(cleo.key, 9))).toEqual(['5 @x all', '4 @x']);
 });

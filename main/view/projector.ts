@@ -311,16 +311,16 @@ export class Projector {
         return query.filter === undefined ? rowIndex : view.countIn(query.filter, rowIndex) + 1;
       }
       case 'unread':
-        return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
+        return view === this.#inMemory ? this.#unreadSince(query, view) : view.news.unread(query);
       case 'unread-rows':
-        return view.unreadRows(query);
+        return view.news.unreadRows(query);
       case 'unread-aside': {
-        const aside = view.unreadAside(query);
+        const aside = view.news.unreadAside(query);
         // The view in memory lacks the older answers, so it can't tell that they are read.
         return view === this.#onDisk ? aside : { ...aside, threadsReadTo: 0 };
       }
       case 'mentions':
-        return view.mentionsOf(this.#source.selfPerson, query.limit);
+        return view.news.mentionsOf(this.#source.selfPerson, query.limit);
       case 'unread-in': {
         const { topics, ...criteria } = query;
         const before = this.#answeredUnreadIn;
@@ -358,7 +358,7 @@ export class Projector {
    * among the newest entries.
    */
   #unreadSince(query: UnreadQuery, inMemory: ViewDatabase): Unread {
-    const unread = inMemory.unread(query);
+    const unread = inMemory.news.unread(query);
     const sampleSize = Math.min(IN_MEMORY_ENTRIES, inMemory.seq - query.after);
     const share = sampleSize > 0 ? unread.count / sampleSize : 0;
     const count = Math.round(share * (inMemory.seq - query.after));

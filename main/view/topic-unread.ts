@@ -39,7 +39,9 @@ export class TopicUnreadCounts {
     const isCurrent = (topic: TopicId): boolean => {
       const known = this.#counted.get(topic);
       return (
-        known?.shifts === this.#topics.shiftsIn(topic) && known.readTo === query.readIn?.[topic] && known.isMuted === muted.has(topic)
+        known?.shifts === this.#topics.shiftsIn(topic) &&
+        known.readTo === query.readIn?.[topic] &&
+        known.isMuted === muted.has(topic)
       );
     };
     const find = this.#unread.finderFor(query, TOPIC_UNREAD_MAX);
@@ -47,7 +49,12 @@ export class TopicUnreadCounts {
     for (const topic of topics) {
       if (!isCurrent(topic)) {
         const [readTo, shifts] = [query.readIn?.[topic], this.#topics.shiftsIn(topic)];
-        this.#counted.set(topic, { count: find(topic).length, readTo, shifts, isMuted: muted.has(topic) });
+        this.#counted.set(topic, {
+          count: find(topic).length,
+          readTo,
+          shifts,
+          isMuted: muted.has(topic),
+        });
       }
       const count = this.#counted.get(topic)?.count ?? 0;
       if (count > 0) counts[topic] = count;

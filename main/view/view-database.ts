@@ -5,10 +5,7 @@
  */
 import { sql, type SqlDatabase } from '#platform/sql';
 import { titleOfOccurrence } from '../../shared/i18n/event-text.ts';
-import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
-import { isImportant } from '../../shared/notifications.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
@@ -26,7 +23,6 @@ import type {
   ListVersion,
   MessageDetails,
   SkippedRows,
-  Unread,
 } from '../../shared/view/query-results.ts';
 import {
   isMessageRow,
@@ -34,7 +30,6 @@ import {
   type RowIndex,
   type ProtocolSummary,
   type Row,
-  UNREAD_MAX,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../shared/view/seats.ts';
@@ -46,6 +41,7 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable, type Steps } from './lists-table.ts';
 import { MentionsTable } from './mentions-table.ts';
+import { NewsQueries } from './news-queries.ts';
 import { OpenLists } from './open-lists.ts';
 import { ProofsTable } from './proofs-table.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
@@ -67,14 +63,14 @@ import {
 import { ThreadsIndex } from './threads-index.ts';
 import { TopicUnreadCounts } from './topic-unread.ts';
 import { countedFor, TopicsTable } from './topics-table.ts';
-import { type UnreadColumns, UnreadRows } from './unread.ts';
+import { UnreadRows } from './unread.ts';
 import {
   createViewSchema,
   openViewFile,
   stateAsStored,
   type StoredFoldState,
 } from './view-file.ts';
-import type { ViewSearchQuery, UnreadAside, UnreadQuery, UnreadRowList } from './view-messages.ts';
+import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import { listAt, pickedListsOf } from '../../shared/view/series.ts';
 import type { SeqRange } from '../../shared/holes/holes.ts';
@@ -82,13 +78,11 @@ import type { SeqRange } from '../../shared/holes/holes.ts';
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
 
-/** Unread messages that are listed although they are not important. The rest is only counted, since reading a row verifies its signature. */
-const UNREAD_ROWS_LISTED = 20;
-
 /** A transaction is committed after this many rows, even if more are coming. */
 const TRANSACTION_ROWS = 20_000;
 
 export class ViewDatabase {
+  readonly news: NewsQueries;
   readonly #db: SqlDatabase;
   readonly #sql: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
@@ -120,6 +114,7 @@ export class ViewDatabase {
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
     this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
+    this.news = new NewsQueries(this, this.#tables, this.#unread);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
     this.#state = state;
@@ -301,100 +296,6 @@ export class ViewDatabase {
     return { count, first: filter === undefined ? first : this.countIn(filter, first) + 1 };
   }
 
-  /** Unread messages by others, in a topic or in the view of all topics. `first` is a position there. */
-  unread(request: UnreadQuery): Unread {
-    const { muted = [], topic } = request;
-    const found = this.#unread.find(request);
-    const [rowIndex] = found[0] ?? [];
-    const first = rowIndex === undefined ? null : this.countIn(topic ?? { muted }, rowIndex) + 1;
-    return { count: found.length, first, mentions: this.#importantAmong(found, request).length };
-  }
-
-  #importantAmong(found: readonly UnreadColumns[], reader: UnreadQuery): readonly Row[] {
-    const rowIndexes = found.flatMap(([rowIndex, mayMentionOrReply]) =>
-      mayMentionOrReply === 1 ? rowIndex : [],
-    );
-    return this.#rowsAt(rowIndexes).filter((row) => this.#isMention(row, reader));
-  }
-
-  /** A person follows the threads in which they have written or are mentioned by name. */
-  unreadAside(request: UnreadQuery & { readonly threads: readonly MessageId[] }): UnreadAside {
-    const { muted = [], readIn = {}, selfPerson } = request;
-    const { mentions, threads } = this.#tables;
-    const isFollowed = (root: MessageId): boolean =>
-      threads.hasWrittenIn(idBytes(root), selfPerson) ||
-      mentions.isNamedIn(idBytes(root), selfPerson);
-    const allReadTo = readIn[ALL_THREADS] ?? 0;
-    const from = this.rowIndexOf(allReadTo + 1);
-    const marked = threads
-      .activeFrom(from)
-      .filter(isFollowed)
-      .map((root) => [root, Math.max(allReadTo, readIn[threadMarkKey(root)] ?? 0)] as const);
-    const unread = this.#unread.inThreads(request, marked);
-    const toEverybody = this.#unread
-      .toEverybodyInThreads(request, from)
-      .flatMap((rowIndex) => (unread.includes(rowIndex) ? [] : this.rows(rowIndex, 1)))
-      .filter(({ seq, threadRoot = '' }) => seq > (readIn[threadMarkKey(threadRoot)] ?? 0))
-      .filter((row) => row.kind === 'text' && isMentioned(row, selfPerson));
-    const answers = [...this.#rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
-    const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
-    const inMuted = muted.flatMap((topic) => this.#importantAmong(findInTopic(topic), request));
-    return {
-      rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
-      followed: request.threads.filter(isFollowed),
-      threadsReadTo: Math.min(threads.lastSeq, ...answers.map(({ seq }) => seq - 1)),
-    };
-  }
-
-  /** The newest messages by others that mention a person, the newest first. */
-  mentionsOf(person: PersonKey, limit: number): Row[] {
-    const found: Row[] = [];
-    for (let before = this.rowCount + 1; before > 0 && found.length < limit;) {
-      const page = this.#tables.mentions.newestOf(person, before, limit);
-      const rows = this.#rowsAt(page).toReversed();
-      found.push(...rows.filter((row) => row.kind === 'text' && isMentioned(row, person)));
-      before = page[limit - 1] ?? 0;
-    }
-    return found.slice(0, limit);
-  }
-
-  unreadRows(request: UnreadQuery): UnreadRowList {
-    const rows: Row[] = [];
-    let [others, unlisted] = [0, 0];
-    for (const [rowIndex, mayMentionOrReply] of this.#unread.find(request, UNREAD_MAX, 'last')) {
-      const hasRoom = others < UNREAD_ROWS_LISTED;
-      const [row] = hasRoom || mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
-      if (row !== undefined && this.#isMention(row, request)) rows.push(row);
-      else if (row === undefined || !hasRoom) unlisted += 1;
-      else {
-        rows.push(row);
-        others += 1;
-      }
-    }
-    const all = [...rows, ...this.#mentionedByEdit(request)].toSorted((a, b) => a.seq - b.seq);
-    const parentIds = all.flatMap((row) => (row.kind === 'text' && row.replyTo) || []);
-    const parents = new Map(this.find(parentIds).map(({ author, id }) => [id, author]));
-    return { rows: all, parents, unlisted };
-  }
-
-  /** The messages that did not mention the user when they read them, and do now. */
-  #mentionedByEdit({ after, except, readIn = {}, selfPerson }: UnreadQuery): readonly Row[] {
-    const ids = this.#tables.changes
-      .editsAfter(after, UNREAD_MAX)
-      .filter((edit) => isMentioned(edit, selfPerson) && !except.includes(edit.id))
-      .map(({ message }) => message);
-    return this.find([...new Set(ids)]).filter((row) => {
-      if (row.kind !== 'text' || row.author === selfPerson) return false;
-      const read = this.#tables.changes.versionAt(
-        row.id,
-        Math.max(after, readIn[row.topic ?? ''] ?? 0),
-      );
-      const wasMentioned =
-        (read?.kind === 'text' || read?.kind === 'edit') && isMentioned(read, selfPerson);
-      return !wasMentioned && isMentioned(row, selfPerson);
-    });
-  }
-
   /** See {@link TopicUnreadCounts.of}. */
   unreadIn(topics: readonly TopicId[], request: UnreadQuery): Record<TopicId, number> {
     return this.#topicUnread.of(topics, request);
@@ -405,7 +306,7 @@ export class ViewDatabase {
     if (filter === undefined || this.countIn(filter) === this.rowCount)
       return this.rows(from, limit);
     const rowIndexes = this.#tables.topics.rowIndexesFrom(filter, { from, limit }, this.rowCount);
-    return this.#rowsAt(rowIndexes).map((row, i) => this.atPosition(filter, row, from + i));
+    return this.rowsAt(rowIndexes).map((row, i) => this.atPosition(filter, row, from + i));
   }
 
   /** A row as a filter shows it. A topic has no protocol events. */
@@ -413,7 +314,7 @@ export class ViewDatabase {
     return { ...row, rowIndex, ...(typeof filter === 'string' && { protocolEventsBefore: null }) };
   }
 
-  #rowsAt(rowIndexes: readonly RowIndex[]): Row[] {
+  rowsAt(rowIndexes: readonly RowIndex[]): Row[] {
     const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
     return found.map((stored) => this.#read(stored));
   }
@@ -471,7 +372,7 @@ export class ViewDatabase {
   /** The newest `limit` answers in a thread with a seq below `before`, in log order. */
   thread(root: MessageId, before: Seq, limit: number): Row[] {
     const { threads } = this.#tables;
-    return this.#rowsAt(threads.answersTo(idBytes(root), this.rowIndexOf(before), limit));
+    return this.rowsAt(threads.answersTo(idBytes(root), this.rowIndexOf(before), limit));
   }
 
   /** Null for a message that is not final. */
@@ -547,12 +448,6 @@ export class ViewDatabase {
         ? this.#tables.proofs.verify(rowIndex, rowIndex)
         : storedValidity === 1;
     return hasValidSignature ? row : { ...row, mayBeForged: true };
-  }
-
-  #isMention(row: Row, reader: UnreadQuery): boolean {
-    if (row.kind !== 'text') return false;
-    const [parent] = row.replyTo === undefined ? [] : this.find([row.replyTo]);
-    return isImportant(row, reader, parent?.author);
   }
 
   #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {

@@ -21,6 +21,7 @@ import {
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
 import { createNavigation } from './conversation/navigation.ts';
+import { messageById } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { Drafts, type DraftsState } from './composer/drafts.ts';
 import { createFeed } from './feed.ts';
@@ -85,6 +86,14 @@ export function createChatStore(
     showRange: loader.showRange,
     retry: feed.refresh,
   };
+  // A pending answer stays in its thread only if its root is here.
+  const stopRootLookups = store.subscribe((state, before) => {
+    const { pendingElsewhere } = state.conversation;
+    if (pendingElsewhere === before.conversation.pendingElsewhere) return;
+    for (const { threadRoot } of pendingElsewhere.values())
+      if (threadRoot && messageById(state, threadRoot) === undefined)
+        actions.ensureMessageLoaded(threadRoot);
+  });
   const run = createCommandRunner(store, actions);
   const stopCommands = bridge.subscribe(({ kind, payload }) => {
     if (kind === 'command-chosen') run(payload);
@@ -103,6 +112,7 @@ export function createChatStore(
       stopReadReports();
       stopCommands();
       navigation.stop();
+      stopRootLookups();
     },
   };
 }

@@ -40,6 +40,7 @@ import {
   withOrder,
   withPendingMessages,
   withRows,
+  withUnfitRoots,
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
@@ -272,7 +273,11 @@ function applyReferenced(
   const referencedRows = new Map(state.referencedRows);
   for (const id of requestedIds) referencedRows.set(id, null);
   for (const row of rows) referencedRows.set(row.id, row);
-  return { ...state, referencedRows };
+  return {
+    ...state,
+    referencedRows,
+    conversation: withUnfitRoots(state.conversation, referencedRows),
+  };
 }
 
 /**
@@ -427,13 +432,10 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
 }
 
 function applyRows(state: ChatState, update: RowsUpdate): ChatState {
-  const conversation = withRowsUpdate(state.conversation, update);
-  return {
-    ...state,
-    conversation,
-    attention: attentionAfterRows(state, conversation, update),
-    referencedRows: referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]),
-  };
+  const referencedRows = referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]);
+  const conversation = withUnfitRoots(withRowsUpdate(state.conversation, update), referencedRows);
+  const attention = attentionAfterRows(state, conversation, update);
+  return { ...state, conversation, attention, referencedRows };
 }
 
 /** Applies changed rows to `referencedRows`, and adds the selected messages that have just become final. */

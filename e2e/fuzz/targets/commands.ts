@@ -107,6 +107,7 @@ function fakePeer(shown: JsonInterface): Peer {
   const peer = {
     messages: {
       enqueueText: accept,
+      threadOf: () => Promise.resolve({}),
       deleteMessage: act,
       hideMessage: act,
       isOwn: () => true,

@@ -85,6 +85,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const messages = {
     editMessage: say('edit'),
     enqueueText: say('send'),
+    threadOf: async (id) => (id === idOf(2) ? { thread: idOf(1), topic: 'trip' } : {}),
     react: say('react'),
     deleteMessage: say('delete'),
     isOwn: ({ author }) => author === keyOf(1),
@@ -129,6 +130,22 @@ test('a text is formatted only on request', async () => {
       ['edit', { message, text: stored }],
     ]),
     ...[refused, refused],
+  ]);
+});
+
+test('a reply joins the thread of its parent, and stays there on request', async () => {
+  const { machine, told } = driven();
+  for (const place of [
+    { re: idOf(2) },
+    { thread: idOf(2), threadOnly: true },
+    { threadOnly: true },
+  ])
+    machine.handleLine(JSON.stringify({ cmd: 'send', text: 'Yes', ...place }));
+  await machine.idle();
+  expect(told).toEqual([
+    ['send', { text: 'Yes', replyTo: idOf(2), thread: idOf(1) }],
+    ['send', { text: 'Yes', thread: idOf(1), isThreadOnly: true, topic: 'trip' }],
+    expect.objectContaining({ message: '"threadOnly" needs a "thread" or "re"' }),
   ]);
 });
 

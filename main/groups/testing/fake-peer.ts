@@ -272,6 +272,7 @@ export function fakeMessages(
       return answer();
     },
     messageOf: () => Promise.resolve(null),
+    threadOf: () => Promise.resolve({}),
     forwardText: answer,
     sendFile: answer,
     sendList: answer,

@@ -39,7 +39,7 @@ async function openThread(replies = 3) {
   return within(await screen.findByRole('complementary', { name: t.thread.title }));
 }
 
-test('a pending answer is counted and shown in its thread alone', async () => {
+test('a pending answer is counted and shown in its thread alone, unless its root is missing', async () => {
   const fake = start();
   const panel = await openThread();
   await panel.findByText('True, I will bring it along.');
@@ -50,6 +50,9 @@ test('a pending answer is counted and shown in its thread alone', async () => {
   const list = within(screen.getByRole('log'));
   list.getByText(t.thread.replies(4));
   expect(list.queryByText('Thanks')).toBeNull();
+  const rootless = { ...payload, text: 'To nothing', thread: 'gone' };
+  act(() => fake.emit('message-pending', [waitingMessage('', { payload: rootless })]));
+  await list.findByText('To nothing');
 });
 
 test('an answer goes to the conversation too if that is ticked, and a plain reply names its root', async () => {

@@ -44,6 +44,8 @@ export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   readonly foldedPending: FoldedPending;
   /** The pending rows that it leaves out. */
   readonly pendingElsewhere: ReadonlyMap<MessageId, PendingMessageRow>;
+  /** The messages that were looked up, and can't show a thread: this peer lacks them, or they stay in a thread themselves. */
+  readonly unfitRoots: ReadonlySet<MessageId>;
   /** Row index of the viewport, which decides eviction. */
   readonly viewport: RowIndex;
 }
@@ -60,6 +62,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   messageBelowGap: null,
   foldedPending: foldPending([]),
   pendingElsewhere: new Map(),
+  unfitRoots: new Set(),
   viewport: 0,
 };
 
@@ -175,13 +178,30 @@ export function withOrder(conversation: ConversationState, order: PendingOrder):
   return withPendingReplaced({ ...conversation, order }, orderPending(conversation.pending, order));
 }
 
+/** Lets a pending answer stand in the conversation while its root can't show it, as the view does with a final one. */
+export function withUnfitRoots(
+  conversation: ConversationState,
+  lookedUp: ReadonlyMap<MessageId, Row | null>,
+): ConversationState {
+  const unfit = [...lookedUp].flatMap(([id, row]) => (row === null || row.staysInThread ? id : []));
+  const before = conversation.unfitRoots;
+  if (unfit.length === before.size && unfit.every((id) => before.has(id))) return conversation;
+  return withPendingReplaced({ ...conversation, unfitRoots: new Set(unfit) }, conversation.pending);
+}
+
 function withPendingReplaced(
   conversation: ConversationState,
   pending: readonly PendingMessage[],
 ): ConversationState {
   const all = foldPending(pending);
-  const { muted = [], topic } = conversation;
-  const isShown = (row: PendingMessageRow): boolean => passesFilter(topic ?? { muted }, row);
+  const { muted = [], topic, unfitRoots } = conversation;
+  const missing = new Set(unfitRoots);
+  for (const { id } of missing.size > 0 ? all.rows : []) missing.delete(id);
+  const isShown = (row: PendingMessageRow): boolean =>
+    passesFilter(
+      topic ?? { muted },
+      missing.has(row.threadRoot ?? '') ? { topic: row.topic } : row,
+    );
   const rows = all.rows.filter(isShown);
   const pendingElsewhere = new Map(
     all.rows.flatMap((row) => (isShown(row) ? [] : [[row.id, row] as const])),

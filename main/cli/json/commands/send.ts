@@ -44,7 +44,8 @@ function send(
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const { thread: named, threadOnly: isThreadOnly } = fields;
   if (named !== undefined && !isMessageIdField(named)) return '"thread" is not the id of a message';
-  if (isThreadOnly !== undefined && typeof isThreadOnly !== 'boolean') return '"threadOnly" is true or false';
+  if (isThreadOnly !== undefined && typeof isThreadOnly !== 'boolean')
+    return '"threadOnly" is true or false';
   if (isThreadOnly && (named ?? re) === undefined) return '"threadOnly" needs a "thread" or "re"';
   const thread = parent.thread ?? named ?? (isThreadOnly ? re : undefined);
   const inherited = named !== undefined || isThreadOnly ? parent.topic : undefined;
