@@ -87,7 +87,8 @@ function textFields(payload: Text): Record<string, unknown> {
   const { file, isThreadOnly, list, mentions, program, replyTo, text, thread } = payload;
   return {
     text,
-    re: replyTo,
+    // An answer in a thread that quotes nothing answers the root.
+    re: replyTo ?? thread,
     mentions: mentionFields(mentions),
     file: fileFields(file),
     list: listFields(list),
