@@ -31,9 +31,19 @@ async function placesOf(text: string) {
   const places = [];
   for (const { name, ref } of (await lockstep.getApp({})).groups) {
     const { conversation, pending } = await lockstep.getSnapshot({ group: ref });
-    const all = [...conversation.rows, ...pending.map((one) => ({ ...one, ...one.payload }))];
-    for (const { replyTo, topic } of all.filter((one) => one.text === text))
-      places.push({ name, isInTopic: topic !== undefined, isInThread: replyTo !== undefined });
+    const answers = [];
+    for (const { id: message } of conversation.rows.filter(({ replyCount }) => replyCount)) {
+      const before = Number.MAX_SAFE_INTEGER;
+      const thread = await lockstep.getThread({ group: ref, message, before, limit: 500 });
+      answers.push(...thread.filter(({ staysInThread }) => staysInThread));
+    }
+    const all = [
+      ...conversation.rows,
+      ...answers,
+      ...pending.map((one) => ({ ...one, ...one.payload })),
+    ];
+    for (const { thread, topic } of all.filter((one) => one.text === text))
+      places.push({ name, isInTopic: topic !== undefined, isInThread: thread !== undefined });
   }
   return places;
 }

@@ -8,7 +8,8 @@ import { ERASED } from '../../../shared/record/record.ts';
 import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
-  answers, answersInThread,
+  answers,
+  answersInThread,
   deletes,
   edits,
   hides,
@@ -36,7 +37,11 @@ const other = (type: number, length: number): Message => {
 test.each<[string, Message, object]>([
   ['a text', says(2, 1, 'Hi'), { text: 'Hi' }],
   ['an answer', answers(2, 1, 1, 'Yes'), { text: 'Yes', re: message }],
-  ['an answer in a thread', answersInThread(2, 1, 1, 'Yes'), { text: 'Yes', re: message, thread: message, threadOnly: true }],
+  [
+    'an answer in a thread',
+    answersInThread(2, 1, 1, 'Yes'),
+    { text: 'Yes', re: message, thread: message, threadOnly: true },
+  ],
   ['an edit', edits(2, 1, 1, 'Ho'), { edits: { message, text: 'Ho' } }],
   ['a reaction', reacts(2, 1, 1, '👍'), { reacts: { message, emoji: '👍', on: true } }],
   ['a deletion', deletes(2, 1, 1), { deletes: message }],

@@ -193,6 +193,34 @@ describe('staying in step', () => {
     }
   });
 
+  test('a thread that is read on one device is read on the other, also if that was off', async () => {
+    const { ben, desktop, laptop } = await choir();
+    const thread = await finalAt(ben, ben.messages.sendText({ text: '@Ada, who sings?' }));
+    await untilFinal(laptop, '@Ada, who sings?');
+    laptop.read('Choir');
+    await untilUnread(desktop, 0);
+    const answer = async (): Promise<void> => {
+      await finalAt(ben, ben.messages.sendText({ text: 'I do', thread, isThreadOnly: true }));
+      for (const app of [laptop, desktop]) await untilUnread(app, 1);
+    };
+    const readThread = (): null =>
+      laptop
+        .group('Choir')
+        .readTracker.state.markThreadRead({ thread, seq: ben.status().commit, pending: [] });
+    await answer();
+    readThread();
+    for (const app of [laptop, desktop]) await untilUnread(app, 0);
+    await answer();
+    await desktop.quit();
+    readThread();
+    await untilUnread(laptop, 0);
+    await laptop.quit();
+    await ben.messages.sendText({ text: 'Read nowhere' });
+    await desktop.start();
+    await untilFinal(desktop, 'Read nowhere');
+    await untilUnread(desktop, 1);
+  });
+
   test('a choice about privacy holds on all devices, also on one that is linked later or was off', async () => {
     const { desktop, laptop } = await choir();
     const choose = ({ store }: TestApp, chosen: object): void => {

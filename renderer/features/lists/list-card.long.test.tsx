@@ -162,7 +162,9 @@ test('a reply goes to the topic of its message', async () => {
     draftTarget: { kind: 'reply', message: 'm1' },
   });
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Yes{Enter}');
-  expect(asked('sendText')).toEqual([{ group: 'here', text: 'Yes', replyTo: 'm1', topic: TRIP }]);
+  expect(asked('sendText')).toEqual([
+    { group: 'here', text: 'Yes', replyTo: 'm1', thread: 'm1', topic: TRIP },
+  ]);
 });
 
 test('a closed topic replaces the composer with a notice', async () => {

@@ -208,7 +208,9 @@ test('a reply quotes its message, loaded or not, and jumps to it', async () => {
     within(form).getByRole('button', { name: 'Answers Ben Okafor Who drives?' }),
   ).toBeDefined();
   await userEvent.type(composer(), 'We walk{Enter}');
-  expect(asked('sendText')).toEqual([{ group: 'here', text: 'We walk', replyTo: 'm41' }]);
+  expect(asked('sendText')).toEqual([
+    { group: 'here', text: 'We walk', replyTo: 'm41', thread: 'm41' },
+  ]);
   expect(within(form).queryByText('Who drives?')).toBeNull();
   expect((await lineOf('We walk')).querySelector('.quote')?.textContent).toContain('Who drives?');
   // A message outside the loaded rows is requested once.
@@ -272,7 +274,7 @@ test('an unfinished reply or edit survives a restart', async () => {
     await userEvent.type(composer(), draftTarget === reply ? 'lk{Enter}' : 'ot{Enter}');
     expect(asked('saveDraftTarget').at(-1)).toEqual({ group: 'here', draftTarget: null });
     if (draftTarget === reply)
-      expect(asked('sendText')).toMatchObject([{ text: 'We walk', replyTo: 'm41' }]);
+      expect(asked('sendText')).toMatchObject([{ text: 'We walk', replyTo: 'm41', thread: 'm41' }]);
     else expect(asked('editMessage')).toMatchObject([{ message: 'm42', text: 'I do not' }]);
   }
 });
