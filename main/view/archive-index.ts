@@ -25,6 +25,7 @@ import {
   rowOf,
   type StoredRow,
   TEXT_ROW,
+  TOPIC,
   WRITTEN_AT,
 } from './stored-row.ts';
 import { LONGER_WORD, wordsContaining } from './vocabulary-table.ts';
@@ -365,7 +366,7 @@ function prepare(db: SqlDatabase) {
     isListed: db.prepare('SELECT 1 FROM archive_rows WHERE digest = ?'),
     list: db
       .prepare(
-        `SELECT id, place, ${AUTHOR}, ${WRITTEN_AT}, topic, digest, count, is_whole ${shown} ORDER BY place LIMIT ${ARCHIVES_MAX}`,
+        `SELECT id, place, ${AUTHOR}, ${WRITTEN_AT}, ${TOPIC}, digest, count, is_whole ${shown} ORDER BY place LIMIT ${ARCHIVES_MAX}`,
       )
       .raw(),
     countShown: db.prepare(`SELECT count(*) ${shown}`).pluck(),

@@ -8,9 +8,10 @@ import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
+import { MENTIONS_LAYOUT } from './mentions-table.ts';
 import { PROOFS_LAYOUT } from './proofs-table.ts';
-import { REPLIES_LAYOUT } from './replies-index.ts';
 import { SUMMARY_NAMES } from './stored-row.ts';
+import { THREADS_LAYOUT } from './threads-index.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
@@ -44,7 +45,8 @@ CREATE TABLE rows (
   topic         TEXT,
   final_at      INTEGER,
   moved_at      INTEGER,
-  reply_to      BLOB
+  reply_to      BLOB,
+  thread        BLOB
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
@@ -58,8 +60,9 @@ ${ARCHIVES_LAYOUT}
 ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}
+${MENTIONS_LAYOUT}
 ${PROOFS_LAYOUT}
-${REPLIES_LAYOUT}
+${THREADS_LAYOUT}
 ${TOPICS_LAYOUT}
 ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};

@@ -1,4 +1,4 @@
-/** The IPC data types for features that span all groups: saved messages and search. */
+/** The IPC data types for features that span all groups: saved messages, mentions and search. */
 import type { Media } from '../files/attachment.ts';
 import type { MessageId } from '../model.ts';
 import type { ArchivePlace, UnsearchedArchives } from '../view/archive-hits.ts';
@@ -27,6 +27,10 @@ export interface ListedMessage {
   readonly media?: Media;
   /** Set for a search hit in the chat archive that is the message's file. Author, time and text are then the imported message's. */
   readonly archive?: ArchivePlace;
+  /** In the list of mentions: how many unread messages the line stands for. */
+  readonly unread?: number;
+  /** In the list of mentions: the beginning of the first message of the thread in which it stays. */
+  readonly threadTitle?: string;
 }
 
 export interface MessageListing {
