@@ -63,6 +63,10 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
   await dina.say('The new sensor is calibrated.');
   await mia.conversation.getByText('calibrated').waitFor();
   const invitation = await start(mia, 'Mia', 'Hiking club');
+  await mia.page.evaluate(async () => {
+    const { selected: group } = await lockstep.getApp({});
+    for (const name of ['Food', 'Gear', 'Routes']) await lockstep.getOrCreateTopic({ group, name });
+  });
   await openToWifi(mia);
   await noah.say('The new sheets are in the cupboard.');
   await noah.say('Who has the key?');
