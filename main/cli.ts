@@ -61,6 +61,10 @@ async function main(argv: readonly string[]): Promise<number> {
   if (query === 'status') return printResult(await runStatusCommand(options.data, options.json));
   if (query === 'invite')
     return printResult(await runInviteCommand(options.data, options.inviteTerms));
+  return runPeer(options, argv);
+}
+
+async function runPeer(options: CommandLine, argv: readonly string[]): Promise<number> {
   limitHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
   const logger = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });

@@ -85,7 +85,11 @@ test('a ZIP export has the running peer fetch what it lacks', async () => {
     await until(() => expect(peer.files.stateOf(message).localBytes).toBeGreaterThan(0));
     await peer.files.evict(message, true);
   }
-  const server = serveControlSocket(data, controlHandlersOf(peer, null, null), SILENT);
+  const server = serveControlSocket(
+    data,
+    controlHandlersOf(peer, null, null, { handlers: {} }),
+    SILENT,
+  );
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const path = join(temporaryFolder(), 'chat.zip');

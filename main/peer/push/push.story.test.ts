@@ -208,6 +208,6 @@ test('a program’s message rings under its mark, also on the phone of its membe
   const phones = [await joinPhone(11), await joinPhone(12, {}, ada)];
   for (const { peer } of phones) await peer.close();
   await ada.messages.sendText({ text: 'Disk full', program: 'Ben' });
-  await letPass(120_000);
-  for (const { bodies } of phones) expect(bodies()).toEqual(['Program “Ben” via Ada: Disk full']);
+  for (const { bodies } of phones)
+    await until(() => expect(bodies()).toEqual(['Program “Ben” via Ada: Disk full']));
 });
