@@ -12,7 +12,6 @@ import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
 import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
-import { PersonDialog } from '../people/person-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
 import { StatusDialog } from '../status/status-dialog.tsx';
@@ -42,6 +41,9 @@ const ChangeEventDialog = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
 }));
 
+const PersonDialog = lazy(async () => ({
+  default: (await import('../people/person-dialog.tsx')).PersonDialog,
+}));
 const BlockDialog = lazy(async () => ({
   default: (await import('../direct/block-dialog.tsx')).BlockDialog,
 }));
