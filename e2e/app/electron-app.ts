@@ -636,7 +636,7 @@ export async function clickHoverButton(message: Locator, name: string): Promise<
   for (;;) {
     await message.hover();
     try {
-      const button = message.getByRole('button', { name });
+      const button = message.getByRole('button', { name, exact: true });
       await button.click({ timeout: 1_000, trial: true });
       // On a busy machine the click takes longer. A repeated click would be blocked by what the first one opened.
       await button.click();

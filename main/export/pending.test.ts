@@ -46,6 +46,20 @@ test.for([plainTextOf, webPageOf])(
   },
 );
 
+test.for([plainTextOf, webPageOf])(
+  'an export has every answer, and names its thread',
+  async (write) => {
+    const answer = { kind: 'text', text: 'At one', thread: idOf(2), isThreadOnly: true };
+    const source = sourceWith([pending(2, { kind: 'text', text: 'Lunch?' }), pending(3, answer)]);
+    const text = (await Array.fromAsync(write(source))).join('');
+    expect(text.match(/Lunch|in the thread of|At one/g)).toEqual([
+      'Lunch',
+      'in the thread of',
+      'At one',
+    ]);
+  },
+);
+
 test('10,000 pending replies are exported with one query for each 500', async () => {
   const findRows = vi.fn(async () => []);
   const replies = Array.from({ length: 10_000 }, (_, i) =>

@@ -56,7 +56,7 @@ function ThreadSummary(props: RepliesProps & { readonly hasDraft: boolean }) {
           ))}
         </span>
       )}
-      {isTile ? count : t.thread.replies(count)}
+      <span>{isTile ? count : t.thread.replies(count)}</span>
       {isUnread && <span className="replies-unread"> {!isTile && t.thread.unread}</span>}
       {hasDraft && <PenLine size={12} role="img" aria-label={t.groups.draft} />}
     </button>
