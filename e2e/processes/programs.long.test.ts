@@ -141,6 +141,9 @@ test('a hook answers like Slack, and what it has accepted survives a kill', asyn
     return `${answer.status} ${await answer.text()}${retry === null ? '' : ` after ${retry}`}`;
   };
   const ci = await add('CI', '--topic', 'Builds');
+  const multipart = new FormData();
+  multipart.set('payload', '{"text":""}');
+  expect(await post(ci, multipart)).toBe('400 no_text');
   expect((await run(1, ['hook', 'add', 'CI'])).stderr).toContain('already');
   await first.say({ cmd: 'rename-topic', topic: 'Builds', name: 'Nightly' });
   const posing = { text: '*hi* @all', username: 'Ada', channel: '#other' };

@@ -177,3 +177,11 @@ test('an old reopening that arrives late does not end the announcements', async 
   await finalAt(ben.peer, old);
   await until(() => expect(ben.peer.status().topics).toMatchObject([ANNOUNCING]));
 });
+
+test('a member does not answer in the thread of an announcement by naming another topic', async () => {
+  const group = await HeadlessGroup.of([1, 2]);
+  await group.commit(1, { cmd: 'announce-topic', topic: 'News' });
+  const thread = await group.commit(1, { cmd: 'send', text: 'Hear ye', topic: 'News' });
+  const answer = { cmd: 'send', text: 'Me too', thread, threadOnly: true, topic: 'Chat' };
+  expect(await group.peer(2).ask(answer)).toMatchObject({ reason: 'not-admin' });
+});

@@ -4,6 +4,7 @@ import { valueOf } from '../../main/peer/testing/peers.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { open } from '../../main/user/people/testing/people.ts';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { UNREAD_MAX } from '../../shared/view/row.ts';
 import { advance } from '../host/clock.ts';
 
 type App = Awaited<ReturnType<typeof open>>[number];
@@ -92,4 +93,50 @@ test('a muted topic stays out of the view of all topics and unread, and its ment
   expect([group.card().unread, await readerCountOf(ada, build)]).toEqual([0, 1]);
   await group.readTracker.state.muteTopic({ topic, isMuted: false });
   expect(textsOf(ben)).toEqual(['Build 1', 'Build 2', '@Ben broke it', 'Lunch?']);
+});
+
+/** Ben has muted the topics, and read on. Ada has then written in each. */
+async function mutedTopics(count: number) {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const topics = [];
+  for (let n = 0; n < count; n++)
+    topics.push(valueOf(await peerIn(ada, 'Club').topics.getOrCreateTopic({ name: `CI ${n}` })));
+  await advance(2_000);
+  await read(ben);
+  const group = ben.group('Club');
+  for (const topic of topics) await group.readTracker.state.muteTopic({ topic, isMuted: true });
+  const builds = [];
+  for (const topic of topics) builds.push(await say(ada, 'Build', { topic }));
+  await say(ada, 'Lunch?');
+  await read(ben);
+  return { ada, ben, builds, group, topics };
+}
+
+test('nothing in a muted topic counts as read before it is opened, with many of them, or after unmuting', async () => {
+  const { ada, ben, builds, group, topics } = await mutedTopics(20);
+  const readers = () => Promise.all(builds.map((build) => readerCountOf(ada, build)));
+  expect(await readers()).not.toContain(1);
+  await group.readTracker.state.muteTopic({ topic: topics[0], isMuted: false });
+  await say(ada, 'Tea?');
+  await read(ben);
+  expect(await readers()).not.toContain(1);
+  await read(ben, topics[0]);
+  expect((await readers()).slice(0, 2)).toEqual([1, 0]);
+});
+
+test('a muted topic is shown again once it is for announcements', async () => {
+  const { ada, ben, group, topics } = await mutedTopics(1);
+  valueOf(await peerIn(ada, 'Club').topics.reserveForAnnouncements({ topic: topics[0] }));
+  await say(ada, 'Hear ye', { topic: topics[0] });
+  expect([textsOf(ben), group.topicUnread.muted]).toEqual([['Build', 'Lunch?', 'Hear ye'], {}]);
+});
+
+test('a mention in a muted topic stays unread under a flood', async () => {
+  const { ada, group, topics } = await mutedTopics(1);
+  await say(ada, '@Ben look', { topic: topics[0] });
+  const { messages } = peerIn(ada, 'Club');
+  for (let n = 0; n <= UNREAD_MAX; n++) void messages.sendText({ text: 'ok', topic: topics[0] });
+  await advance(10_000);
+  expect(group.card().mentions).toBe(1);
 });

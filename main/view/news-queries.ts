@@ -72,7 +72,13 @@ export class NewsQueries {
       .filter((row) => row.kind === 'text' && isMentioned(row, selfPerson));
     const answers = [...this.#view.rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
     const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
-    const inMuted = muted.flatMap((topic) => this.#importantAmong(findInTopic(topic), request));
+    const inMuted = muted.flatMap((topic) => {
+      const found = new Map([
+        ...findInTopic(topic),
+        ...this.#unread.mentionsInMuted(request, topic),
+      ]);
+      return this.#importantAmong([...found], request);
+    });
     return {
       rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
       followed: request.threads.filter(isFollowed),

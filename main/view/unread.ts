@@ -82,6 +82,13 @@ export class UnreadRows {
     return (this.#sql.toEverybody.all({ ...common, next }) as UnreadColumns[]).map(([at]) => at);
   }
 
+  /** The last unread messages of a muted topic that may mention the user, however many others have followed. */
+  mentionsInMuted(query: UnreadQuery, topic: TopicId): readonly UnreadColumns[] {
+    const next = this.#rowIndexOf((query.readIn?.[topic] ?? query.after) + 1);
+    const common = this.#parametersOf(query, UNREAD_MAX);
+    return this.#sql.mentionsIn.all({ ...common, next, topic }) as UnreadColumns[];
+  }
+
   #parametersOf(query: UnreadQuery, limit: number) {
     const { after, except, selfPerson, sentElsewhere } = query;
     return {
@@ -161,6 +168,13 @@ function prepare(db: SqlDatabase) {
       othersIn(
         'rows',
         `place IN (SELECT place FROM mentions WHERE person = x'' AND place >= +@next) AND +${STAYS_IN_THREAD}`,
+      ),
+      'DESC',
+    ),
+    mentionsIn: ordered(
+      othersIn(
+        'rows',
+        `place IN (SELECT place FROM mentions WHERE person IN (x'', @selfPerson) AND place >= +@next) AND +topic = @topic`,
       ),
       'DESC',
     ),

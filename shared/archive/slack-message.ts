@@ -1,4 +1,5 @@
 /** Converts one message of Slack's export to an archive's author and text. Pure. */
+import { lazy } from '../util/lazy.ts';
 import { fieldsOf, type JsonFields, objectsIn, stringOf } from '../markup/slack-blocks.ts';
 import { plainTextOfSlackMessage } from '../markup/slack-markup.ts';
 import { type ArchivedMessage, archivedName } from './archive.ts';
@@ -14,7 +15,7 @@ const LOGGED_CHANGE = /^message_(?:changed|deleted)$/;
 /** A URL, with the brackets in which it follows its label. */
 const URLS = / \((https?:\/\/\S+)\)(?!\w)|https?:\/\/[^\s`]+/gi;
 const FILE_URL =
-  /^https?:\/\/(?:(?:files[\w-]*\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/(?:docs|files(?:-\w+)?)\/)|xox[a-z]-/i;
+  /^https?:\/\/(?:(?:(?:files[\w-]*|hooks)\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/(?:docs|files(?:-\w+)?)\/)|xox[a-z]-/i;
 
 /** Null for a message that shows nothing. */
 export function contentOfSlackMessage(
@@ -29,7 +30,9 @@ export function contentOfSlackMessage(
   const attachments = objectsIn(message['attachments']).filter(
     (one) => !(hasText && isLinkPreview(one)),
   );
-  const words = plainTextOfSlackMessage({ ...message, attachments }, (id) => names.get(id));
+  const labels = lazy(() => labelsIn(message));
+  const nameOf = (id: string): string | undefined => names.get(id) ?? labels().get(id);
+  const words = plainTextOfSlackMessage({ ...message, attachments }, nameOf);
   // A comment on a file names that file, too.
   const files = objectsIn(
     subtype === 'file_comment' ? [] : (message['files'] ?? [message['file'] ?? []].flat()),
@@ -42,6 +45,12 @@ export function contentOfSlackMessage(
   if (!NOTICE.test(subtype)) return { author, text, hadAttachment };
   const namesNobody = subtype !== 'tombstone' && !text.startsWith('@');
   return { author: '', text: namesNobody ? `@${author} ${text}` : text, hadAttachment };
+}
+
+/** The names that the message's `text` gives for ids. Its blocks have only the ids. */
+function labelsIn({ text }: JsonFields): ReadonlyMap<string, string> {
+  const labelled = stringOf(text).matchAll(/<(?:[@#]|!subteam\^)(\w+)\|[@#]?([^<>]+)>/g);
+  return new Map(Array.from(labelled, ([, id = '', label = '']) => [id, label]));
 }
 
 /** A program may post under another name each time. People of other workspaces are only in their messages. */
@@ -71,9 +80,10 @@ function isLinkPreview({ from_url, is_msg_unfurl, is_share, original_url }: Json
   return (from_url ?? original_url) !== undefined && is_share !== true && is_msg_unfurl !== true;
 }
 
-/** The URL of a file in Slack may hold a token that opens all files of the workspace. */
+/** The URL of a file in Slack may hold a token that opens all files of the workspace. People also paste tokens, and the URLs of hooks. */
 function withoutFileUrls(text: string): string {
   return text
     .replaceAll(URLS, (found, labelled?: string) => (FILE_URL.test(labelled ?? found) ? '' : found))
+    .replaceAll(/\bxox[a-z]-[\w%-]+/g, '')
     .trimEnd();
 }

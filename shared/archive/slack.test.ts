@@ -158,3 +158,14 @@ test('a damaged list of channels, and two exports in one file, are refused', asy
   );
   expect((await importOf(zipOf(two))).error).toEqual({ kind: 'several-workspaces' });
 });
+
+test('pasted tokens and hooks stay out, and a mention has the name that only the text gives', async () => {
+  const elements = [{ type: 'usergroup', usergroup_id: 'S1' }];
+  const blocks = [{ type: 'rich_text', elements: [{ type: 'rich_text_section', elements }] }];
+  const lines = await linesOfDay(
+    slackMessage(0, 'Use xoxb-123-abc or <https://hooks.slack.com/services/T1/B1/abc>'),
+    slackMessage(1, '<!subteam^S1|@devs>', { blocks }),
+  );
+  expect(lines.join()).toMatch(/Use +or.*@devs/s);
+  expect(lines.join()).not.toContain('abc');
+});

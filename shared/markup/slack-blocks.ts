@@ -168,11 +168,16 @@ function richText(element: JsonFields, names: SlackNames): string {
   }
 }
 
+/** A link stays on one line, or its URL would be repeated for each. */
+function linesOfSpan({ text, url }: SlackSpan): readonly string[] {
+  return url === undefined ? text.split(/\r\n?|\n/) : [text.replaceAll(/[\r\n]+/g, ' ')];
+}
+
 /** A final line break only ends the last line. */
 function splitLines(kind: 'line' | 'quote', spans: readonly SlackSpan[]): readonly SlackLine[] {
   const lines: SlackSpan[][] = [[]];
   for (const span of spans)
-    for (const [at, text] of span.text.split(/\r\n?|\n/).entries()) {
+    for (const [at, text] of linesOfSpan(span).entries()) {
       if (at > 0) lines.push([]);
       if (text !== '') lines.at(-1)?.push({ ...span, text });
     }

@@ -8,8 +8,9 @@ import type { MessageId, Seq, TopicId } from '../model.ts';
 import type { ByteReader } from './wire/byte-reader.ts';
 import type { ByteWriter } from './wire/byte-writer.ts';
 
-/** For each of the three kinds of mark. */
+/** For the topics that were read further, and for the threads. */
 const MARKS_MAX = 16;
+const MUTED_MARKS_MAX = 128;
 const MARK_BYTES = 16;
 
 export type TopicReads = Readonly<Record<TopicId, Seq>>;
@@ -28,7 +29,7 @@ export function isThreadMarkKey(key: TopicId): boolean {
   return key.startsWith(THREAD_PREFIX);
 }
 
-/** The highest marks that `readTo` does not stand for; undefined if there are none. */
+/** The marks that `readTo` does not stand for; undefined if there are none. */
 export function topicReadsOf(
   readIn: TopicReads | undefined,
   readTo: Seq,
@@ -36,10 +37,10 @@ export function topicReadsOf(
 ): TopicReads | undefined {
   const marks = Object.entries(readIn ?? {}).toSorted((a, b) => a[1] - b[1]);
   const highest = [
-    marks.filter(([key, seq]) => seq > readTo && !isThreadMarkKey(key)),
-    marks.filter(([key, seq]) => seq <= readTo && muted.includes(key)),
-    marks.filter(([key]) => isThreadMarkKey(key)),
-  ].flatMap((ofKind) => ofKind.slice(-MARKS_MAX));
+    ...marks.filter(([key, seq]) => seq > readTo && !isThreadMarkKey(key)).slice(-MARKS_MAX),
+    ...marks.filter(([key, seq]) => seq <= readTo && muted.includes(key)).slice(0, MUTED_MARKS_MAX),
+    ...marks.filter(([key]) => isThreadMarkKey(key)).slice(-MARKS_MAX),
+  ];
   return highest.length === 0 ? undefined : Object.fromEntries(highest);
 }
 

@@ -112,6 +112,7 @@ function fakePeer(shown: JsonInterface): Peer {
       hideMessage: act,
       isOwn: () => true,
     },
+    topics: { errorInTopicOf: () => Promise.resolve(null) },
     info: {
       renameSelf: act,
       renameGroup: act,

@@ -99,6 +99,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const lookedUp: string[] = [];
   const peer = {
     messages,
+    topics: { errorInTopicOf: async () => null },
     history: {
       find: async (id: string) => {
         lookedUp.push(id);

@@ -9,6 +9,12 @@ test.each([
   ['channel=x&payload=%7B%22text%22%3A%22Gr%C3%BC%C3%9Fe+1%22%7D', 'Grüße 1'],
   ['payload={"text": "as typed for curl"}', 'as typed for curl'],
   ['{"text":"\\u001b[32mpassed\\u001b[0m\\u0000"}', 'passed'],
+  [
+    '{"attachments":[{"text":"\\u001b[31mFAIL\\u001b[0m: *all*"}]}',
+    'FAIL: \u2060*\u2060all\u2060*\u2060',
+  ],
+  ['{\n"text": "raw\nbreak\tand tab"\n}', 'raw\nbreak\tand tab'],
+  ['{"attachments":[{"title":"a\\nb","title_link":"https://e.org"}]}', '**[a b](https://e.org)**'],
   ['{"text":"cut \\ud83d"}', 'cut \ufffd'],
 ])('reads %s', (body, text) => {
   expect(hookTextOf(hookPayloadIn(Buffer.from(body)))).toBe(text);

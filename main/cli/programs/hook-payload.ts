@@ -22,12 +22,35 @@ const BROADCASTS = ['channel', 'here', 'everyone'];
 export function hookPayloadIn(body: Uint8Array): HookPayload | null {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(body);
-    const json = parseJson(text) ?? parseJson(formPayloadIn(text));
+    const json = parseLeniently(text) ?? parseLeniently(formPayloadIn(text));
     const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
     return isObject ? (json as HookPayload) : null;
   } catch {
     return null;
   }
+}
+
+/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. It drops colour codes and zero bytes. */
+function parseLeniently(json: string): unknown {
+  const escaped = json.replaceAll(/"(?:[^"\\]|\\[^])*"?/g, (literal) =>
+    literal.replaceAll(/[^ -\uffff]/g, (control) => JSON.stringify(control).slice(1, -1)),
+  );
+  const root = parseJson(escaped);
+  for (const holder of objectsWithin(root))
+    for (const [key, value] of Object.entries(holder))
+      if (typeof value === 'string')
+        holder[key] = stripVTControlCharacters(value).replaceAll('\0', '');
+  return root;
+}
+
+/** It does not recurse, because JSON can nest deeper than the stack. */
+function objectsWithin(root: unknown): readonly Record<string, unknown>[] {
+  const isObject = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null;
+  const objects = [root].filter(isObject);
+  for (const object of objects)
+    for (const inner of Object.values(object)) if (isObject(inner)) objects.push(inner);
+  return objects;
 }
 
 /** Empty if the field is missing, or has escapes that are no UTF-8, which `URLSearchParams` would silently replace. */
@@ -39,7 +62,7 @@ function formPayloadIn(form: string): string {
 /** Empty if the payload shows nothing; null if it is plainly too long, which is far cheaper to find out than its markup. */
 export function hookTextOf(payload: HookPayload): string | null {
   if (plainTextOfSlackMessage(payload, () => undefined).length > TEXT_BYTES_MAX) return null;
-  const text = stripVTControlCharacters(markupOfSlackMessage(payload)).replaceAll('\0', '');
+  const text = markupOfSlackMessage(payload);
   // JSON can escape half of a surrogate pair, as when a program has cut a text.
   return text.replaceAll(/\p{Surrogate}/gu, '\ufffd');
 }
@@ -63,17 +86,13 @@ export function hookMentionsOf(
   return [...new Map(mentions.map((one) => [one.name, one])).values()].slice(0, MENTIONS_MAX);
 }
 
-/** It does not recurse, because JSON can nest deeper than the stack. */
 function broadcastsIn(payload: HookPayload): readonly unknown[] {
   const found = new Set<unknown>();
-  const values: unknown[] = [payload];
-  for (const value of values) {
-    if (typeof value === 'string')
-      for (const [, name] of value.matchAll(/<!(\w+)[|>]/g)) found.add(name);
-    if (typeof value !== 'object' || value === null) continue;
-    const { range, type } = value as HookPayload;
-    if (type === 'broadcast') found.add(range);
-    for (const inner of Object.values(value)) values.push(inner);
+  for (const object of objectsWithin(payload)) {
+    if (object['type'] === 'broadcast') found.add(object['range']);
+    for (const value of Object.values(object))
+      if (typeof value === 'string')
+        for (const [, name] of value.matchAll(/<!(\w+)[|>]/g)) found.add(name);
   }
   return [...found];
 }

@@ -11,6 +11,8 @@ const BODY_BYTES_MAX = 256 * 1024;
 const DROPPED_BYTES_MAX = 32 * 1024 * 1024;
 /** For each hook. Slack also allows one message a second, and bursts. */
 const RATE_LIMIT = { rate: 1, capacity: 60 };
+/** A body counts as one message for each part of this size, since converting it takes time by its length. */
+const BYTES_PER_MESSAGE = 16 * 1024;
 
 /** The status of each answer's body. */
 const STATUS = {
@@ -33,22 +35,31 @@ type Hooks = Pick<ProgramHost, 'hookWithSecret' | 'writingPeer'>;
 
 export function hookRoute(hooks: Hooks): PageRoute {
   const buckets = new KeyedTokenBuckets<string>(RATE_LIMIT);
-  const answerOf = async (request: IncomingMessage, secret: string): Promise<Answer> => {
+  const answerOf = async (
+    request: IncomingMessage,
+    response: ServerResponse,
+    secret: string,
+  ): Promise<Answer> => {
     const known = hooks.hookWithSecret(secret);
     if (known === null) return 'service_unavailable';
     if (known === undefined) return 'no_service';
     if (request.method !== 'POST') return 'invalid_method';
     const body = await bodyOf(request);
     if (body === null) return 'payload_too_large';
+    const content = await withoutMultipart(body, request.headers['content-type'] ?? '');
     const { hookMentionsOf, hookPayloadIn, hookTextOf } = await import('./hook-payload.ts');
     // The hook may have been removed while the body came.
     const hook = hooks.hookWithSecret(secret);
     if (!hook) return 'no_service';
-    const payload = hookPayloadIn(body);
+    const payload = hookPayloadIn(content);
     if (payload === null) return 'invalid_payload';
     const peer = hooks.writingPeer();
     if (!peer.ok) return answerTo(peer.error);
-    if (!buckets.tryTake(hook.hash, 1, performance.now())) return 'rate_limited';
+    const cost = Math.ceil(body.length / BYTES_PER_MESSAGE);
+    if (!buckets.tryTake(hook.hash, cost, performance.now())) {
+      response.setHeader('retry-after', cost / RATE_LIMIT.rate);
+      return 'rate_limited';
+    }
     const text = hookTextOf(payload);
     if (text === null) return 'msg_too_long';
     if (text.trim() === '') return 'no_text';
@@ -65,7 +76,7 @@ export function hookRoute(hooks: Hooks): PageRoute {
     answer(request, response) {
       const [path = ''] = (request.url ?? '').split('?');
       if (!path.startsWith(`/${HOOK_PATH}`)) return false;
-      answerOf(request, path.slice(1 + HOOK_PATH.length)).then(
+      answerOf(request, response, path.slice(1 + HOOK_PATH.length)).then(
         (answer) => reply(response, answer),
         () => response.destroy(),
       );
@@ -90,6 +101,14 @@ function bodyOf(request: IncomingMessage): Promise<Buffer | null> {
   });
 }
 
+/** The field `payload` of a multipart form, as `curl -F` sends it; any other body as it is. */
+async function withoutMultipart(body: Buffer, type: string): Promise<Uint8Array> {
+  if (!type.startsWith('multipart/form-data')) return body;
+  const response = new Response(new Uint8Array(body), { headers: { 'content-type': type } });
+  const payload = (await response.formData().catch(() => null))?.get('payload') ?? '';
+  return new Uint8Array(await new Blob([payload]).arrayBuffer());
+}
+
 function answerTo({ code, reason }: PeerError): Answer {
   if (code === 'TOO_LONG' || reason === 'text-too-long') return 'msg_too_long';
   if (reason === 'topic-closed') return 'channel_is_archived';
@@ -97,13 +116,12 @@ function answerTo({ code, reason }: PeerError): Answer {
 }
 
 function reply(response: ServerResponse, answer: Answer): void {
-  const mayRetry = answer === 'rate_limited' || answer === 'service_unavailable';
   response.writeHead(STATUS[answer], {
     // Some versions of Grafana parse an answer of any other type as JSON.
     'content-type': 'text/html',
     'content-length': answer.length,
     connection: 'close',
-    ...(mayRetry && { 'retry-after': String(1 / RATE_LIMIT.rate) }),
+    ...(answer === 'service_unavailable' && { 'retry-after': '1' }),
     ...(answer === 'invalid_method' && { allow: 'POST' }),
   });
   response.end(answer);

@@ -17,7 +17,7 @@ import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
-import { highest, type ReadMarks } from './read-state.ts';
+import { highest, laggingTopicsOf, marksWithMuted, type ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -147,8 +147,7 @@ export class ReadMarkSync {
   #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#context.groupSettings?.readTo ?? 0;
-    const { muted, readIn } = this.#context.groupSettings ?? {};
-    const topics = topicReadsOf(readIn, seq, muted);
+    const topics = topicReadsOf(marksWithMuted(this.#context), seq, laggingTopicsOf(this.#context));
     for (const device of this.#connected.values()) {
       const { knows, knowsIn = {} } = device;
       const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);

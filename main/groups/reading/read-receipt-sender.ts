@@ -8,7 +8,7 @@ import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
 import { ALL_THREADS, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
-import { marksWithMuted } from './read-state.ts';
+import { laggingTopicsOf, marksWithMuted } from './read-state.ts';
 
 /** Minimum interval between the user's read receipts. */
 const RECEIPT_INTERVAL_MS = 1_000;
@@ -32,9 +32,14 @@ export class ReadReceiptSender {
       ([author]) => author !== selfPerson,
     );
     const pending = others.length > 0 ? pendingReadsOf(Object.fromEntries(others)) : undefined;
-    const { [ALL_THREADS]: _, ...marks } = marksWithMuted(groupSettings);
-    const topics = topicReadsOf(marks, readTo, groupSettings?.muted);
-    return { readTo, receipt: readReceiptOf(readTo, pending, topics) };
+    const { [ALL_THREADS]: _, ...marks } = marksWithMuted(this.#context);
+    const lagging = laggingTopicsOf(this.#context);
+    const topics = topicReadsOf(marks, readTo, lagging);
+    // The seq speaks for every topic whose mark has no room.
+    const leftOut = lagging.flatMap((topic) =>
+      topics?.[topic] === undefined ? (marks[topic] ?? []) : [],
+    );
+    return { readTo, receipt: readReceiptOf(Math.min(readTo, ...leftOut), pending, topics) };
   }
 
   sendSoon(): void {

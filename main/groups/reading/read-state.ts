@@ -2,6 +2,7 @@
  * The user's read state in one group: read marks and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
+import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
@@ -23,16 +24,32 @@ export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readon
 /** Of the threads' marks that {@link ALL_THREADS} covers, this many are kept for read receipts. */
 const COVERED_MARKS_MAX = 64;
 
-/** The marks of topics and threads, with one for each muted topic, for which `readTo` does not speak. */
-export function marksWithMuted(settings: GroupSettings | null): TopicReads {
-  return highest(settings?.readIn ?? {}, mutedSinceIn(settings));
+type Reader = Pick<SessionContext, 'groupSettings' | 'lastStatus'>;
+
+/** The mutes that are in force. Announcements pass a mute. */
+export function mutedTopicsOf({ groupSettings, lastStatus }: Reader): readonly TopicId[] {
+  const { muted = [] } = groupSettings ?? {};
+  const announcing = muted.length === 0 ? undefined : announcementScopeOf(lastStatus)?.topics;
+  return muted.filter((topic) => announcing?.includes(topic) !== true);
 }
 
-function mutedSinceIn(settings: GroupSettings | null): TopicReads {
-  const { muted = [], mutedSince = {}, readTo = null } = settings ?? {};
-  return readTo === null
-    ? {}
-    : Object.fromEntries(muted.map((topic) => [topic, mutedSince[topic] ?? readTo]));
+/** The marks of topics and threads, with one for each of {@link laggingTopicsOf}. */
+export function marksWithMuted(reader: Reader): TopicReads {
+  return highest(reader.groupSettings?.readIn ?? {}, mutedSinceIn(reader));
+}
+
+/** The topics for which `readTo` does not speak: the muted ones, and those that the user has not opened since they were muted. */
+export function laggingTopicsOf(reader: Reader): readonly TopicId[] {
+  return Object.keys(mutedSinceIn(reader));
+}
+
+function mutedSinceIn(reader: Reader): TopicReads {
+  const { mutedSince = {}, readTo = null } = reader.groupSettings ?? {};
+  if (readTo === null) return {};
+  return {
+    ...Object.fromEntries(mutedTopicsOf(reader).map((topic) => [topic, readTo])),
+    ...mutedSince,
+  };
 }
 
 /** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
@@ -118,16 +135,17 @@ export class ReadState {
 
   /** Marks everything as read, also in threads and muted topics. */
   markAllRead(): void {
-    const { conversation, groupSettings } = this.#context;
+    const { conversation } = this.#context;
     if (conversation === null || this.#isRendererStale) return;
     const { seq } = conversation.allTopics;
     const inView = new Set(conversation.unread.withoutAside(conversation.pending));
     const hasAnswers = conversation.unread.aside.some(({ thread }) => thread !== undefined);
-    const keys = [...(groupSettings?.muted ?? []), ...(hasAnswers ? [ALL_THREADS] : [])];
+    const keys = [...mutedTopicsOf(this.#context), ...(hasAnswers ? [ALL_THREADS] : [])];
     this.#markAsideRead(
       Object.fromEntries(keys.map((key) => [key, seq])),
       conversation.pending.flatMap((message) => (inView.has(message) ? [] : message.id)),
     );
+    this.#endLag(laggingTopicsOf(this.#context));
     this.markRead({ seq });
   }
 
@@ -156,9 +174,18 @@ export class ReadState {
 
   /** Call before `readTo` is raised. */
   #keepMutedUnread(): void {
-    const mutedSince = mutedSinceIn(this.#context.groupSettings);
+    const mutedSince = mutedSinceIn(this.#context);
     if (!isDeepEqual(mutedSince, this.#context.groupSettings?.mutedSince ?? {}))
       this.#context.updateSettingsLater({ mutedSince });
+  }
+
+  /** Lets `readTo` speak for those of these topics that are not muted. Call it when they have nothing unread. */
+  #endLag(topics: readonly TopicId[]): void {
+    const muted = mutedTopicsOf(this.#context);
+    const marks = Object.entries(this.#context.groupSettings?.mutedSince ?? {});
+    const kept = marks.filter(([topic]) => muted.includes(topic) || !topics.includes(topic));
+    if (kept.length < marks.length)
+      this.#context.updateSettingsLater({ mutedSince: Object.fromEntries(kept) });
   }
 
   markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
@@ -205,7 +232,8 @@ export class ReadState {
     this.#context.updateSettingsLater({
       readIn: { ...this.#context.groupSettings?.readIn, [topic]: seq },
     });
-    const { muted = [] } = this.#context.groupSettings ?? {};
+    this.#endLag([topic]);
+    const muted = mutedTopicsOf(this.#context);
     const isInTopic = ({ payload, topic: its }: PendingMessage): boolean =>
       its === topic && !('isThreadOnly' in payload);
     if (muted.includes(topic))
@@ -223,7 +251,9 @@ export class ReadState {
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
+    const hasUnread = this.#context.conversation?.unread.byTopic[topic] !== undefined;
     this.#context.settingsStore.muteTopic(this.#context.ref, topic, isMuted);
+    if (!hasUnread) this.#endLag([topic]);
     await this.#context.conversation?.applyMutes();
     return null;
   }

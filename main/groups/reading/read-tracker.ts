@@ -7,7 +7,7 @@ import type { StoredReadState } from '../conversation/unread-counter.ts';
 import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
-import { marksWithMuted, ReadState } from './read-state.ts';
+import { marksWithMuted, mutedTopicsOf, ReadState } from './read-state.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
 
 export class ReadTracker {
@@ -51,8 +51,8 @@ export class ReadTracker {
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
       topics: () => {
-        const { muted = [] } = context.groupSettings ?? {};
-        const readIn = marksWithMuted(context.groupSettings);
+        const muted = mutedTopicsOf(context);
+        const readIn = marksWithMuted(context);
         const topics = context.lastStatus?.topics?.map(({ id }) => id) ?? [];
         return { topics, readIn, muted, announcements: announcementScopeOf(context.lastStatus) };
       },

@@ -24,6 +24,7 @@ import { ReachSetup } from '../opener/reach-setup.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from './trace-sharing.ts';
+import { mutedTopicsOf } from '../reading/read-state.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { Bookmarks } from './bookmarks.ts';
@@ -250,9 +251,9 @@ export class GroupSession {
 
   /** Null while the group has no topics. */
   get topicUnread(): TopicUnreadState | null {
-    const { conversation, groupSettings, lastStatus } = this.#context;
+    const { conversation, lastStatus } = this.#context;
     if (lastStatus?.topics === undefined) return null;
-    const muted = groupSettings?.muted?.map((topic) => [topic, true] as const) ?? [];
+    const muted = mutedTopicsOf(this.#context).map((topic) => [topic, true] as const);
     const { byTopic = {}, mentionedIn = {} } = conversation?.unread ?? {};
     return { unread: byTopic, mentioned: mentionedIn, muted: Object.fromEntries(muted) };
   }

@@ -95,7 +95,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const applicant = newApplicantIn(context.lastStatus, status);
     context.setStatus(status);
     const moved = (haveTopicsChanged && context.conversation?.judgePending()) || [];
-    if (haveTopicsChanged) void context.conversation?.unread.recount();
+    if (haveTopicsChanged) void context.conversation?.applyMutes();
     presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged !== (context.groupSettings?.diverged ?? false))
       context.updateSettingsNow({ diverged: status.diverged });

@@ -64,7 +64,7 @@ export interface ListCommandsDeps extends Pick<
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
-  readonly topics: Pick<TopicCommands, 'rewordingError' | 'topicForMessage'>;
+  readonly topics: Pick<TopicCommands, 'errorInTopicOf' | 'topicForMessage'>;
 }
 
 /** Of a series, the next occurrence unless one is named. */
@@ -149,7 +149,7 @@ export class ListCommands {
     const { message } = added;
     const problem = listOptionProblem(added);
     if (problem !== null) return badCommand('invalid-argument', problem);
-    const barred = await this.#deps.topics.rewordingError(message);
+    const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
     const result = await this.#deps.listIndex.listStateOf(message);
     if (result === null || this.#deps.cascadingDeletion.hasDeleted(message)) return NO_LIST;
@@ -200,7 +200,7 @@ export class ListCommands {
     wish: Wish,
   ): Promise<SendOutcome> {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
-    const barred = await this.#deps.topics.rewordingError(message);
+    const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
     const result = await listIndex.resultSoFar(message);
     const event = result?.list.event;

@@ -260,7 +260,7 @@ export class MessageCommands {
   ): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const barred = await this.#deps.topics.rewordingError(message);
+    const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
     const listState = await this.#deps.listIndex.resultSoFar(message);
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
@@ -282,7 +282,7 @@ export class MessageCommands {
   ): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
-    const barred = await this.#deps.topics.rewordingError(added.message);
+    const barred = await this.#deps.topics.errorInTopicOf(added.message, 'rewording');
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
     const sent = this.#deps.outbox.send(LINK_PREVIEW, added, tap);

@@ -153,9 +153,9 @@ export class TopicCommands {
     return this.#writingError(existing, 'message') ?? topic;
   }
 
-  /** Why the user may not give one of their messages other words; null if they may. */
-  async rewordingError(message: MessageId): Promise<Rejected | null> {
-    const errorIn = (topic: TopicView | undefined) => this.#writingError(topic, 'rewording');
+  /** Why the user may not write in the topic in which a message now stands; null if they may. */
+  async errorInTopicOf(message: MessageId, writing: Writing): Promise<Rejected | null> {
+    const errorIn = (topic: TopicView | undefined) => this.#writingError(topic, writing);
     if (!this.#deps.directories.topics.all.some(errorIn)) return null;
     return errorIn(this.#find((await this.#topicOfFinal(message)) ?? ''));
   }

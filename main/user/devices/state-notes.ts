@@ -5,7 +5,7 @@
 import type { PeerKey } from '../../../shared/model.ts';
 import { ALL_THREADS, isThreadMarkKey } from '../../../shared/protocol/topic-reads.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { ReadMarks } from '../../groups/reading/read-state.ts';
+import { marksWithMuted, type ReadMarks } from '../../groups/reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../common/note-bus.ts';
 import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
 import type { DeviceProof, DeviceNote } from './device-note.ts';
@@ -21,9 +21,10 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
 }
 
-export function readMarksIn({ session, settings: stored }: SyncedGroup): ReadMarks {
+export function readMarksIn({ session, settings: stored, status }: SyncedGroup): ReadMarks {
   const settings = session.settings ?? stored;
-  const { muted = [], readIn = {}, readPending } = settings;
+  const { muted = [], readPending } = settings;
+  const readIn = marksWithMuted({ groupSettings: settings, lastStatus: status });
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([key, seq]) =>
     isThreadMarkKey(key) ? seq >= (readIn[ALL_THREADS] ?? 0) : seq > readTo || muted.includes(key),

@@ -113,10 +113,11 @@ export function readersOf(
     ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
     : [];
   // Ids sort by time, so a receipt for `last` also covers the lower ids that the reader has. One from another device, or from before a restore, may be late.
+  // Not so in a topic for which the reader has a mark of its own, such as a muted one.
+  const coversLower = (key: string): boolean =>
+    storedBy.includes(key) && presence.readIn?.[key]?.[topic ?? ''] === undefined;
   const readersByMessageId = marks.flatMap(([key, last]) =>
-    id === last || (id < last && storedBy.includes(key))
-      ? personOf(key, status?.members ?? [])
-      : [],
+    id === last || (id < last && coversLower(key)) ? personOf(key, status?.members ?? []) : [],
   );
   // A moved message may have come into its topic after the person has read there.
   const inTopic = isMoved ? undefined : topic;

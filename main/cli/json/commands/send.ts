@@ -19,9 +19,19 @@ export const sendCommand: JsonCommand = withTarget(
       if (error !== null) context.events.reject('invalid-argument', error, context.correlationId);
     };
     const { re, thread = re } = fields;
-    if (isMessageIdField(thread)) return context.peer.messages.threadOf(thread).then(submit);
-    submit({});
-    return null;
+    if (!isMessageIdField(thread)) {
+      submit({});
+      return null;
+    }
+    return context.peer.messages.threadOf(thread).then(async (parent) => {
+      // Such an answer stands below its first message, whatever topic it names.
+      const barred =
+        fields['threadOnly'] === true
+          ? await context.peer.topics.errorInTopicOf(parent.thread ?? thread, 'message')
+          : null;
+      if (barred === null) submit(parent);
+      else context.events.answer(barred, context.correlationId);
+    });
   }),
 );
 
