@@ -567,6 +567,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   thread: () => ({
     ...showing(threadOnlyRows().slice(0, 2)),
     thread: threadOnlyRows().slice(2),
+    far: threadOnlyRows().slice(2),
     clicks: { names: [t.thread.replies(3)] },
   }),
   'dialog-mentions': () => {

@@ -43,7 +43,7 @@ export const overview = {
   },
 
   allGroups: {
-    search: 'In allen Gruppen suchen',
+    search: 'Überall suchen',
     clear: 'Suche leeren',
     messages: 'Nachrichten',
     searchFor: (query: string) => `In allen Gruppen nach „${query}“ suchen`,
