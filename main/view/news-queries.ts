@@ -2,7 +2,7 @@
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS, threadMarkKey } from '../../shared/thread-marks.ts';
 import type { Unread } from '../../shared/view/query-results.ts';
 import { type Row, type RowFilter, type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import type { Tables } from './row-writer.ts';

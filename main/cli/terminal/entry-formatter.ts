@@ -125,10 +125,7 @@ export class EntryFormatter {
     }
   }
 
-  /** The text that follows the author's name. */
-  #payloadText(payload: Payload): string {
-    switch (payload.kind) {
-      case 'text': {
+  #messageText(payload: PayloadOfKind<'text'>): string {
         const replyLabel =
           payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
         const { replyTo, thread } = payload;
@@ -139,7 +136,13 @@ export class EntryFormatter {
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
         return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
-      }
+  }
+
+  /** The text that follows the author's name. */
+  #payloadText(payload: Payload): string {
+    switch (payload.kind) {
+      case 'text':
+        return this.#messageText(payload);
       case 'edit':
         return ` edited ${this.#referenceTo(payload.message)}: ${printable(payload.text)}`;
       case 'reaction': {

@@ -4,7 +4,7 @@ import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { ALL_THREADS } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS } from '../../../shared/thread-marks.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';

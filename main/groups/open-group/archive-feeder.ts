@@ -7,6 +7,11 @@ import { yieldToEventLoop } from '../../util/clock.ts';
 import type { ListedArchive, SliceOutcome } from '../../view/archive-index.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 
+/** Every host has it, but this folder has neither Node's types nor the DOM's. */
+declare const TextDecoder: new (
+  ...args: Parameters<TextReaderDeps['decoder']>
+) => ReturnType<TextReaderDeps['decoder']>;
+
 /** Continues behind the messages that are indexed. An archive that the reader would refuse is `invalid`, and none of it is indexed. */
 export async function feedArchive(
   { count, digest }: Pick<ListedArchive, 'count' | 'digest'>,

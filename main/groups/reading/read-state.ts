@@ -6,12 +6,8 @@ import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import {
-  ALL_THREADS,
-  isThreadMarkKey,
-  threadMarkKey,
-  type TopicReads,
-} from '../../../shared/protocol/topic-reads.ts';
+import type { TopicReads } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS, isThreadMarkKey, threadMarkKey } from '../../../shared/thread-marks.ts';
 import { UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';

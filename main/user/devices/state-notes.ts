@@ -3,7 +3,7 @@
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import { ALL_THREADS, isThreadMarkKey } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS, isThreadMarkKey } from '../../../shared/thread-marks.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { marksWithMuted, type ReadMarks } from '../../groups/reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../common/note-bus.ts';

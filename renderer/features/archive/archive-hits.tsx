@@ -26,7 +26,7 @@ export function ArchiveHits(props: ArchiveHitsState & { readonly result: Archive
     <section className="archive-found" aria-labelledby={heading}>
       <p className="search-count" role="status">
         <strong id={heading}>{t.archive.found}</strong>
-        {`: ${notes.join(' ')}`}
+        {t.archive.foundNotes(notes.join(' '))}
       </p>
       <div className="search-hits" hidden={hits.length === 0}>
         {hits.map(({ archive, author, id, marks, text, writtenAt }) => (

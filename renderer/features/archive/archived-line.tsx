@@ -38,7 +38,7 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
           <bdi className={showsAuthor ? 'archived-author truncate' : 'sr-only'}>
             {sanitizeLine(author)}
             {isReply && isNewDay && (
-              <span className="archive-facts">{` · ${formatLocal(time, 'day')}`}</span>
+              <span className="archive-facts">{t.archive.repliedOn(formatLocal(time, 'day'))}</span>
             )}
           </bdi>
         )}

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
-import { threadMarkKey } from '../../../shared/protocol/topic-reads.ts';
+import { threadMarkKey } from '../../../shared/thread-marks.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';

@@ -117,6 +117,14 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
       latestJump += 1;
       store.setFields({ scrollRequest: { kind: 'back' } });
     },
+    ...createPanelActions(store),
+  } satisfies Partial<ChatActions>;
+  return { actions, stop };
+}
+
+/** The search and a thread share the room beside the conversation. */
+function createPanelActions(store: StateStore) {
+  return {
     openSearch: (query = null) =>
       store.setFields({
         dialog: null,
@@ -134,5 +142,4 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
-  return { actions, stop };
 }

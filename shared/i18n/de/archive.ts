@@ -28,7 +28,9 @@ export const archive = {
     month: 'Zu einem Monat gehen',
     unreadable: 'Die Datei lässt sich nicht mehr lesen.',
     reply: 'Antwort im Thread',
+    repliedOn: (day: string) => ` · ${day}`,
     found: 'In alten Chats',
+    foundNotes: (notes: string) => `: ${notes}`,
     nothingNewer: 'Außerhalb der alten Chats nichts gefunden.',
     unsearched: {
       missing: (chats: number) =>

@@ -31,7 +31,9 @@ export const archive = {
     month: 'Go to a month',
     unreadable: 'The file can’t be read any more.',
     reply: 'Reply in the thread',
+    repliedOn: (day: string) => ` · ${day}`,
     found: 'In old chats',
+    foundNotes: (notes: string) => `: ${notes}`,
     nothingNewer: 'Nothing found outside the old chats.',
     unsearched: {
       missing: (chats: number) =>
