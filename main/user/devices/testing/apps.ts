@@ -220,8 +220,12 @@ export class TestApp {
   }
 
   texts(name: string): readonly string[] {
-    const { conversation, pending } = this.group(name).snapshot();
-    const payload = [...conversation.rows, ...pending.map((message) => message.payload)];
+    const group = this.group(name);
+    const { pending } = group.snapshot();
+    // The snapshot leaves out muted topics.
+    const rows =
+      group.phase.kind === 'open' ? (group.openGroup?.conversation.allTopics.rows ?? []) : [];
+    const payload = [...rows, ...pending.map((message) => message.payload)];
     return payload.flatMap((content) => (content.kind === 'text' ? [content.text] : []));
   }
 
