@@ -126,16 +126,16 @@ export class EntryFormatter {
   }
 
   #messageText(payload: PayloadOfKind<'text'>): string {
-        const replyLabel =
-          payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
-        const { replyTo, thread } = payload;
-        const namesThread = thread !== undefined && (thread !== replyTo || payload.isThreadOnly);
-        const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
-        const head = `${threadLabel}${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
-        if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
-        const { name, size } = payload.file;
-        const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
-        return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
+    const replyLabel =
+      payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
+    const { replyTo, thread } = payload;
+    const namesThread = thread !== undefined && (thread !== replyTo || payload.isThreadOnly);
+    const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
+    const head = `${threadLabel}${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
+    if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
+    const { name, size } = payload.file;
+    const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
+    return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
   }
 
   /** The text that follows the author's name. */

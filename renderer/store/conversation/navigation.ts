@@ -66,12 +66,6 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     if (rowIndex !== null && !isSuperseded()) scrollToRow(rowIndex, keepsReturnPosition);
   }
 
-  async function findMessage(group: GroupRef, id: MessageId): Promise<Target | undefined> {
-    return (
-      messageById(store.getState(), id) ?? (await bridge.findMessages({ group, messages: [id] }))[0]
-    );
-  }
-
   /** The place must be chosen in the tap, so it is the view of all topics, unless the message is among the rows on screen. */
   async function openMessage(
     group: GroupRef,
@@ -86,7 +80,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     if (dialog !== undefined) store.setFields({ dialog });
     const rowIndex = loaded();
     if (rowIndex !== null) return scrollToRow(rowIndex, false);
-    const message = await findMessage(group, messageId);
+    const message = await findMessage(bridge, store, group, messageId);
     if (message !== undefined && !isSuperseded()) await goTo(message, false);
   }
 
@@ -96,7 +90,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     await store.waitFor(({ app, conversation, destination }) =>
       app.selected === group ? destination === null && conversation.topic === undefined : false,
     );
-    const message = await findMessage(group, messageId);
+    const message = await findMessage(bridge, store, group, messageId);
     const { muted = [] } = store.getState().conversation;
     if (message && !passesFilter({ muted }, message) && !isSuperseded()) await goTo(message, false);
   }
@@ -142,4 +136,15 @@ function createPanelActions(store: StateStore) {
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
+}
+
+async function findMessage(
+  bridge: LockstepBridge,
+  store: StateStore,
+  group: GroupRef,
+  id: MessageId,
+): Promise<Target | undefined> {
+  return (
+    messageById(store.getState(), id) ?? (await bridge.findMessages({ group, messages: [id] }))[0]
+  );
 }
