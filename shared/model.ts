@@ -558,3 +558,17 @@ export interface ForkPoint {
 
 /** Result of sending a message: its id, or why it was rejected. */
 export type SendOutcome = Result<MessageId, PeerError>;
+
+const THREAD_PREFIX = 'ffff';
+
+/** The key of a read mark that holds for every thread. Only the user's own devices get it. */
+export const ALL_THREADS = THREAD_PREFIX.padEnd(16, '0');
+
+/** A thread's read mark is kept among those of the topics, under a key that ends like the id of its root. */
+export function threadMarkKey(root: MessageId): TopicId {
+  return THREAD_PREFIX + root.slice(-12);
+}
+
+export function isThreadMarkKey(key: TopicId): boolean {
+  return key.startsWith(THREAD_PREFIX);
+}

@@ -1,7 +1,6 @@
 /** Lists, topics and threads in a view. The result at each seq does not depend on how the view was built. */
-import type { MessageId, TopicId } from '../../shared/model.ts';
+import { ALL_THREADS, type MessageId, threadMarkKey, type TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';
@@ -552,7 +551,7 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
       const afresh = viewOf(erased(log));
       const rows = live.rows(1, 99);
       // Only a live view knows of a move that was deleted, or that changed nothing.
-      const placed = (all: readonly Row[]) => all.map(({ isMoved: _, ...row }) => row);
+      const placed = (all: readonly Row[]) => all.map((row) => ({ ...row, isMoved: undefined }));
       expect(placed(afresh.rows(1, 99))).toEqual(placed(rows));
       filters.forEach((filter, i) => {
         const wanted = rows

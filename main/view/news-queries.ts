@@ -1,8 +1,13 @@
 /** A view's queries for what is new to the user, or concerns them: unread messages, unread threads, and mentions. */
 import { isMentioned } from '../../shared/mentions.ts';
-import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import {
+  ALL_THREADS,
+  type MessageId,
+  type PersonKey,
+  type Seq,
+  threadMarkKey,
+} from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import type { Unread } from '../../shared/view/query-results.ts';
 import { type Row, type RowFilter, type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import type { Tables } from './row-writer.ts';

@@ -9,6 +9,7 @@ import {
   firstDeviceOf,
   isFormerMember,
   isLive,
+  isThreadMarkKey,
   type MemberPerson,
   type PeerId,
   type PeerKey,
@@ -30,7 +31,6 @@ import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { Blocks } from '../../shared/view/concealment.ts';
-import { isThreadMarkKey } from '../../shared/protocol/topic-reads.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';

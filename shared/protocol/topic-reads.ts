@@ -4,7 +4,7 @@
  *
  *     count 1 · [topic 8 · seq 8]
  */
-import type { MessageId, Seq, TopicId } from '../model.ts';
+import { isThreadMarkKey, type Seq, type TopicId } from '../model.ts';
 import type { ByteReader } from './wire/byte-reader.ts';
 import type { ByteWriter } from './wire/byte-writer.ts';
 
@@ -13,20 +13,6 @@ const MARKS_MAX = 16;
 const MARK_BYTES = 16;
 
 export type TopicReads = Readonly<Record<TopicId, Seq>>;
-
-const THREAD_PREFIX = 'ffff';
-
-/** The key of a mark that holds for every thread. Only the user's own devices get it. */
-export const ALL_THREADS = THREAD_PREFIX.padEnd(16, '0');
-
-/** A thread's mark is kept among those of the topics, under a key that ends like the id of its root. */
-export function threadMarkKey(root: MessageId): TopicId {
-  return THREAD_PREFIX + root.slice(-12);
-}
-
-export function isThreadMarkKey(key: TopicId): boolean {
-  return key.startsWith(THREAD_PREFIX);
-}
 
 /** The highest marks that `readTo` does not stand for; undefined if there are none. */
 export function topicReadsOf(

@@ -124,16 +124,18 @@ export class EntryFormatter {
     }
   }
 
+  /** A plain reply to the first message of a thread does not name that message twice. */
+  #answerLabel({ isThreadOnly, replyTo, thread }: Extract<Payload, { kind: 'text' }>): string {
+    const namesThread = thread !== undefined && (thread !== replyTo || isThreadOnly);
+    const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
+    return threadLabel + (replyTo === undefined ? '' : ` (to ${this.#referenceTo(replyTo)})`);
+  }
+
   /** The text that follows the author's name. */
   #payloadText(payload: Payload): string {
     switch (payload.kind) {
       case 'text': {
-        const replyLabel =
-          payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
-        const { replyTo, thread } = payload;
-        const namesThread = thread !== undefined && (thread !== replyTo || payload.isThreadOnly);
-        const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
-        const head = `${threadLabel}${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
+        const head = `${this.#answerLabel(payload)}${payload.mayBeForged ? ' (not signed)' : ''}:`;
         if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;

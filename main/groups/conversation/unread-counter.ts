@@ -3,8 +3,13 @@ import type { AnnouncementScope } from '../../../shared/announcements.ts';
 import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { ALL_THREADS } from '../../../shared/protocol/topic-reads.ts';
+import {
+  ALL_THREADS,
+  type MessageId,
+  type PersonKey,
+  type Seq,
+  type TopicId,
+} from '../../../shared/model.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';

@@ -5,7 +5,8 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
-import { ALL_THREADS, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS } from '../../../shared/model.ts';
+import { topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
 import { marksWithMuted } from './read-state.ts';

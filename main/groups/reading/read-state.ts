@@ -4,13 +4,16 @@
  */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import {
   ALL_THREADS,
   isThreadMarkKey,
+  type MessageId,
+  type PersonKey,
+  type Seq,
   threadMarkKey,
-  type TopicReads,
-} from '../../../shared/protocol/topic-reads.ts';
+  type TopicId,
+} from '../../../shared/model.ts';
+import { type TopicReads } from '../../../shared/protocol/topic-reads.ts';
 import { UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';

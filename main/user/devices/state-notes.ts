@@ -2,8 +2,7 @@
  * Syncs a group's read marks between the user's devices, and announces this device's profile. A note stays on
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
-import type { PeerKey } from '../../../shared/model.ts';
-import { ALL_THREADS, isThreadMarkKey } from '../../../shared/protocol/topic-reads.ts';
+import { ALL_THREADS, isThreadMarkKey, type PeerKey } from '../../../shared/model.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../../groups/reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../common/note-bus.ts';

@@ -1,8 +1,12 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
+import {
+  isFormerMember,
+  type PeerKey,
+  type PersonKey,
+  threadMarkKey,
+} from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
-import { threadMarkKey } from '../../../shared/protocol/topic-reads.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';

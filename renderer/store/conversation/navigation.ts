@@ -111,6 +111,14 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
       latestJump += 1;
       store.setFields({ scrollRequest: { kind: 'back' } });
     },
+    ...createPanelActions(store),
+  } satisfies Partial<ChatActions>;
+  return { actions, stop };
+}
+
+/** The search and a thread take each other's place when the user opens one. A jump to a hit keeps the search. */
+function createPanelActions(store: StateStore) {
+  return {
     openSearch: (query = null) =>
       store.setFields({
         dialog: null,
@@ -128,5 +136,4 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
-  return { actions, stop };
 }
