@@ -10,7 +10,7 @@ import type { RowChanges } from './view-messages.ts';
 /** The most new rows in one change: a few screens. */
 const EMITTED_ROWS_MAX = 200;
 
-export interface FeedStep {
+interface FeedStep {
   readonly view: ViewDatabase;
   /** The indexes of modified older rows, in the whole conversation. */
   readonly changed: readonly RowIndex[];

@@ -34,7 +34,7 @@ const CHAIN_MAX = 50;
 /** A thread's repliers are those of its newest answers. */
 const REPLIERS_AMONG = 50;
 
-export interface ThreadLink {
+interface ThreadLink {
   readonly root: Uint8Array | null;
   /** The parent of a chained reply. */
   readonly replyTo: Uint8Array | null;

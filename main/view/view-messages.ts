@@ -218,7 +218,7 @@ export interface UnreadQuery {
   readonly readByAuthor?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The members whose messages are never unread. */
   readonly blocked?: readonly PersonKey[] | undefined;
-  /** Read marks per topic and per thread (shared/protocol/topic-reads.ts). That of a muted topic or of a thread holds even below `after`. */
+  /** Read marks per topic and per thread. That of a muted topic or of a thread holds even below `after`. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** The view of all topics leaves these out. */
   readonly muted?: readonly TopicId[];

@@ -41,7 +41,7 @@ export function isInClosedTopic(state: ChatState): boolean {
 }
 
 /** The topic for a new message: that of its place, or else that of the message being replied to, if the user may write there. */
-export function topicFor(
+function topicFor(
   state: ChatState,
   place: Place,
   replyTo: MessageId | null,

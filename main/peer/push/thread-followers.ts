@@ -12,7 +12,7 @@ const ENTRIES_MAX = 20_000;
 
 const BATCH = 1_000;
 
-export interface ThreadFollowersDeps {
+interface ThreadFollowersDeps {
   readonly group: Pick<GroupState, 'personOf'>;
   readonly history: Pick<History, 'entries' | 'find' | 'snapshot'>;
 }
