@@ -12,13 +12,13 @@ import {
 } from '../view/export-source.ts';
 import { infoParagraphsOf } from './group-info.ts';
 import {
-  exportedName,
   exportedRowText,
   exportedTopicLabel,
   linesBelow,
   localDayAndTime,
   namedThreadOf,
   sanitizeExportText,
+  exportedSender,
 } from './row-text.ts';
 
 /** Every sequence that some program treats as a line break. */
@@ -47,8 +47,8 @@ function linesOf(
   const parent = text?.replyTo === undefined ? undefined : replyTargets.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);
   const root = replyTargets.get(namedThreadOf(row) ?? '');
-  const labelOf = ({ author, seq }: Row): string =>
-    seq === NO_SEQ ? exportedName(names, author) : `#${seq}`;
+  const labelOf = (other: Row): string =>
+    other.seq === NO_SEQ ? exportedSender(names, other) : `#${other.seq}`;
   const labels = [
     ...(row.seq === NO_SEQ ? [` (${t.exported.notFinal})`] : []),
     ...(topic === '' ? [] : [` (${topic})`]),
@@ -58,5 +58,5 @@ function linesOf(
     ...(text?.mayBeForged === true ? [` (${t.exported.unsigned})`] : []),
   ];
   const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(LINE_BREAKS, ' ')}\n`);
-  return `${start}${exportedName(names, row.author)}${labels.join('')}: ${words}\n${below.join('')}`;
+  return `${start}${exportedSender(names, row)}${labels.join('')}: ${words}\n${below.join('')}`;
 }

@@ -1,6 +1,7 @@
 /** Lists, topics and threads in a view. The result at each seq does not depend on how the view was built. */
-import { ALL_THREADS, type MessageId, threadMarkKey, type TopicId } from '../../shared/model.ts';
+import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
+import { ALL_THREADS, threadMarkKey } from '../../shared/thread-marks.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';

@@ -1,13 +1,8 @@
 /** A view's queries for what is new to the user, or concerns them: unread messages, unread threads, and mentions. */
 import { isMentioned } from '../../shared/mentions.ts';
-import {
-  ALL_THREADS,
-  type MessageId,
-  type PersonKey,
-  type Seq,
-  threadMarkKey,
-} from '../../shared/model.ts';
+import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
+import { ALL_THREADS, threadMarkKey } from '../../shared/thread-marks.ts';
 import type { Unread } from '../../shared/view/query-results.ts';
 import { type Row, type RowFilter, type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import type { Tables } from './row-writer.ts';
@@ -77,7 +72,13 @@ export class NewsQueries {
       .filter((row) => row.kind === 'text' && isMentioned(row, selfPerson));
     const answers = [...this.#view.rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
     const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
-    const inMuted = muted.flatMap((topic) => this.#importantAmong(findInTopic(topic), request));
+    const inMuted = muted.flatMap((topic) => {
+      const found = new Map([
+        ...findInTopic(topic),
+        ...this.#unread.mentionsInMuted(request, topic),
+      ]);
+      return this.#importantAmong([...found], request);
+    });
     return {
       rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
       followed: request.threads.filter(isFollowed),

@@ -43,6 +43,11 @@ export function isBy(key: string): string {
   return `rows.author_number IS (SELECT number FROM authors WHERE key = ${key})`;
 }
 
+/** Like {@link isBy}, but false for what a program has posted through that author's peer. */
+export function isWrittenBy(key: string): string {
+  return `(${isBy(key)} AND more ->> 'isByProgram' IS NULL)`;
+}
+
 const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
@@ -144,6 +149,7 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt: 
     ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== null && { arrivedAt }),
+    ...(isText && row.program !== undefined && { isByProgram: true }),
     ...(!isText &&
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
   };
@@ -160,7 +166,11 @@ function jsonOf(fields: object): string | null {
 }
 
 function fieldsIn(more: string): object {
-  const { protocol, ...fields } = JSON.parse(more) as { readonly protocol?: object };
+  const {
+    isByProgram: _,
+    protocol,
+    ...fields
+  } = JSON.parse(more) as { readonly isByProgram?: true; readonly protocol?: object };
   const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
   return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }

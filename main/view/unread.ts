@@ -6,7 +6,15 @@ import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
-import { CAN_BE_UNREAD, idBytes, idOf, isBy, keyBytes, STAYS_IN_THREAD } from './stored-row.ts';
+import {
+  CAN_BE_UNREAD,
+  idBytes,
+  idOf,
+  isBy,
+  isWrittenBy,
+  keyBytes,
+  STAYS_IN_THREAD,
+} from './stored-row.ts';
 import { countedFor } from './topics-table.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
@@ -74,6 +82,13 @@ export class UnreadRows {
     return (this.#sql.toEverybody.all({ ...common, next }) as UnreadColumns[]).map(([at]) => at);
   }
 
+  /** The last unread messages of a muted topic that may mention the user, however many others have followed. */
+  mentionsInMuted(query: UnreadQuery, topic: TopicId): readonly UnreadColumns[] {
+    const next = this.#rowIndexOf((query.readIn?.[topic] ?? query.after) + 1);
+    const common = this.#parametersOf(query, UNREAD_MAX);
+    return this.#sql.mentionsIn.all({ ...common, next, topic }) as UnreadColumns[];
+  }
+
   #parametersOf(query: UnreadQuery, limit: number) {
     const { after, except, selfPerson, sentElsewhere } = query;
     return {
@@ -106,12 +121,12 @@ const MAY_MENTION_OR_REPLY = `coalesce(thread IS NOT NULL OR EXISTS (SELECT 1 FR
   OR topic IN (SELECT value FROM json_each(@announcing)), 0)`;
 
 /**
- * SQL for messages and missed calls by others, except those that the user read while they were pending, and those that precede a text that
+ * SQL for messages and missed calls by others or by programs, except those that the user read while they were pending, and those that precede a text that
  * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
-          WHERE ${condition} AND ${CAN_BE_UNREAD} AND NOT ${isBy('@selfPerson')}
+          WHERE ${condition} AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND (@readByAuthor = '{}' OR NOT EXISTS (
               SELECT 1 FROM json_each(@readByAuthor) AS mark
@@ -153,6 +168,13 @@ function prepare(db: SqlDatabase) {
       othersIn(
         'rows',
         `place IN (SELECT place FROM mentions WHERE person = x'' AND place >= +@next) AND +${STAYS_IN_THREAD}`,
+      ),
+      'DESC',
+    ),
+    mentionsIn: ordered(
+      othersIn(
+        'rows',
+        `place IN (SELECT place FROM mentions WHERE person IN (x'', @selfPerson) AND place >= +@next) AND +topic = @topic`,
       ),
       'DESC',
     ),

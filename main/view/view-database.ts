@@ -36,6 +36,7 @@ import { listNotificationFor } from '../../shared/view/seats.ts';
 import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { wallNow } from '../util/clock.ts';
+import { ArchiveIndex, type ArchiveSlice, type SliceOutcome } from './archive-index.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
@@ -53,7 +54,7 @@ import {
   COLUMNS,
   HIDDEN_ROW,
   idBytes,
-  isBy,
+  isWrittenBy,
   keyBytes,
   TEXT_ROW,
   IS_LIST,
@@ -82,6 +83,7 @@ const MARKS_MAX = 150;
 const TRANSACTION_ROWS = 20_000;
 
 export class ViewDatabase {
+  readonly archives: ArchiveIndex;
   readonly news: NewsQueries;
   readonly #db: SqlDatabase;
   readonly #sql: ReturnType<typeof prepare>;
@@ -114,6 +116,7 @@ export class ViewDatabase {
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
     this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
+    this.archives = new ArchiveIndex(db);
     this.news = new NewsQueries(this, this.#tables, this.#unread);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
@@ -203,6 +206,7 @@ export class ViewDatabase {
     this.#tables.hidden.applyAfter(view.rowCount);
     this.#tables.search.flush();
     this.#tables.search.addDaysAfter(view.rowCount);
+    this.archives.addRowsAfter(view.rowCount);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#countWritten(updates.length);
     const modified = [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
@@ -228,6 +232,20 @@ export class ViewDatabase {
     this.#tables.search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
     this.#countWritten(to - indexed);
+    return true;
+  }
+
+  indexArchive(slice: ArchiveSlice): SliceOutcome {
+    this.#begin();
+    return this.archives.add(slice);
+  }
+
+  /** Does one step of removing deleted archives from the disk. False if none was left. */
+  purgeArchives(): boolean {
+    if (!this.archives.mustPurge) return false;
+    this.#begin();
+    if (this.archives.purge()) this.#writer.hasErased = true;
+    this.commit();
     return true;
   }
 
@@ -453,6 +471,7 @@ export class ViewDatabase {
   #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {
     this.#topicUnread.invalidate(modified, lastOld);
     this.#openLists.invalidate(modified);
+    this.archives.onRowsModified(modified);
   }
 
   #begin(): void {
@@ -490,7 +509,7 @@ function prepare(db: SqlDatabase) {
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > @after AND place < @before AND ${CAN_BE_UNREAD} AND NOT ${isBy('@self')} AND ${PASSES_FILTER}`,
+         WHERE place > @after AND place < @before AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('@self')} AND ${PASSES_FILTER}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

@@ -63,7 +63,7 @@ export type DialogState =
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
   | { readonly kind: 'restore-passkey' }
   | { readonly kind: 'pins' | 'group-info' }
-  | { readonly kind: 'topic' }
+  | { readonly kind: 'topic' | 'topics' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | ({ readonly kind: 'add-option' | 'close-list' | 'list-result' } & ShownList)
   | ({ readonly kind: 'move-event' | 'cancel-event' } & ShownList)
@@ -83,8 +83,12 @@ export type DialogState =
   | { readonly kind: 'import'; readonly file?: File }
   /** Text and files from another app's share sheet, until the user picks a group. */
   | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
-  /** The reader for the archive that is attached to this message. */
-  | { readonly kind: 'archive'; readonly messageId: MessageId }
+  /** The reader for the archive that is attached to this message; with `hit`, at a message that a search has found in it. */
+  | {
+      readonly kind: 'archive';
+      readonly messageId: MessageId;
+      readonly hit?: { readonly position: number; readonly query: string };
+    }
   /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly messageId: MessageId }
   /** Confirmation before `next` replaces an edit that has changes. */

@@ -195,6 +195,8 @@ export interface ChatColours {
 export interface TopicUnreadState {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
+  /** The topics in which an unread message mentions or answers the user. */
+  readonly mentioned: Readonly<Record<TopicId, true>>;
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
   readonly muted: Readonly<Record<TopicId, true>>;
 }
@@ -204,6 +206,7 @@ export interface TopicsUpdate {
   /** For `PeerStatus.topics`, by index. */
   readonly list?: Patch<TopicView>;
   readonly unread?: Patch<number>;
+  readonly mentioned?: Patch<true>;
   readonly muted?: Patch<true>;
 }
 
@@ -211,6 +214,8 @@ export interface TopicsUpdate {
 export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
+  /** The short form of `author` if a program has posted the message. */
+  readonly program?: string;
   readonly text: string;
   /** `text` is the line of a call, and not what the author has written. */
   readonly isCall?: true;

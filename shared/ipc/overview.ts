@@ -1,6 +1,7 @@
 /** The IPC data types for features that span all groups: saved messages, mentions and search. */
 import type { Media } from '../files/attachment.ts';
 import type { MessageId } from '../model.ts';
+import type { ArchivePlace, UnsearchedArchives } from '../view/archive-hits.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { GroupRef } from './contract.ts';
 
@@ -16,12 +17,16 @@ export interface ListedMessage {
   readonly id: MessageId;
   /** The author's display name in that group; empty if it is unknown. */
   readonly author: string;
+  /** The name of the message's topic; absent without one. */
+  readonly topicName?: string;
   readonly writtenAt: number;
   /** The message's current text, truncated after the first highlight and some context. */
   readonly text: string;
   readonly marks: readonly HighlightRange[];
   /** Absent without a file. */
   readonly media?: Media;
+  /** Set for a search hit in the chat archive that is the message's file. Author, time and text are then the imported message's. */
+  readonly archive?: ArchivePlace;
   /** In the list of mentions: how many unread messages the line stands for. */
   readonly unread?: number;
   /** In the list of mentions: the beginning of the first message of the thread in which it stays. */
@@ -36,6 +41,8 @@ export interface MessageListing {
   readonly isComplete: boolean;
   /** Groups that have stopped, so that their messages cannot be read. */
   readonly unreadable: readonly GroupRef[];
+  /** Only for a search. */
+  readonly unsearched?: UnsearchedArchives;
 }
 
 export const EMPTY_LISTING: MessageListing = {

@@ -74,6 +74,7 @@ export type PushAlert = {
       readonly isAnnouncement?: () => boolean;
       text: string;
       readonly file?: Attachment;
+      readonly program?: string;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
       /** The text stays in its thread, and is news only for `mentioned`, which has the thread's followers too. */

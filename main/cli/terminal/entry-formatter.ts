@@ -21,6 +21,7 @@ import { printable } from './status-lines.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { isHole } from '../../../shared/holes/holes.ts';
 import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
+import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** Size of the cache of sequence numbers. */
 const SEQ_CACHE_SIZE = 10_000;
@@ -100,7 +101,7 @@ export class EntryFormatter {
     const id = this.#names.idOf(author);
     return payload.kind === 'member-name' && id !== undefined
       ? `-- peer ${id} is called ${printable(payload.name)}`
-      : `${this.#names.ofKey(author)}${this.#payloadText(payload)}`;
+      : `${senderLabelOf(payload, this.#names.ofKey(author))}${this.#payloadText(payload)}`;
   }
 
   #listRecordText(
@@ -124,23 +125,24 @@ export class EntryFormatter {
     }
   }
 
-  /** A plain reply to the first message of a thread does not name that message twice. */
-  #answerLabel({ isThreadOnly, replyTo, thread }: Extract<Payload, { kind: 'text' }>): string {
-    const namesThread = thread !== undefined && (thread !== replyTo || isThreadOnly);
+  #messageText(payload: PayloadOfKind<'text'>): string {
+    const replyLabel =
+      payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
+    const { replyTo, thread } = payload;
+    const namesThread = thread !== undefined && (thread !== replyTo || payload.isThreadOnly);
     const threadLabel = namesThread ? ` (in the thread of ${this.#referenceTo(thread)})` : '';
-    return threadLabel + (replyTo === undefined ? '' : ` (to ${this.#referenceTo(replyTo)})`);
+    const head = `${threadLabel}${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
+    if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
+    const { name, size } = payload.file;
+    const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
+    return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
   }
 
   /** The text that follows the author's name. */
   #payloadText(payload: Payload): string {
     switch (payload.kind) {
-      case 'text': {
-        const head = `${this.#answerLabel(payload)}${payload.mayBeForged ? ' (not signed)' : ''}:`;
-        if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
-        const { name, size } = payload.file;
-        const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
-        return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
-      }
+      case 'text':
+        return this.#messageText(payload);
       case 'edit':
         return ` edited ${this.#referenceTo(payload.message)}: ${printable(payload.text)}`;
       case 'reaction': {

@@ -27,7 +27,7 @@ import type { TopicState } from '../../../shared/topic-rights.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
-import { passesFilter, type Row, type RowFilter } from '../../../shared/view/row.ts';
+import { passesFilter, type Row, type RowFilter, type RowIndex } from '../../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { createGuard } from '../../util/guard.ts';
@@ -50,6 +50,7 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
   readonly text: string;
   readonly mentions?: readonly Mention[];
+  readonly program?: string;
   /** Set for the line of a call, whose text depends on its reader. */
   readonly call?: PayloadOfKind<'call'> | undefined;
 };
@@ -79,6 +80,8 @@ let nextRowGeneration = FIRST_ROW_GENERATION;
 
 export class Conversation {
   readonly unread: UnreadCounter;
+  /** Called when the view may have further chat archives. */
+  onArchivesChanged: () => void = () => undefined;
   readonly #deps: ConversationDeps;
   readonly #viewHandle: ViewHandle;
   readonly #pending: PendingMessages;
@@ -95,6 +98,7 @@ export class Conversation {
   /** See {@link RowsUpdate.caughtUpAt}. */
   #caughtUpAt: Seq = 0;
   #newest: Row | null = null;
+  #newestArchive: RowIndex = 0;
   #judge = (message: PendingMessage): PendingMessage => message;
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
@@ -314,6 +318,10 @@ export class Conversation {
     return this.#viewHandle.query;
   }
 
+  get isClosed(): boolean {
+    return this.#closing !== null;
+  }
+
   /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
     this.unread.close();
@@ -352,6 +360,8 @@ export class Conversation {
       ...(elsewhere.length > 0 && { elsewhere }),
     });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
+    if (isRenumbered || update.newestArchive !== this.#newestArchive) this.onArchivesChanged();
+    this.#newestArchive = update.newestArchive;
     this.unread.recountSoon();
     this.#onProjected();
   }

@@ -3,13 +3,8 @@ import type { AnnouncementScope } from '../../../shared/announcements.ts';
 import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
-import {
-  ALL_THREADS,
-  type MessageId,
-  type PersonKey,
-  type Seq,
-  type TopicId,
-} from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import { ALL_THREADS } from '../../../shared/thread-marks.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
@@ -32,6 +27,7 @@ import {
   type UnreadMessage,
   type UnreadSnapshot,
 } from './unread-list.ts';
+import { isWrittenBy } from '../../../shared/sender.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -114,6 +110,7 @@ export class UnreadCounter {
   /** Those of them that the view of all topics leaves out. */
   #aside: readonly UnreadMessage[] = [];
   #important: readonly UnreadMessage[] = [];
+  #mentionedIn: Readonly<Record<TopicId, true>> = {};
   readonly #recount = new Alarm(() => this.#source.guard(() => this.recount()));
   /** The number of view updates that added chat messages (`arrived`), and how many of them the last recount included (`counted`). */
   readonly #updates = { arrived: 0, counted: 0 };
@@ -267,6 +264,11 @@ export class UnreadCounter {
     return counts;
   }
 
+  /** The topics in which one of the newest {@link UNREAD_MAX} unread messages mentions or answers the user. */
+  get mentionedIn(): Readonly<Record<TopicId, true>> {
+    return this.#mentionedIn;
+  }
+
   get #unreadPending(): readonly PendingMessageRow[] {
     return this.#unreadAmong(this.#source.pending.folded.rows);
   }
@@ -291,7 +293,7 @@ export class UnreadCounter {
         !readAside.has(row.id) &&
         (row.kind === 'call' ? !blocked.includes(row.author) : isShown(row, { blocked })) &&
         !this.#oldDetachedIds.has(row.id) &&
-        row.author !== selfPerson &&
+        !isWrittenBy(row, selfPerson) &&
         !this.#readIds.has(row.id) &&
         !wasReadWhilePending(row, readBeforeCut),
     );
@@ -365,6 +367,7 @@ export class UnreadCounter {
     this.#important = list.messages.filter(({ isMention }) => isMention);
     this.#mentions = new Set(this.#important.map(({ id }) => id));
     this.#aside = this.#important.filter(({ isAside }) => isAside);
+    this.#mentionedIn = topicsWithMentions(list.messages, readState.announcements);
     this.#updates.counted = arrived;
     if (!this.#isClosed) this.#deps.listener.onCounted(list);
   }
@@ -409,6 +412,19 @@ export class UnreadCounter {
     this.#recount.clear();
     this.#isClosed = true;
   }
+}
+
+/** An announcement notifies like a mention, but is none. An answer in a thread is not read by opening its topic. */
+function topicsWithMentions(
+  messages: readonly UnreadMessage[],
+  announcements: AnnouncementScope | undefined,
+): Record<TopicId, true> {
+  const topics: Record<TopicId, true> = {};
+  for (const { isMention, thread, topic } of messages) {
+    if (!isMention || topic === undefined || thread !== undefined) continue;
+    if (announcements?.topics.includes(topic) !== true) topics[topic] = true;
+  }
+  return topics;
 }
 
 /** `readPending` has each author's newest message that the user has read. Ids are ordered by their authors' times. */

@@ -23,6 +23,7 @@ const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 export interface UnreadMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
+  readonly program?: string;
   readonly writtenAt: number;
   readonly text: string;
   readonly mentions: readonly Mention[];
@@ -146,6 +147,7 @@ export class UnreadList {
       return {
         id,
         author,
+        ...(row.program !== undefined && { program: row.program }),
         writtenAt,
         text,
         mentions,

@@ -10,6 +10,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
+import { type ArchiveSearchResult, NO_ARCHIVE_HITS } from '../../../shared/view/archive-hits.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
 import {
@@ -28,11 +29,12 @@ import {
 } from '../../../shared/view/search-text.ts';
 import { startOf } from '../../view/search-query.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<GroupSession, 'closing' | 'openGroup' | 'ref' | 'snapshot'>;
+type Source = Pick<GroupSession, 'closing' | 'lastStatus' | 'openGroup' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
@@ -143,6 +145,17 @@ export async function searchInGroup(
   return { messages, isComplete };
 }
 
+/** The newest `limit` hits in the group's chat archives. */
+export async function searchArchivesOf(
+  { openGroup, ref }: Source,
+  query: string,
+  limit: number,
+): Promise<Omit<ArchiveSearchResult, 'hits'> & { readonly messages: readonly ListedMessage[] }> {
+  const { hits, ...rest } =
+    (await openGroup?.archives.searchArchives({ query, limit })) ?? NO_ARCHIVE_HITS;
+  return { ...rest, messages: hits.map((hit) => ({ ...hit, group: ref })) };
+}
+
 /** Final rows with their pending changes, and the pending rows; each message once. */
 function currentRows(
   final: readonly Row[],
@@ -161,12 +174,13 @@ function shownTextsIn(
 }
 
 function toListedMessage(
-  { ref }: Source,
+  { lastStatus, ref }: Source,
   names: DisplayNames,
   row: TextRow,
   hit: Pick<ListedMessage, 'marks' | 'text'> | null,
 ): ListedMessage {
   const { author, file, id, writtenAt } = row;
+  const topicName = lastStatus?.topics?.find((topic) => topic.id === row.topic)?.name;
   const marks = hit?.marks ?? [];
   const text =
     hit === null
@@ -175,7 +189,8 @@ function toListedMessage(
   return {
     group: ref,
     id,
-    author: names.get(author) ?? '',
+    author: senderLabelOf(row, names.get(author) ?? ''),
+    ...(topicName !== undefined && { topicName }),
     writtenAt,
     text,
     marks: marks.filter(([, to]) => to <= text.length),

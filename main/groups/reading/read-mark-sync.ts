@@ -17,7 +17,7 @@ import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
-import { highest, type ReadMarks } from './read-state.ts';
+import { highest, laggingTopicsOf, marksWithMuted, type ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -29,9 +29,9 @@ export interface ReadMarkSyncDeps {
   readonly onReadElsewhere: (unread: number) => void;
 }
 
-/** An answer in a thread implies nothing about the conversation. */
-function isInConversation(payload: Payload): boolean {
-  return payload.kind === 'text' && payload.isThreadOnly !== true;
+/** An answer in a thread implies nothing about the conversation, and a program reads nothing before it posts. */
+function impliesRead(payload: Payload): boolean {
+  return payload.kind === 'text' && payload.isThreadOnly !== true && payload.program === undefined;
 }
 
 export class ReadMarkSync {
@@ -115,7 +115,7 @@ export class ReadMarkSync {
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
-      isInConversation(payload) &&
+      impliesRead(payload) &&
       device !== status?.key &&
       this.#devicesImplyingRead().has(device)
     );
@@ -126,9 +126,7 @@ export class ReadMarkSync {
     const devices = this.#devicesImplyingRead();
     const sent = entries.findLast(
       (entry) =>
-        entry.kind === 'message' &&
-        devices.has(entry.author) &&
-        isInConversation(payloadOf(entry.body)),
+        entry.kind === 'message' && devices.has(entry.author) && impliesRead(payloadOf(entry.body)),
     );
     if (sent !== undefined) this.#reportsReadElsewhere = true;
     return sent;
@@ -149,8 +147,7 @@ export class ReadMarkSync {
   #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#context.groupSettings?.readTo ?? 0;
-    const { muted, readIn } = this.#context.groupSettings ?? {};
-    const topics = topicReadsOf(readIn, seq, muted);
+    const topics = topicReadsOf(marksWithMuted(this.#context), seq, laggingTopicsOf(this.#context));
     for (const device of this.#connected.values()) {
       const { knows, knowsIn = {} } = device;
       const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);

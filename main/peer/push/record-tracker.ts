@@ -242,7 +242,7 @@ export class PushRecordTracker {
 
   #alertOf(
     record: Message,
-    { file, isThreadOnly, mentions = [], replyTo, text, thread, writtenIn }: Text,
+    { file, isThreadOnly, mentions = [], program, replyTo, text, thread, writtenIn }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
     const { directories, group, history } = this.#deps;
@@ -256,6 +256,7 @@ export class PushRecordTracker {
       sentAt,
       text,
       ...(file && { file }),
+      ...(program !== undefined && { program }),
       topic,
       ...(isThreadOnly && { isThreadOnly }),
       isAnnouncement: () =>

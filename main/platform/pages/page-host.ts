@@ -23,6 +23,8 @@ export interface PageHostOptions {
   readonly publicOrigin: string | null;
   readonly logger: Logger;
   readonly services?: PageServices | undefined;
+  /** See `PageServerOptions.hooks`. */
+  readonly hooks?: PageRoute;
 }
 
 export interface PageHostFailure {
@@ -52,7 +54,7 @@ export class PageHost {
 
   /** Resolves with the port. Call it again only after a failure. */
   async start(at: Address): Promise<Result<number, PageHostFailure>> {
-    const { folder, logger, mayBeUnbuilt, publicOrigin, services } = this.#options;
+    const { folder, hooks, logger, mayBeUnbuilt, publicOrigin, services } = this.#options;
     const { listPageFiles, whenBuilt } = await import('./page-files.ts');
     if (mayBeUnbuilt === true) await whenBuilt(folder);
     const files = await listPageFiles(folder, services?.settings);
@@ -61,7 +63,14 @@ export class PageHost {
     const failed = (why: string): void => logger.error('page-server-failed', { why });
     const { PageServer } = await import('./page-server.ts');
     const owner = { accepted, enter, failed };
-    const server = new PageServer({ at, files, publicOrigin, owner, routes: services?.routes });
+    const server = new PageServer({
+      at,
+      files,
+      publicOrigin,
+      owner,
+      hooks,
+      routes: services?.routes,
+    });
     const followsRoute = isEveryInterface(at.host) && publicOrigin === null;
     if (followsRoute) await readRoute();
     const port = await server.listen();

@@ -6,13 +6,11 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { DiscardEditDialog } from '../composer/discard-edit-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
-import { ExportDialog } from '../groups/export-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
 import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
-import { PersonDialog } from '../people/person-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
 import { StatusDialog } from '../status/status-dialog.tsx';
@@ -21,6 +19,10 @@ import { CommandPalette } from '../palette/command-palette.tsx';
 
 const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
+}));
+
+const ExportDialog = lazy(async () => ({
+  default: (await import('../groups/export-dialog.tsx')).ExportDialog,
 }));
 
 const Gallery = lazy(async () => ({
@@ -42,6 +44,9 @@ const ChangeEventDialog = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
 }));
 
+const PersonDialog = lazy(async () => ({
+  default: (await import('../people/person-dialog.tsx')).PersonDialog,
+}));
 const BlockDialog = lazy(async () => ({
   default: (await import('../direct/block-dialog.tsx')).BlockDialog,
 }));
@@ -73,6 +78,9 @@ const SIMPLE_DIALOGS = {
     default: (await import('../settings/shortcuts-dialog.tsx')).ShortcutsDialog,
   })),
   topic: NewTopicDialog,
+  topics: lazy(async () => ({
+    default: (await import('../topics/all-topics-dialog.tsx')).AllTopicsDialog,
+  })),
   'always-on': lazy(async () => ({
     default: (await import('../status/always-on-dialog.tsx')).AlwaysOnDialog,
   })),

@@ -4,6 +4,7 @@ import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { passesFilter, type RowIndex } from '../../../shared/view/row.ts';
 import type { ChatActions, RowAddress } from '../chat-actions.ts';
+import type { DialogState } from '../chat-state.ts';
 import type { PlaceActions } from '../composer/place-switcher.ts';
 import { ignoreFailure } from '../requests.ts';
 import type { StateStore } from '../state-store.ts';
@@ -65,22 +66,21 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     if (rowIndex !== null && !isSuperseded()) scrollToRow(rowIndex, keepsReturnPosition);
   }
 
-  async function findMessage(group: GroupRef, id: MessageId): Promise<Target | undefined> {
-    return (
-      messageById(store.getState(), id) ?? (await bridge.findMessages({ group, messages: [id] }))[0]
-    );
-  }
-
   /** The place must be chosen in the tap, so it is the view of all topics, unless the message is among the rows on screen. */
-  async function openMessage(group: GroupRef, messageId: MessageId): Promise<void> {
+  async function openMessage(
+    group: GroupRef,
+    messageId: MessageId,
+    dialog?: DialogState,
+  ): Promise<void> {
     const isSuperseded = beginJump(group);
     const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, messageId);
     if (group !== selected() || loaded() === null) void places.selectTopic({ group, topic: null });
     await whenLoaded();
     if (isSuperseded()) return;
+    if (dialog !== undefined) store.setFields({ dialog });
     const rowIndex = loaded();
     if (rowIndex !== null) return scrollToRow(rowIndex, false);
-    const message = await findMessage(group, messageId);
+    const message = await findMessage(bridge, store, group, messageId);
     if (message !== undefined && !isSuperseded()) await goTo(message, false);
   }
 
@@ -90,7 +90,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     await store.waitFor(({ app, conversation, destination }) =>
       app.selected === group ? destination === null && conversation.topic === undefined : false,
     );
-    const message = await findMessage(group, messageId);
+    const message = await findMessage(bridge, store, group, messageId);
     const { muted = [] } = store.getState().conversation;
     if (message && !passesFilter({ muted }, message) && !isSuperseded()) await goTo(message, false);
   }
@@ -101,7 +101,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
   });
 
   const actions = {
-    openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
+    openMessage: (...args) => ignoreFailure(openMessage(...args)),
     goTo: (row, keepsReturnPosition = false) => ignoreFailure(goTo(row, keepsReturnPosition)),
     goToMessage: (id, keepsReturnPosition = false) => {
       const message = messageById(store.getState(), id);
@@ -116,7 +116,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
   return { actions, stop };
 }
 
-/** The search and a thread take each other's place when the user opens one. A jump to a hit keeps the search. */
+/** The search and a thread share the room beside the conversation. */
 function createPanelActions(store: StateStore) {
   return {
     openSearch: (query = null) =>
@@ -136,4 +136,15 @@ function createPanelActions(store: StateStore) {
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
+}
+
+async function findMessage(
+  bridge: LockstepBridge,
+  store: StateStore,
+  group: GroupRef,
+  id: MessageId,
+): Promise<Target | undefined> {
+  return (
+    messageById(store.getState(), id) ?? (await bridge.findMessages({ group, messages: [id] }))[0]
+  );
 }

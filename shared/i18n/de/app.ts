@@ -34,6 +34,7 @@ export const app = {
     list: 'Neue Liste …',
     queue: 'Neue Redeliste …',
     topic: 'Neues Thema …',
+    topics: 'Alle Themen …',
     import: 'Alten Chat importieren …',
     'next-unread': 'Nächste ungelesene Gruppe',
     'next-group': 'Nächste Gruppe',
@@ -98,7 +99,7 @@ export const app = {
 
   palette: {
     title: 'Gehe zu',
-    placeholder: 'Gruppen, Leute und Befehle',
+    placeholder: 'Gruppen, Themen, Leute und Befehle',
     offers: 'Vorschläge',
     nothing: 'Nichts gefunden.',
     commands: 'Befehle',
