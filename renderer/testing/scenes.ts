@@ -624,6 +624,12 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     far: threadOnlyRows().slice(2),
     clicks: { names: [t.thread.replies(3)] },
   }),
+  'thread-among-topics': () => {
+    const { app, snapshot: lab } = manyTopics();
+    const { snapshot: talked, ...thread } = sceneOf('thread');
+    const { status, topicUnread } = lab;
+    return { ...thread, app, snapshot: { ...talked, status, topicUnread } };
+  },
   'dialog-mentions': () => {
     const listed = { group: 'here', author: 'Chiara', writtenAt: Date.now(), marks: [] };
     const threadTitle = 'Who has the key to the boathouse?';
