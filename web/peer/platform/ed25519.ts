@@ -3,7 +3,6 @@
  * accepts signatures that the other peers reject; WebCrypto agrees with them, but is asynchronous and missing on plain
  * http.
  */
-import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, bytesToNumberLE, equalBytes } from '@noble/curves/utils.js';
 import { sha512 } from '@noble/hashes/sha2.js';
@@ -15,6 +14,20 @@ const POINT_BYTES = 32;
 
 /** Cached, because a check takes milliseconds and the same signature is checked repeatedly, as when a pending record becomes final. */
 const verifyMemo = createMemo<boolean>(1_000);
+
+/** A key gets a table after this many checks. For a rare signer, it would cost more than it saves. */
+const CHECKS_BEFORE_TABLE = 3;
+/** The window of a key's table, bits. */
+const TABLE_WINDOW = 4;
+
+interface KnownKey {
+  /** Null if the bytes are not on the curve. */
+  readonly point: typeof Point.BASE | null;
+  checks: number;
+}
+
+/** The keys of recent signers. A few authors have written most messages, and a table of a key's multiples saves all doublings. */
+const keyMemo = createMemo<KnownKey>(64);
 
 /** Accepts if neither A nor R has small order, S is reduced, and [S]B − [k]A encodes to the very bytes of R. */
 export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
@@ -34,11 +47,14 @@ function satisfiesEquation(
 ): boolean {
   const r = signature.subarray(0, POINT_BYTES);
   const s = bytesToNumberLE(signature.subarray(POINT_BYTES));
-  const key = decodeKey(publicKey);
-  if (key === null || s >= Point.Fn.ORDER) return false;
+  const key = keyMemo(bytesToHex(publicKey), () => ({ point: decodeKey(publicKey), checks: 0 }));
+  if (key.point === null || s >= Point.Fn.ORDER) return false;
+  if (key.checks++ === CHECKS_BEFORE_TABLE) key.point.precompute(TABLE_WINDOW);
   const k = bytesToNumberLE(digest) % Point.Fn.ORDER;
-  // Strauss–Shamir shares the doublings, and needs no table of the base point.
-  return equalBytes(mulAddUnsafe(Point, [Point.BASE, key.negate()], [s, k]).toBytes(), r);
+  return equalBytes(
+    Point.BASE.multiplyUnsafe(s).subtract(key.point.multiplyUnsafe(k)).toBytes(),
+    r,
+  );
 }
 
 /** Like OpenSSL, takes non-canonical encodings. Null if the bytes are not on the curve. */
