@@ -31,7 +31,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     status,
   } = deps;
   return {
-    onGroupLearned: (group: GroupIdentity) => deps.guard(() => startup.join(group)),
+    onGroupLearned: (group: GroupIdentity) => {
+      recentExchange.onGroupLearned();
+      deps.guard(() => startup.join(group));
+    },
     onConnected: (peer, features) => {
       deps.recovery.dispatch({ kind: 'met', by: peer.key });
       onlinePeers.onConnected(peer, features);

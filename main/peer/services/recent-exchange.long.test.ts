@@ -35,11 +35,11 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
 });
 
 describe('the limits of the exchange', () => {
-  function connect({ isAuthorised = true, isIntact = true } = {}) {
+  function connect({ isAuthorised = true, isIntact = true, commitIndex = 10, joins = false } = {}) {
     const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
     const exchange = new RecentMessagesExchange({
       guard: (work) => void work(),
-      runner: { commitIndex: 10 },
+      runner: { commitIndex },
       detachedMessages: { addUnlessLogged },
       group: {
         roster: { isAuthorised: () => isAuthorised },
@@ -54,6 +54,7 @@ describe('the limits of the exchange', () => {
       },
       recentSource: { select },
     });
+    if (joins) exchange.onGroupLearned();
     exchange.onConnected({ id: 2, key: keyOf(2) });
     const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));
     return { addUnlessLogged, exchange, select, sent, take };
@@ -67,6 +68,32 @@ describe('the limits of the exchange', () => {
     exchange.trackCommit(2, 9_000);
     exchange.trackCommit(2, 9_000);
     expect(sent).toEqual([{ kind: 'request', after: 10 }]);
+  });
+
+  test('a peer that has just joined asks without waiting for a frame, once, and only that member', () => {
+    const { addUnlessLogged, exchange, sent, take } = connect({ commitIndex: 0, joins: true });
+    expect(sent).toEqual([{ kind: 'request', after: 0 }]);
+    exchange.onConnected({ id: 3, key: keyOf(3) });
+    exchange.trackCommit(2, 9_000);
+    exchange.trackCommit(3, 9_000);
+    expect(sent).toHaveLength(1);
+    take(REPLY);
+    expect(addUnlessLogged).toHaveBeenCalledOnce();
+  });
+
+  test('a joining peer asks again if that member was lost, or had a short history', () => {
+    const [lost, short] = [0, 0].map((commitIndex) => connect({ commitIndex, joins: true }));
+    lost.exchange.onDisconnected(2);
+    lost.exchange.onConnected({ id: 2, key: keyOf(2) });
+    short.exchange.trackCommit(2, 10);
+    for (const { exchange } of [lost, short]) exchange.trackCommit(2, 9_000);
+    expect([lost.sent.length, short.sent.length]).toEqual([2, 2]);
+  });
+
+  test('a short history is left to the catch-up', () => {
+    const { select, take } = connect({ commitIndex: LAG_THRESHOLD });
+    take({ kind: 'request', after: 0 });
+    expect(select).not.toHaveBeenCalled();
   });
 
   test('the first request has a head start over a catch-up, which ends also without an answer', async () => {
@@ -86,7 +113,9 @@ describe('the limits of the exchange', () => {
   });
 
   test('a burst of requests gets two answers, and none if they are not a member’s', () => {
-    const [member, other] = [connect(), connect({ isAuthorised: false })];
+    const [member, other] = [true, false].map((isAuthorised) =>
+      connect({ isAuthorised, commitIndex: 9_000 }),
+    );
     for (let i = 0; i < 20; i++)
       for (const { take } of [member, other]) take({ kind: 'request', after: 0 });
     expect([member, other].map(({ select }) => select.mock.calls.length)).toEqual([2, 0]);

@@ -1,6 +1,7 @@
 /**
  * Recent messages first: a peer that is far behind asks a member for the newest messages, and keeps them as detached ones while
  * its history loads. The request goes out before the catch-up's first FETCH, so the answer does not queue behind the history.
+ * A peer that has just joined asks as soon as it is connected, one round trip before it learns how long the history is.
  */
 import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -50,21 +51,37 @@ export class RecentMessagesExchange {
   #answeredUpToSeq: Seq = 0;
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
+  /** The next peer that connects is the member that has let this peer in. */
+  #hasJustJoined = false;
+  /** That member, until the first frame from it has shown whether it answers. */
+  #askedAtJoin: PeerId | null = null;
 
   constructor(deps: RecentMessagesExchangeDeps) {
     this.#deps = deps;
   }
 
+  onGroupLearned(): void {
+    this.#hasJustJoined = true;
+  }
+
   onConnected({ id, key }: ConnectedPeer): void {
-    this.#partners.set(id, { key, expectedBytes: 0 });
+    const partner = { key, expectedBytes: 0 };
+    this.#partners.set(id, partner);
+    if (!this.#hasJustJoined) return;
+    this.#hasJustJoined = false;
+    this.#askedAtJoin = id;
+    this.#ask(id, partner, 0);
   }
 
   onDisconnected(id: PeerId): void {
     this.#partners.delete(id);
+    if (this.#askedAtJoin === id) this.#askedAtJoin = null;
   }
 
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   trackCommit(from: PeerId, remoteCommit: Seq): void {
+    const wasAsked = this.#askedAtJoin === from;
+    if (wasAsked) this.#askedAtJoin = null;
     if (remoteCommit <= this.#lagLimit || remoteCommit <= this.#answeredUpToSeq) return;
     const commit = this.#deps.runner.commitIndex;
     const partner = this.#partners.get(from);
@@ -78,8 +95,12 @@ export class RecentMessagesExchange {
       return;
     this.#askedAt = now;
     this.#firstAskedAt ??= now;
+    if (!wasAsked) this.#ask(from, partner, Math.max(commit, this.#answeredUpToSeq));
+  }
+
+  #ask(to: PeerId, partner: Partner, after: Seq): void {
     partner.expectedBytes = ANSWER_BYTES_MAX;
-    this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredUpToSeq) });
+    this.#send(to, { kind: 'request', after });
   }
 
   /** Resolves {@link HEAD_START_MS} after the first request. Null if that time has passed, or if no request was sent. */
@@ -102,6 +123,8 @@ export class RecentMessagesExchange {
     const { detachedMessages, group } = this.#deps;
     if (!frame.messages.every((message) => group.isIntact(message))) return false;
     this.#answeredUpToSeq = frame.commit;
+    // The answer to the request at a join may precede the member's first commit index.
+    this.#firstAskedAt ??= monotonicNow();
     // Drop badly signed records without disconnecting, because an honest sender's log may contain them.
     this.#deps.guard(() =>
       detachedMessages.addUnlessLogged(frame.messages.filter(group.hasValidSignature)),
@@ -112,9 +135,11 @@ export class RecentMessagesExchange {
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, recentSource } = this.#deps;
     if (!group.roster.isAuthorised(key)) return;
+    const commit = this.#deps.runner.commitIndex;
+    // A joining peer gets a short history just as fast by its catch-up.
+    if (after === 0 && commit <= LAG_THRESHOLD) return;
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !this.#answerBuckets.tryTake(key, 1, monotonicNow())) return;
-    const commit = this.#deps.runner.commitIndex;
     const selected = await recentSource.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;
     for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });
