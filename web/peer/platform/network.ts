@@ -6,12 +6,26 @@ import type { OpenTunnel } from '../../../main/peer/network/tunnel.ts';
 import type { Network } from '../../../main/peer/platform/network.ts';
 import { err } from '../../../shared/util/result.ts';
 
-function createTransport(): WebSocketTransport {
+function newTransport(): WebSocketTransport {
   const { host, hostname, port, protocol } = location;
   const isSecure = protocol === 'https:';
   const server = { host: bareHost(hostname), port: Number(port) || (isSecure ? 443 : 80) };
   const url = `${isSecure ? 'wss' : 'ws'}://${host}${PEER_SOCKET_PATH}`;
   return new WebSocketTransport(server, () => new WebSocket(url));
+}
+
+/** The transport of the next peer that starts, if it has dialled ahead. */
+let prepared: WebSocketTransport | null = null;
+
+/** Connects to the page's server for a peer that is about to start. */
+export function dialAhead(): void {
+  (prepared ??= newTransport()).dialAhead();
+}
+
+function createTransport(): WebSocketTransport {
+  const transport = prepared ?? newTransport();
+  prepared = null;
+  return transport;
 }
 
 /** Relayed connections use TLS, which a browser peer cannot run. It follows the leader through the peer that serves the page instead. */

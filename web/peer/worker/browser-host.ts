@@ -25,6 +25,7 @@ import type { RequestName } from '../../../shared/ipc/requests.ts';
 import { capabilitiesOf, reachableRelaysOf } from '../capabilities.ts';
 import { hasCatalogue, loadCatalogue } from '../i18n/load-catalogue.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
+import { dialAhead } from '../platform/network.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger as logger } from './console-logger.ts';
@@ -106,11 +107,14 @@ export class BrowserHost {
   readonly #firstScreenReady: Promise<void>;
   /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
+  /** A computer or a club server has served the page, and not the static site. So a join dials it. */
+  readonly #hasPageServer: boolean;
   #isFocused = true;
   #onSnapshot = noop;
 
   constructor(pageInfo: PageInfo, storage: HostStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
+    this.#hasPageServer = pageInfo.site === null || pageInfo.clubServer !== null;
     const { settingsStore } = storage;
     settingsStore.shortenWriteDelay();
     this.#settingsStore = settingsStore;
@@ -253,6 +257,7 @@ export class BrowserHost {
     if (call.kind === 'file' || (call.kind === 'request' && FILE_SENDING_REQUESTS.has(call.name)))
       this.#suspender.trackUse();
     if (call.kind === 'request') {
+      if (call.name === 'joinGroup' && this.#hasPageServer) dialAhead();
       const answer = await answerRequest(call, this.#handlers, logger);
       this.#lastScreen.invalidate();
       if (call.name === 'getSnapshot') this.#onSnapshot();

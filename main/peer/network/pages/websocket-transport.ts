@@ -14,6 +14,17 @@ import { type BinaryWebSocket, webSocketPipe } from './websocket-pipe.ts';
 const OPEN_TIMEOUT_MS = 4_000;
 /** How often the wall clock is read to notice a suspension. */
 const SUSPENSION_POLL_MS = 250;
+/** How long a channel that was opened ahead waits for its dial. The page server waits longer for the first frame. */
+export const AHEAD_MS = 3_000;
+
+type Dialled = Result<Channel, DialFailure>;
+
+/** A channel that is opened before the peer dials. */
+interface ChannelAhead {
+  readonly dialled: Promise<Dialled>;
+  /** The handler of the dial that has taken the channel. */
+  onOverdue: OverdueHandler;
+}
 
 export class WebSocketTransport implements Transport {
   readonly gateway: Address;
@@ -21,6 +32,7 @@ export class WebSocketTransport implements Transport {
   /** Aborts each dial whose socket is not open yet. */
   readonly #opening = new Set<() => void>();
   readonly #streams = new Set<ByteStream>();
+  #ahead: ChannelAhead | null = null;
   #suspensionTimer: ReturnType<typeof setInterval> | null = null;
 
   /** `gateway`: the page server. */
@@ -35,12 +47,40 @@ export class WebSocketTransport implements Transport {
     return Promise.resolve(ok({ host, port: port === 0 ? 1 : port, address: '' }));
   };
 
+  /**
+   * Opens the WebSocket and runs Noise for the next {@link dial}, so that these two round trips pass while the peer opens its storage.
+   * The channel names neither a group nor a peer. If no dial takes it within {@link AHEAD_MS}, it is closed.
+   */
+  dialAhead(): void {
+    if (this.#ahead !== null) return;
+    const ahead: ChannelAhead = {
+      dialled: this.#connect(this.gateway, () => ahead.onOverdue()),
+      onOverdue: () => false,
+    };
+    this.#ahead = ahead;
+    runtime.unref(setTimeout(() => this.#ahead === ahead && this.#closeAhead(), AHEAD_MS));
+  }
+
   async dial(
     to: Address,
     _linked?: readonly Address[],
     _patienceMs?: number,
     onOverdue: OverdueHandler = () => false,
-  ): Promise<Result<Channel, DialFailure>> {
+  ): Promise<Dialled> {
+    const ahead = formatAddress(to) === formatAddress(this.gateway) ? this.#ahead : null;
+    if (ahead === null) return this.#connect(to, onOverdue);
+    this.#ahead = null;
+    ahead.onOverdue = onOverdue;
+    const dialled = await ahead.dialled;
+    return dialled.ok && dialled.value.stream.destroyed ? err(NO_ANSWER) : dialled;
+  }
+
+  #closeAhead(): void {
+    void this.#ahead?.dialled.then((dialled) => dialled.ok && dialled.value.stream.destroy());
+    this.#ahead = null;
+  }
+
+  async #connect(to: Address, onOverdue: OverdueHandler): Promise<Dialled> {
     const socket = await this.#open(to, onOverdue);
     // A browser cannot distinguish a closed port from an unreachable host.
     if (socket === null) return err(NO_ANSWER);
@@ -55,6 +95,7 @@ export class WebSocketTransport implements Transport {
   close(): Promise<void> {
     if (this.#suspensionTimer !== null) clearInterval(this.#suspensionTimer);
     for (const abort of this.#opening) abort();
+    this.#closeAhead();
     return Promise.resolve();
   }
 
