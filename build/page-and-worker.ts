@@ -4,6 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { GROUP_SCREENS } from './deferred-screens.ts';
 import { importsOf, type ModuleGraph } from './fast-start.ts';
 
 const idOf = (path: string): string =>
@@ -11,6 +12,7 @@ const idOf = (path: string): string =>
 const PAGE = idOf('index.html');
 const LAUNCH = idOf('page/launch.ts');
 const WORKER = idOf('worker/entry.ts');
+const WORKER_MAIN = idOf('worker/main.ts');
 
 /** The worker's entry among the chunks. */
 export function isWorkerEntry({ facadeModuleId }: Rolldown.OutputChunk): boolean {
@@ -49,7 +51,7 @@ export function workerAsEntry(): Plugin {
 
 /**
  * Options for Rolldown's `codeSplitting` that keep the startup code in few files, since each could cost a phone a round trip.
- * `launch` and `start` are the page's, and `main` is the worker's. What the other side may load too is in `shared-early` or `shared`,
+ * `launch`, `start` and `screens` are the page's, and `main` is the worker's. What the other side may load too is in `shared-early` or `shared`,
  * so that neither ever runs the other's code.
  */
 export function splitPageAndWorker() {
@@ -61,13 +63,15 @@ export function splitPageAndWorker() {
 function namesIn(graph: ModuleGraph): (id: string) => string | null {
   const launch = importsOf(LAUNCH, graph, 'static');
   const page = importsOf(PAGE, graph, 'static');
-  const worker = importsOf(WORKER, graph, 'static');
+  const screens = importsOf(GROUP_SCREENS, graph, 'static');
+  const worker = importsOf(WORKER_MAIN, graph, 'static');
   const everInPage = importsOf(PAGE, graph, 'all');
   const everInWorker = importsOf(WORKER, graph, 'all');
   return (id) => {
     if (launch.has(id)) return everInWorker.has(id) ? 'shared-early' : 'launch';
     if (page.has(id)) return everInWorker.has(id) ? 'shared' : 'start';
-    if (worker.has(id) && id !== WORKER) return everInPage.has(id) ? 'shared' : 'main';
+    if (worker.has(id)) return everInPage.has(id) ? 'shared' : 'main';
+    if (screens.has(id)) return everInWorker.has(id) ? 'shared' : 'screens';
     return null;
   };
 }

@@ -8,9 +8,11 @@ import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { PROTOCOL } from '../shared/protocol-number.ts';
 import { writeBrotliCopies } from './brotli-copies.ts';
 import { classicScript } from './classic-script.ts';
+import { deferredScreens } from './deferred-screens.ts';
 import { inlineFormulaStyle } from './formula-style.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
+import { withoutUnusedSqlite } from './unused-sqlite.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -51,9 +53,12 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Routes each `import()` of a chunk through web/peer/part-loader.ts. It runs last, since Vite finds a chunk's styles by that call. */
+/**
+ * Routes each `import()` of a chunk through web/peer/part-loader.ts. It runs last, since Vite finds a chunk's styles by that call. The
+ * chunks `main` and `screens` are left out: a retry uses a new URL, and the lazy chunks would import a second copy by the old one.
+ */
 function retriedImports(): Plugin {
-  const call = /\bimport\((["'`]\.\/[\w.-]+\.js["'`])\)/g;
+  const call = /\bimport\((["'`]\.\/(?!main-|screens-)[\w.-]+\.js["'`])\)/g;
   return {
     name: 'retried-imports',
     generateBundle: {
@@ -80,7 +85,7 @@ function assetsOf(bundle: Rolldown.OutputBundle): (Rolldown.OutputAsset | Rolldo
   return Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
 }
 
-/** What a start without a network needs: the page's script, first, with its imports and styles, the worker with all its parts, and the pictures. */
+/** What a start without a network needs: the page's script, first, with its imports, screens and styles, the worker with all its parts, and the pictures. */
 function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[]): string[] {
   const chunks = parts.filter((part) => part.type === 'chunk');
   const reached = (roots: typeof chunks, isLazyToo: boolean): typeof chunks => {
@@ -93,7 +98,11 @@ function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk
     return [...found];
   };
   const page = chunks.filter((chunk) => chunk.isEntry && !isWorkerEntry(chunk));
-  const scripts = [...reached(page, false), ...reached(chunks.filter(isWorkerEntry), true)];
+  const screens = chunks.filter(({ name }) => name === 'screens');
+  const scripts = [
+    ...reached([...page, ...screens], false),
+    ...reached(chunks.filter(isWorkerEntry), true),
+  ];
   const others = parts.filter(
     ({ fileName, type }) =>
       type === 'asset' && !fileName.endsWith('.css') && !ON_DEMAND.test(fileName),
@@ -222,9 +231,11 @@ export const webPeerConfig: InlineConfig = {
   plugins: [
     react(),
     workerAsEntry(),
+    deferredScreens(),
     noiseAtStart(),
     withoutEntities(),
     withoutCatalogues(),
+    withoutUnusedSqlite(),
     inlineFormulaStyle(),
     contentSecurityPolicy(),
     launchFirst(),

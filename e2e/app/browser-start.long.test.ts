@@ -20,7 +20,10 @@ declare const lockstep: LockstepBridge;
 const { obstacles, overdue } = english;
 
 /** With Brotli. */
-const UNTIL_JOIN_BYTES_MAX = 420_000;
+const UNTIL_JOIN_BYTES_MAX = 270_000;
+/** The page's script, the worker's, SQLite and the groups' screens. */
+const FIRST_FILES = /\/(?:index|main|screens)-[^/]*\.js$|\.wasm$/;
+const FIRST_FILES_BYTES_MAX = 990_000;
 
 let group: Awaited<ReturnType<typeof groupAtPageServer>>;
 let phone: Phone;
@@ -49,16 +52,9 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   await ada.messages.sendText({ text: 'Who brings bread?' });
   phone = await openPhone('about:blank');
   ({ page } = phone.app);
-  await page.addInitScript(() => {
-    const construct = (target: typeof Worker, args: unknown[]): object => {
-      Object.assign(window, { hadForm: document.querySelector('form .start-go') !== null });
-      return Reflect.construct(target, args);
-    };
-    window.Worker = new Proxy(Worker, { construct });
-  });
   const requests: Request[] = [];
   page.on('request', (request) => requests.push(request));
-  const workerRoute = new Promise<Route>((hold) => void page.route(/\/entry-/, hold, { times: 1 }));
+  const workerRoute = new Promise<Route>((hold) => void page.route(/\/main-/, hold, { times: 1 }));
   await page.goto(url);
   await page.getByLabel(t.start.name).fill('Ben');
   const join = page.getByRole('button', { name: t.invitation.join('Lake weekend').join('') });
@@ -66,10 +62,13 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   await expect.poll(() => join.isDisabled()).toBe(true);
 
   const held = await workerRoute;
-  expect(await page.evaluate(() => Reflect.get(window, 'hadForm'))).toBe(true);
+  // SQLite doesn't wait for the worker's code, and the groups' screens do.
+  const isSqlite = (one: Request): boolean => one.url().endsWith('.wasm');
+  await expect.poll(() => requests.filter(isSqlite)).toHaveLength(1);
+  expect(requests.filter((one) => one.url().includes('/screens-'))).toEqual([]);
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
   const sizes = await Promise.all(
-    requests.filter((one) => one !== held.request()).map((one) => one.sizes()),
+    requests.filter((one) => one !== held.request() && !isSqlite(one)).map((one) => one.sizes()),
   );
   const bytes = sizes.reduce((sum, one) => sum + one.responseHeadersSize + one.responseBodySize, 0);
   expect(bytes).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
@@ -104,6 +103,42 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   expect(await refusalOfWorker()).toMatchObject(inGerman);
 });
 
+test('up to the first message, a newcomer downloads each file once, and no service worker competes', async () => {
+  const { ada, url } = await groupAtPageServer('localhost');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
+  const newcomer = await openPhone('about:blank');
+  const tab = newcomer.app.page;
+  const requests: Request[] = [];
+  tab.on('request', (request) => requests.push(request));
+  const screensRoute = new Promise<Route>(
+    (hold) => void tab.route(/\/screens-/, hold, { times: 1 }),
+  );
+  await tab.addInitScript(() => {
+    // The service worker waits for the first messages or for this timeout, which a busy machine would reach.
+    const apply = (target: typeof setTimeout, _: unknown, [task, ms]: [() => void, number]) =>
+      ms === 4_000 ? 0 : target(task, ms);
+    window.setTimeout = new Proxy(setTimeout, { apply });
+  });
+  await tab.goto(url);
+  const registrations = () =>
+    tab.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+  await tab.evaluate(() => lockstep.readInvite({ link: 'none' }));
+  await tab.getByLabel(t.start.name).fill('Ben');
+  expect(await registrations()).toBe(0);
+  const early = requests.filter((one) => FIRST_FILES.test(one.url()));
+  await newcomer.tap(tab.getByRole('button', { name: t.invitation.join('Lake weekend').join('') }));
+
+  // The join doesn't wait for the screens.
+  await expect.poll(() => ada.status().members.map(({ name }) => name)).toEqual(['Ada', 'Ben']);
+  await (await screensRoute).continue();
+  await expect.poll(() => shownTexts(newcomer)).toEqual(['Who brings bread?']);
+  expect(early).toHaveLength(4);
+  const sizes = await Promise.all(early.map((one) => one.sizes()));
+  const bytes = sizes.reduce((sum, one) => sum + one.responseBodySize, 0);
+  expect(bytes).toBeLessThan(FIRST_FILES_BYTES_MAX);
+  await expect.poll(registrations).toBe(1);
+});
+
 test('a first load that loses a file says so, and keeps the invitation', async () => {
   launcher.console.provokes(/ERR_FAILED|Failed to fetch|wasm|Aborted|ArrayBuffer instantiation/);
   const { data, onEnd } = lasting();
@@ -120,7 +155,8 @@ test('a first load that loses a file says so, and keeps the invitation', async (
     all: /./,
     styles: /\.css$/,
     texts: /\/en-/,
-    worker: /\/entry-/,
+    entry: /\/entry-/,
+    worker: /\/main-/,
     sqlite: /\.wasm$/,
   };
   for (const [name, pattern] of Object.entries(files)) {

@@ -92,6 +92,9 @@ export type PageMessage =
   | { readonly kind: 'visibility'; readonly isVisible: boolean; readonly isFocused: boolean }
   | { readonly kind: 'history-decided'; readonly group: GroupRef; readonly isWanted: boolean };
 
+/** `load` makes worker/entry.ts request the worker's code. The other messages wait there until that has loaded. */
+export type EntryMessage = PageMessage | { readonly kind: 'load' };
+
 /** Why the chat cannot run in this tab. */
 export type TabObstacle =
   | { readonly kind: 'other-tab' | 'storage-held' | 'late-start' | 'bad-parcel' | 'disk-full' }
@@ -102,6 +105,8 @@ export type TabObstacle =
 
 export type WorkerMessage =
   | NotificationMessage
+  /** The worker's code has arrived. SQLite may still be loading. */
+  | { readonly kind: 'loaded' }
   | { readonly kind: 'started' }
   /** An earlier release moved this storage's groups to the Home Screen app, so this tab runs no peer. */
   | { readonly kind: 'retired' }

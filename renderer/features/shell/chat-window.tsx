@@ -1,5 +1,5 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
-import { createContext, type ReactNode, use, useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
@@ -38,6 +38,7 @@ import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsServingPeerGone, withoutRelays } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
+import { HostHint, IsConversationCovered } from './host-slots.ts';
 import { LeadLine } from './lead-line.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
@@ -45,11 +46,8 @@ import './chat-window.css';
 import { useMinute } from '../../hooks/use-today.ts';
 import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
 
-/** A hint from the host, such as a browser's prompt to enable notifications. It is a banner. */
-export const HostHint = createContext<ReactNode>(null);
-
-/** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostHint}. */
-export const IsConversationCovered = createContext(false);
+// The windows of a join import it from here, which puts this window's styles before theirs.
+export { HostHint };
 
 export function ChatWindow(props: {
   /** Null from the tap that leads here until the snapshot arrives. */

@@ -1,7 +1,7 @@
 /** The conversation header in touch mode: back, the group with who is online, search, and the group's menu. */
 import { Menu } from '@base-ui/react/menu';
 import { EllipsisVertical, Info, Search, UserPlus } from 'lucide-react';
-import { createContext, type ReactNode, use } from 'react';
+import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
@@ -17,9 +17,7 @@ import { GroupsButton } from '../groups/groups-button.tsx';
 import { TraceSubscribersButton } from './header-bar.tsx';
 import { HeaderSubtitle } from './header-subtitle.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
-
-/** Extra items for the header's menu. The web app provides its “Add to Home Screen” here. */
-export const HostMenuItems = createContext<ReactNode>(null);
+import { HostMenuItems } from './host-slots.ts';
 
 export function TouchHeader(props: {
   readonly health: GroupHealth | null;

@@ -5,9 +5,8 @@ import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { App } from '../../../renderer/app.tsx';
 import { isIphoneHomeScreenApp, isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { Banner } from '../../../renderer/ui/banner.tsx';
-import { HostHint } from '../../../renderer/features/shell/chat-window.tsx';
+import { HostHint, HostMenuItems } from '../../../renderer/features/shell/host-slots.ts';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
-import { HostMenuItems } from '../../../renderer/features/shell/touch-header.tsx';
 import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { type ChatStore, createChatStore } from '../../../renderer/store/chat-store.ts';
 import { totalUnreadOf } from '../../../renderer/store/role.ts';
@@ -23,7 +22,8 @@ import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
-import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
+import { InstallHint, useInstallPrompt } from './install-hint.tsx';
+import { InstallMenuItem } from './install-menu-item.tsx';
 import {
   forgetInvitation,
   groupNameIn,
@@ -51,6 +51,8 @@ type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
 /** Upper estimate of the storage per message, kilobytes. */
 const MESSAGE_KB = 2;
 const CLOSE_WAIT_MS = 3_000;
+/** The longest that a newcomer's service worker waits for the first messages, from the worker's start. */
+const JOIN_HEAD_START_MS = 4_000;
 
 /** `questions` are the open prompts about loading a very long history; each is shown in its own group. */
 const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdateReady: false }));
@@ -67,6 +69,17 @@ export function closeWorker(worker: WorkerPort): Promise<void> {
 
 function hasNewerMember(status: PeerStatus | null): boolean {
   return status !== null && newerMembersOf(status).length > 0;
+}
+
+/** Resolves once the selected conversation has something to show. */
+function untilMessages({ store }: ChatStore): Promise<void> {
+  return new Promise((resolve) => {
+    const unsubscribe = store.subscribe(({ conversation: { foldedPending, rowCount } }) => {
+      if (rowCount + foldedPending.rows.length === 0) return;
+      unsubscribe();
+      resolve();
+    });
+  });
 }
 
 /** Loads the catalogue of a language that the user switches to. */
@@ -102,13 +115,6 @@ export function openChat(
     await closeWorker(port);
     updates.accept();
   };
-  // The service worker downloads the worker's files too, so behind a form it waits for the worker.
-  void Promise.resolve(behindForm?.opened).then(() =>
-    updates.watch(link !== null, {
-      onReady: () => usePage.setState({ isUpdateReady: true }),
-      onReplaced: () => void installUpdate(),
-    }),
-  );
   const bridge = createBridge(port, forgetInvitation);
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
@@ -123,6 +129,14 @@ export function openChat(
   const tapped = tapTargetIn(location.hash);
   if (tapped !== null) void bridge.selectGroup({ group: tapped.group });
   const chat = createChatStore(bridge, lastScreen);
+  // A newcomer's service worker would take the line and the processor from the worker's start and from the join.
+  const joined = behindForm?.opened.then(() => waitAtMost(untilMessages(chat), JOIN_HEAD_START_MS));
+  void Promise.resolve(joined).then(() =>
+    updates.watch(link !== null, {
+      onReady: () => usePage.setState({ isUpdateReady: true }),
+      onReplaced: () => void installUpdate(),
+    }),
+  );
   followLanguage(chat);
   onNotificationTap(createTapHandler(chat));
   chat.store.subscribe(({ status }, before) => {
@@ -162,11 +176,6 @@ function ChatPage(props: {
   const isEmptyHomeScreenApp = useChat(
     ({ app }) => isIphoneHomeScreenApp && app.groups.length === 0 && app.selected === null,
   );
-  const hasScreen = useChat(({ phase }) => phase.kind !== 'loading');
-  // A newcomer's worker loads while they type a name.
-  useEffect(() => {
-    if (hasScreen) props.worker.load();
-  }, [hasScreen, props.worker]);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
     document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;

@@ -1,16 +1,15 @@
 /**
- * The offer to put the page on the Home Screen: a hint after the user's first message, until they answer it or leave the chat,
- * and an item in the conversation's menu. An iPhone has icon-hints.tsx in place of this hint.
+ * The offer to put the page on the Home Screen: a hint after the user's first message, until they answer it or leave the chat.
+ * An iPhone has icon-hints.tsx in place of this hint.
  */
 import { SquarePlus } from 'lucide-react';
 import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { isIphoneHomeScreenApp, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
-import { IsConversationCovered } from '../../../renderer/features/shell/chat-window.tsx';
+import { IsConversationCovered } from '../../../renderer/features/shell/host-slots.ts';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
-import { MenuItem } from '../../../renderer/ui/menu/menu-item.tsx';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { pageTexts } from '../i18n/texts.ts';
 
@@ -50,7 +49,7 @@ export function closeInstallPrompt(): void {
   localStorage.setItem(ANSWERED_KEY, 'yes');
 }
 
-function useCanInstall(): boolean {
+export function useCanInstall(): boolean {
   const isPhoneTab =
     useMediaQuery('(pointer: coarse) and (display-mode: browser)') && !isIphoneHomeScreenApp;
   const hasPersistentLog = useChat(({ app }) => app.capabilities.retention === 'everything');
@@ -102,9 +101,4 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
       </ComposerHint>
     </div>
   );
-}
-
-export function InstallMenuItem() {
-  if (!useCanInstall()) return null;
-  return <MenuItem Icon={SquarePlus} label={pageTexts().install.menu} onClick={install} />;
 }

@@ -11,6 +11,7 @@ import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
 import { createPartLoader } from '../part-loader.ts';
 import { tapTargetIn } from '../push-messages.ts';
+import { loadScreens } from './deferred/load-screens.ts';
 import { buildSetting } from './document.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
@@ -55,7 +56,7 @@ export type Launch =
       readonly headStart: Promise<HeadStart | null>;
     };
 
-/** What the page can show before the worker has started. For a newcomer, the worker is not loaded yet. */
+/** What the page can show before the worker has started. A newcomer's worker is still to be downloaded. */
 type HeadStart = CachedScreen | { readonly kind: 'newcomer'; readonly retention: Retention };
 
 export type CachedScreen = LastScreen & { readonly kind: 'cached' };
@@ -115,15 +116,20 @@ function properOrigin(): string {
   return new URL(forwarder ?? location.href).origin;
 }
 
-/** Also loads the worker, except for a newcomer. It need not wait for the tab lock, since it touches no storage before `start`. */
+/** Also loads the worker and, except for a newcomer, the groups' screens. The worker need not wait for the tab lock, since it touches no storage before `start`. */
 async function findHeadStart(
   { acceptedAs: name, inviteLink, parcel, tapped }: PageInfo,
   worker: WorkerClient,
 ): Promise<HeadStart | null> {
   const needsForm = name === null && inviteIn(inviteLink ?? '') !== null;
   const retention = needsForm ? await retentionOfNewcomer() : null;
-  if (retention !== null) return { kind: 'newcomer', retention };
+  if (retention !== null) {
+    // The texts are the page's last request, so the worker's files follow without a pause on the line.
+    void hasTexts.then((isLoaded) => isLoaded && worker.load());
+    return { kind: 'newcomer', retention };
+  }
   worker.load();
+  loadScreens();
   if (inviteLink !== null || parcel !== null || hasTaps()) return null;
   const screen = await readLastScreen(BUILD, tapped);
   if (screen === null) return null;

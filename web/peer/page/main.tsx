@@ -14,6 +14,7 @@ import { must } from '../../../shared/util/assert.ts';
 import type { TabObstacle } from '../messages.ts';
 import { StorageAdviceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
 import { askAboutHistory, closeWorker, openChat } from './chat.tsx';
+import { loadScreens } from './deferred/load-screens.ts';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
 import { type LaunchDecision, type Launch, hasTexts, launch } from './launch.ts';
@@ -66,8 +67,7 @@ async function showChat({
   let isWaiting = true;
   void headStart.then((found) => {
     const early = found?.kind === 'newcomer' ? earlyFormOf(pageInfo, found.retention) : found;
-    if (early === null) return worker.load();
-    if (!isWaiting) return;
+    if (early === null || !isWaiting) return;
     isWaiting = false;
     if (early.kind === 'form') waitFor(BEHIND_FORM_MS);
     root.render(openChat(worker, notifications, early, onOpen));
@@ -77,6 +77,7 @@ async function showChat({
     if (['started', 'stopped', 'retired'].includes(event.kind)) isWaiting = false;
     if (event.kind === 'stopped') showObstacle(event.obstacle);
     else if (event.kind === 'files-closed') void closeWorker(worker).then(() => reloadWith(null));
+    else if (event.kind === 'loaded') loadScreens();
     else if (event.kind === 'part') trackPart(event.url, event.isMissing);
     else if (event.kind === 'long-history') askAboutHistory(event);
     else if (event.kind === 'retired')

@@ -2,7 +2,7 @@
 import type { WebRtcCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
-import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
+import type { EntryMessage, TabObstacle, WorkerCall, WorkerMessage } from '../messages.ts';
 
 /** The worker's messages that wait for {@link WorkerClient.listen}. WebRTC commands and pushes never wait. */
 type QueuedMessage = Exclude<WorkerMessage, { kind: 'push' | 'webrtc' }>;
@@ -18,21 +18,17 @@ interface PendingCall {
 export class WorkerClient {
   onWebRtc: ((command: WebRtcCommand) => void) | null = null;
   pushTransport: PushTransport | null = null;
-  #worker: Worker | null = null;
-  /** Messages told before {@link load} was called. */
-  readonly #unsent: PageMessage[] = [];
+  readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #pendingCalls = new Map<number, PendingCall>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
   /** Messages received before {@link listen} was called. */
   readonly #early: QueuedMessage[] = [];
   #onPageEvent: ((event: PageEvent) => void) | null = null;
+  #isLoading = false;
   #hasEnded = false;
   #lastId = 0;
 
-  /** Requests the worker's code, once. */
-  load(): void {
-    if (this.#worker !== null || this.#hasEnded) return;
-    this.#worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
+  constructor() {
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => {
       if (data.kind === 'webrtc') this.onWebRtc?.(data.command);
       else if (data.kind === 'push')
@@ -45,7 +41,12 @@ export class WorkerClient {
     this.#worker.addEventListener('error', ({ message = '' }: Partial<ErrorEvent>) =>
       this.stop({ kind: message === '' ? 'not-loaded' : 'crashed', reason: message }),
     );
-    for (const message of this.#unsent.splice(0)) this.tell(message);
+  }
+
+  /** Requests the worker's code and SQLite, once. */
+  load(): void {
+    if (!this.#isLoading) this.tell({ kind: 'load' });
+    this.#isLoading = true;
   }
 
   /** Delivers the messages so far in order, so a listener that subscribes at `started` misses no event. */
@@ -59,9 +60,8 @@ export class WorkerClient {
     this.#receive({ kind: 'stopped', obstacle });
   }
 
-  tell(message: PageMessage): void {
-    if (this.#worker === null) this.#unsent.push(message);
-    else this.#worker.postMessage(message, []);
+  tell(message: EntryMessage): void {
+    this.#worker.postMessage(message, []);
   }
 
   ask(call: WorkerCall): Promise<unknown> {
@@ -81,7 +81,7 @@ export class WorkerClient {
 
   /** Ends the worker at once, as a killed browser would. */
   terminate(): void {
-    this.#worker?.terminate();
+    this.#worker.terminate();
   }
 
   /** `stopped` and `retired` terminate the worker; any later message is dropped. */

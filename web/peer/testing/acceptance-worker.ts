@@ -10,11 +10,13 @@ import { files } from '../platform/files.ts';
 import { rows } from '../platform/rows.ts';
 import { runtime } from '../platform/runtime.ts';
 import { sql } from '../platform/sql.ts';
+import { startSqlite } from '../platform/storage/databases.ts';
 import { mount } from '../platform/storage/mount.ts';
+import { compileSqlite } from '../platform/storage/sqlite-module.ts';
 import { workers } from '../platform/workers.ts';
 import { describe, runTests } from './vitest-in-worker.ts';
 
-const { databases, retention, tree } = await mount(() => undefined);
+const { databases, retention, tree } = await mount(() => undefined, startSqlite(compileSqlite()));
 // The suites open databases without a storage server, which would make room for them.
 for (let i = 0; i < 4; i++) await databases.reserveFor(`spare-${i}`);
 

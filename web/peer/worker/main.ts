@@ -29,12 +29,6 @@ Object.assign(globalThis, {
   ),
 });
 
-/** Loads while the page takes the tab lock. */
-const sqlite = startSqlite();
-sqlite.catch((error: unknown) =>
-  post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: String(error) } }),
-);
-
 /** Null without OPFS. */
 let areFilesOpen: (() => boolean) | null = null;
 let wereFilesClosed = false;
@@ -75,7 +69,10 @@ function warmUp(): void {
   db.close();
 }
 
-async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
+async function start(
+  pageInfo: PageInfo,
+  sqlite: ReturnType<typeof startSqlite>,
+): Promise<BrowserHost | null> {
   setAppLanguage('system', pageInfo.language);
   const hasTexts = loadCatalogue('system', pageInfo.language);
   try {
@@ -122,8 +119,6 @@ function obstacleOf(error: unknown): TabObstacle {
   return { kind, reason: String(error) };
 }
 
-let host: Promise<BrowserHost | null> = Promise.resolve(null);
-
 // Any other uncaught exception reaches the page, which ends this worker.
 addEventListener('error', (event) => {
   if (!(event.error instanceof ContainedBug)) return;
@@ -131,8 +126,17 @@ addEventListener('error', (event) => {
   consoleLogger.error('bug', { reason: event.error.stack ?? event.error.message });
 });
 
-addEventListener('message', ({ data }: MessageEvent<PageMessage>) => {
-  if (data.kind === 'returned') checkFiles();
-  if (data.kind === 'start') host = start(data.pageInfo);
-  else void host.then((started) => started?.receive(data));
-});
+/** Starts SQLite, while the page takes the tab lock. Returns the receiver of the page's messages. */
+export function serve(compiled: Promise<WebAssembly.Module>): (message: PageMessage) => void {
+  post({ kind: 'loaded' });
+  const sqlite = startSqlite(compiled);
+  sqlite.catch((error: unknown) =>
+    post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: String(error) } }),
+  );
+  let host: Promise<BrowserHost | null> = Promise.resolve(null);
+  return (message) => {
+    if (message.kind === 'returned') checkFiles();
+    if (message.kind === 'start') host = start(message.pageInfo, sqlite);
+    else void host.then((started) => started?.receive(message));
+  };
+}

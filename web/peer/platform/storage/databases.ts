@@ -13,11 +13,25 @@ const FILES_PER_GROUP = 2 * FILES_PER_DATABASE;
 const SPARE_FILES = 4;
 const SUFFIXES = ['', '-wal', '-journal'];
 
-export function startSqlite(): Promise<Sqlite3Static> {
+/** The types of sqlite-wasm leave out Emscripten's options. */
+type SqliteLoader = (options: {
+  instantiateWasm(
+    imports: WebAssembly.Imports,
+    done: (instance: WebAssembly.Instance) => void,
+  ): void;
+}) => Promise<Sqlite3Static>;
+
+/** `compiled` comes from sqlite-module.ts. */
+export function startSqlite(compiled: Promise<WebAssembly.Module>): Promise<Sqlite3Static> {
   // The other file systems of sqlite-wasm would start workers of their own.
   const vfs = { kvvfs: true, opfs: true, 'opfs-vfs': true, 'opfs-wl': true };
   Object.assign(globalThis, { sqlite3ApiConfig: { disable: { vfs } } });
-  return loadSqlite();
+  return new Promise((resolve, reject) => {
+    (loadSqlite as SqliteLoader)({
+      instantiateWasm: (imports, done) =>
+        void compiled.then((module) => WebAssembly.instantiate(module, imports)).then(done, reject),
+    }).then(resolve, reject);
+  });
 }
 
 /** Rejects if the browser has no OPFS for this page, or another worker keeps its files. */

@@ -5,7 +5,7 @@
 import { must } from '../../../../shared/util/assert.ts';
 import type { Retention } from '../../../../shared/ipc/capabilities.ts';
 import type { Blobs } from './blobs.ts';
-import { Databases, openPool, startSqlite } from './databases.ts';
+import { Databases, openPool, type startSqlite } from './databases.ts';
 import { fileError, FileTree } from './file-tree.ts';
 import { type HandleProbe, openHandleProbe } from './handle-probe.ts';
 import { indexedDbBlobs } from './indexed-db-blobs.ts';
@@ -37,7 +37,7 @@ export function mounted(): MountedStorage {
 /** Rejects if the browser can store nothing. */
 export async function mount(
   onLost: (loss: StorageLoss) => void,
-  starting: ReturnType<typeof startSqlite> = startSqlite(),
+  starting: ReturnType<typeof startSqlite>,
 ): Promise<MountedStorage> {
   const earlierProbe = (await hasOpfsBlobs()) ? await openHandleProbe() : null;
   // Opening IndexedDB writes too: see `LeasedDatabase.isDiskFull`.
