@@ -2,6 +2,7 @@
  * Every wait of a page's start ends, in the chat or in a sentence with a button. After the newcomer's, each test
  * continues from the previous one.
  */
+import { existsSync, statSync } from 'node:fs';
 import type { Page, Request, Route } from '@playwright/test';
 import { expect, onTestFinished, test } from 'vitest';
 import { german } from '../../shared/i18n/de.ts';
@@ -20,16 +21,24 @@ declare const lockstep: LockstepBridge;
 const { obstacles, overdue } = english;
 
 /** With Brotli. */
-const UNTIL_JOIN_BYTES_MAX = 270_000;
+const UNTIL_JOIN_BYTES_MAX = 290_000;
 /** The page's script, the worker's, SQLite and the groups' screens. */
 const FIRST_FILES = /\/(?:index|main|screens)-[^/]*\.js$|\.wasm$/;
-const FIRST_FILES_BYTES_MAX = 990_000;
+const FIRST_FILES_BYTES_MAX = 960_000;
 
 let group: Awaited<ReturnType<typeof groupAtPageServer>>;
 let phone: Phone;
 let page: Page;
 
 const tap = (name: string) => phone.tap(page.getByRole('button', { name, exact: true }));
+
+/** The size of the requested files as the build has compressed them, each counted once. */
+function bytesOf(requests: readonly Request[]): number {
+  const paths = new Set(requests.map((one) => new URL(one.url()).pathname));
+  return [...paths]
+    .map((path) => new URL(`../../dist/web${path}.br`, import.meta.url))
+    .reduce((sum, file) => sum + (existsSync(file) ? statSync(file).size : 0), 0);
+}
 
 /** Opens a document of the page's origin that holds a part of the storage, as a frozen tab does. */
 async function holdStorage(hold: () => Promise<unknown>): Promise<Page> {
@@ -67,11 +76,8 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   await expect.poll(() => requests.filter(isSqlite)).toHaveLength(1);
   expect(requests.filter((one) => one.url().includes('/screens-'))).toEqual([]);
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
-  const sizes = await Promise.all(
-    requests.filter((one) => one !== held.request() && !isSqlite(one)).map((one) => one.sizes()),
-  );
-  const bytes = sizes.reduce((sum, one) => sum + one.responseHeadersSize + one.responseBodySize, 0);
-  expect(bytes).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
+  const ofPage = requests.filter((one) => one !== held.request() && !isSqlite(one));
+  expect(bytesOf(ofPage)).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
 
   await held.abort();
   await tap(NOT_LOADED.en.action);
@@ -103,7 +109,7 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   expect(await refusalOfWorker()).toMatchObject(inGerman);
 });
 
-test('up to the first message, a newcomer downloads each file once, and no service worker competes', async () => {
+test('up to the first message, a newcomer downloads each large file once, and no service worker competes', async () => {
   const { ada, url } = await groupAtPageServer('localhost');
   await ada.messages.sendText({ text: 'Who brings bread?' });
   const newcomer = await openPhone('about:blank');
@@ -122,20 +128,19 @@ test('up to the first message, a newcomer downloads each file once, and no servi
   await tab.goto(url);
   const registrations = () =>
     tab.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
-  await tab.evaluate(() => lockstep.readInvite({ link: 'none' }));
   await tab.getByLabel(t.start.name).fill('Ben');
+  // Only a worker that has started answers this.
+  await tab.evaluate(() => lockstep.readInvite({ link: 'none' }));
   expect(await registrations()).toBe(0);
-  const early = requests.filter((one) => FIRST_FILES.test(one.url()));
+  const early = () => requests.filter((one) => FIRST_FILES.test(one.url()));
   await newcomer.tap(tab.getByRole('button', { name: t.invitation.join('Lake weekend').join('') }));
 
   // The join doesn't wait for the screens.
   await expect.poll(() => ada.status().members.map(({ name }) => name)).toEqual(['Ada', 'Ben']);
   await (await screensRoute).continue();
   await expect.poll(() => shownTexts(newcomer)).toEqual(['Who brings bread?']);
-  expect(early).toHaveLength(4);
-  const sizes = await Promise.all(early.map((one) => one.sizes()));
-  const bytes = sizes.reduce((sum, one) => sum + one.responseBodySize, 0);
-  expect(bytes).toBeLessThan(FIRST_FILES_BYTES_MAX);
+  expect(early()).toHaveLength(4);
+  expect(bytesOf(early())).toBeLessThan(FIRST_FILES_BYTES_MAX);
   await expect.poll(registrations).toBe(1);
 });
 

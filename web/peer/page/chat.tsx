@@ -21,9 +21,9 @@ import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
+import { InstallMenuItem } from './deferred/install-menu-item.tsx';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallHint, useInstallPrompt } from './install-hint.tsx';
-import { InstallMenuItem } from './install-menu-item.tsx';
 import {
   forgetInvitation,
   groupNameIn,

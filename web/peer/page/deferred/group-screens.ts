@@ -13,4 +13,4 @@ export { JoiningWindow } from '../../../../renderer/features/onboarding/joining-
 export { RestoreRefusedNotice } from '../../../../renderer/features/recovery/recovery-banners.tsx';
 export { ChatWindow } from '../../../../renderer/features/shell/chat-window.tsx';
 export { DialogOutlet } from '../../../../renderer/features/shell/dialog-outlet.tsx';
-export { InstallMenuItem } from '../install-menu-item.tsx';
+export { InstallMenuItem } from './install-menu-item.tsx';

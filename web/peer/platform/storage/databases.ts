@@ -17,7 +17,7 @@ const SUFFIXES = ['', '-wal', '-journal'];
 type SqliteLoader = (options: {
   instantiateWasm(
     imports: WebAssembly.Imports,
-    done: (instance: WebAssembly.Instance) => void,
+    onInstance: (instance: WebAssembly.Instance) => void,
   ): void;
 }) => Promise<Sqlite3Static>;
 
@@ -28,8 +28,10 @@ export function startSqlite(compiled: Promise<WebAssembly.Module>): Promise<Sqli
   Object.assign(globalThis, { sqlite3ApiConfig: { disable: { vfs } } });
   return new Promise((resolve, reject) => {
     (loadSqlite as SqliteLoader)({
-      instantiateWasm: (imports, done) =>
-        void compiled.then((module) => WebAssembly.instantiate(module, imports)).then(done, reject),
+      instantiateWasm: (imports, onInstance) =>
+        void compiled
+          .then((module) => WebAssembly.instantiate(module, imports))
+          .then(onInstance, reject),
     }).then(resolve, reject);
   });
 }
