@@ -56,6 +56,10 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
+/** Time for a *Join* that was tapped before the start to arrive. It cancels the warm-up, which would only delay it. */
+const WARM_UP_DELAY_MS = 300;
+let warmUpTimer: ReturnType<typeof setTimeout> | undefined;
+
 /**
  * Pays one-time costs while the user types a name: the first signature builds a table, and the first verification and the first SQL
  * statements compile code.
@@ -104,7 +108,8 @@ async function start(
       postWhenSaved(storage),
     );
     post({ kind: 'started' });
-    if (pageInfo.inviteLink !== null) setTimeout(warmUp);
+    if (pageInfo.inviteLink !== null && pageInfo.acceptedAs === null)
+      warmUpTimer = setTimeout(warmUp, WARM_UP_DELAY_MS);
     return host;
   } catch (error) {
     post({ kind: 'stopped', obstacle: obstacleOf(error) });
@@ -136,6 +141,8 @@ export function serve(compiled: Promise<WebAssembly.Module>): (message: PageMess
   let host: Promise<BrowserHost | null> = Promise.resolve(null);
   return (message) => {
     if (message.kind === 'returned') checkFiles();
+    const call = message.kind === 'call' ? message.call : null;
+    if (call?.kind === 'request' && call.name === 'joinGroup') clearTimeout(warmUpTimer);
     if (message.kind === 'start') host = start(message.pageInfo, sqlite);
     else void host.then((started) => started?.receive(message));
   };
