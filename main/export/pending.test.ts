@@ -46,6 +46,20 @@ test.for([plainTextOf, webPageOf])(
   },
 );
 
+test.for([plainTextOf, webPageOf])(
+  'an export has every answer, and names its thread',
+  async (write) => {
+    const answer = { kind: 'text', text: 'At one', thread: idOf(2), isThreadOnly: true };
+    const source = sourceWith([pending(2, { kind: 'text', text: 'Lunch?' }), pending(3, answer)]);
+    const text = (await Array.fromAsync(write(source))).join('');
+    expect(text.match(/Lunch|in the thread of|At one/g)).toEqual([
+      'Lunch',
+      'in the thread of',
+      'At one',
+    ]);
+  },
+);
+
 test('10,000 pending replies are exported with one query for each 500', async () => {
   const findRows = vi.fn(async () => []);
   const replies = Array.from({ length: 10_000 }, (_, i) =>
@@ -54,3 +68,16 @@ test('10,000 pending replies are exported with one query for each 500', async ()
   const text = (await Array.fromAsync(plainTextOf(sourceWith(replies, findRows)))).join('');
   expect([text.match(/Yes/g).length, findRows.mock.calls.length]).toEqual([10_000, 20]);
 });
+
+test.for([plainTextOf, webPageOf])(
+  'an export sets a program apart from its member',
+  async (write) => {
+    const source = sourceWith([
+      pending(2, { kind: 'text', text: 'Built', program: '<Ada>' }),
+      pending(3, { kind: 'text', text: 'Thanks', replyTo: idOf(2) }),
+    ]);
+    const text = (await Array.fromAsync(write(source))).join('');
+    const name = write === webPageOf ? '&lt;Ada&gt;' : '<Ada>';
+    expect(text.split(`Program “${name}” via Ada`)).toHaveLength(3);
+  },
+);

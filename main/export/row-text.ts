@@ -5,6 +5,7 @@ import type { PersonKey, TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
+import { senderLabelOf } from '../../shared/sender.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const CONTROLS = /(?![\n\t])\p{Cc}/gu;
@@ -16,6 +17,11 @@ export type Names = DisplayNames;
 
 export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.common.somebody;
+}
+
+/** The name above a message, which a program may have posted. */
+export function exportedSender(names: Names, row: Row): string {
+  return senderLabelOf(row, exportedName(names, row.author));
 }
 
 /** The attachment's kind, name and size; empty if there is none. */
@@ -65,4 +71,10 @@ export function localDayAndTime(at: number): { readonly day: string; readonly ti
   if (Number.isNaN(local.getTime())) return { day: '', time: '' };
   const [day = '', time = ''] = local.toISOString().split('T');
   return { day, time: time.slice(0, 5) };
+}
+
+/** The root of a message's thread, unless the message is a plain reply to it, which says as much. */
+export function namedThreadOf(row: Row): Row['id'] | undefined {
+  if (row.kind !== 'text') return undefined;
+  return row.thread !== row.replyTo || row.isThreadOnly ? row.thread : undefined;
 }

@@ -12,15 +12,17 @@ import {
 import { FILE_STYLE, fileHtml, type PackedFiles } from './file-html.ts';
 import { TEMML_STYLE } from './formula-style.ts';
 import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
-import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
+import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml, senderHtml } from './html.ts';
 import {
   exportedFileLabel,
   exportedRowText,
   exportedTopicLabel,
   linesBelow,
   localDayAndTime,
+  namedThreadOf,
   sanitizeExportText,
 } from './row-text.ts';
+import { programOf } from '../../shared/sender.ts';
 
 const DAY_FORMAT = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
@@ -150,6 +152,7 @@ class PageWriter {
     if (previous === null || !isMessageRow(previous) || previous.author !== row.author)
       return false;
     return (
+      programOf(previous) === programOf(row) &&
       previous.topic === row.topic &&
       Math.abs(row.writtenAt - previous.writtenAt) <= SHARED_HEADER_MS
     );
@@ -164,14 +167,19 @@ class PageWriter {
     const topic = exportedTopicLabel(row, this.#topics);
     const { day, time } = localDayAndTime(writtenAt);
     const when = isOfOtherDay ? t.dates.written(day, time) : time;
-    return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
+    const picture = programOf(row) === undefined ? pictureOf(this.#pictures, author) : '';
+    return `<header>${picture}<b>${senderHtml(this.#names, row)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: ExportRowBatch['replyTargets']): string {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
     const parent = row.replyTo === undefined ? undefined : answered.get(row.replyTo);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
+    const root = answered.get(namedThreadOf(row) ?? '');
     return [
+      ...(root === undefined
+        ? []
+        : [small(t.exported.inThread(rowLinkHtml(this.#names, root)).join(''))]),
       ...(parent === undefined
         ? []
         : [small(t.exported.to(rowLinkHtml(this.#names, parent)).join(''))]),

@@ -31,6 +31,8 @@ export type StoredRow = [
   more: string | null,
   topic: TopicId | null,
   movedAt: Seq | null,
+  threadRoot: Uint8Array | null,
+  staysInThread: 0 | 1,
 ];
 
 /** SQL for the key of a row's author. */
@@ -41,10 +43,23 @@ export function isBy(key: string): string {
   return `rows.author_number IS (SELECT number FROM authors WHERE key = ${key})`;
 }
 
+/** Like {@link isBy}, but false for what a program has posted through that author's peer. */
+export function isWrittenBy(key: string): string {
+  return `(${isBy(key)} AND more ->> 'isByProgram' IS NULL)`;
+}
+
 const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
-export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic, moved_at`;
+/** The column `topic` of an answer that stays in its thread. The counts of topics thus number the rows without such answers too. */
+export const IN_THREAD = '';
+
+export const STAYS_IN_THREAD = `topic IS '${IN_THREAD}'`;
+
+/** SQL for a row's topic. An answer that stays in its thread has that of its root, so a move of the root rewrites no answer. */
+export const TOPIC = `CASE WHEN ${STAYS_IN_THREAD} THEN (SELECT root.topic FROM rows AS root WHERE root.id = rows.thread) ELSE topic END`;
+
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, ${TOPIC}, moved_at, thread, ${STAYS_IN_THREAD}`;
 
 /**
  * Indexed by the stored `kind` code. Messages that can be unread come first, then the other messages.
@@ -90,6 +105,7 @@ export const CAN_BE_UNREAD = `(kind < ${HIDDEN_ROW} OR ${IS_MISSED_CALL})`;
 const IN_COLUMNS: ReadonlySet<string> = new Set([
   'author',
   'id',
+  'isThreadOnly',
   'kind',
   'rowIndex',
   'protocolEventsBefore',
@@ -133,6 +149,7 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt: 
     ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== null && { arrivedAt }),
+    ...(isText && row.program !== undefined && { isByProgram: true }),
     ...(!isText &&
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
   };
@@ -149,13 +166,31 @@ function jsonOf(fields: object): string | null {
 }
 
 function fieldsIn(more: string): object {
-  const { protocol, ...fields } = JSON.parse(more) as { readonly protocol?: object };
+  const {
+    isByProgram: _,
+    protocol,
+    ...fields
+  } = JSON.parse(more) as { readonly isByProgram?: true; readonly protocol?: object };
   const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
   return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }
 
 export function rowOf(stored: StoredRow): Row {
-  const [rowIndex, seq, id, kind, author, sentAt, body, , more, topic, movedAt] = stored;
+  const [
+    rowIndex,
+    seq,
+    id,
+    kind,
+    author,
+    sentAt,
+    body,
+    ,
+    more,
+    topic,
+    movedAt,
+    root,
+    staysInThread,
+  ] = stored;
   const base = {
     rowIndex,
     seq,
@@ -166,6 +201,8 @@ export function rowOf(stored: StoredRow): Row {
     ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
     ...(topic !== null && movedAt !== null && { isMoved: true }),
+    ...(root !== null && { threadRoot: idOf(root) }),
+    ...(staysInThread === 1 && { staysInThread: true }),
     kind: KINDS[kind],
   };
   return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadIn(body) } : base) as Row;

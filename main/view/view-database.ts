@@ -5,9 +5,7 @@
  */
 import { sql, type SqlDatabase } from '#platform/sql';
 import { titleOfOccurrence } from '../../shared/i18n/event-text.ts';
-import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
-import { isImportant } from '../../shared/notifications.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
@@ -25,27 +23,28 @@ import type {
   ListVersion,
   MessageDetails,
   SkippedRows,
-  Unread,
 } from '../../shared/view/query-results.ts';
 import {
   isMessageRow,
+  type RowFilter,
   type RowIndex,
   type ProtocolSummary,
   type Row,
-  UNREAD_MAX,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../shared/view/seats.ts';
 import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { wallNow } from '../util/clock.ts';
+import { ArchiveIndex, type ArchiveSlice, type SliceOutcome } from './archive-index.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable, type Steps } from './lists-table.ts';
+import { MentionsTable } from './mentions-table.ts';
+import { NewsQueries } from './news-queries.ts';
 import { OpenLists } from './open-lists.ts';
 import { ProofsTable } from './proofs-table.ts';
-import { RepliesIndex } from './replies-index.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -55,15 +54,16 @@ import {
   COLUMNS,
   HIDDEN_ROW,
   idBytes,
-  isBy,
+  isWrittenBy,
   keyBytes,
   TEXT_ROW,
   IS_LIST,
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
+import { ThreadsIndex } from './threads-index.ts';
 import { TopicUnreadCounts } from './topic-unread.ts';
-import { TopicsTable } from './topics-table.ts';
+import { countedFor, TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
 import {
   createViewSchema,
@@ -71,7 +71,7 @@ import {
   stateAsStored,
   type StoredFoldState,
 } from './view-file.ts';
-import type { ViewSearchQuery, UnreadQuery, UnreadRowList } from './view-messages.ts';
+import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import { listAt, pickedListsOf } from '../../shared/view/series.ts';
 import type { SeqRange } from '../../shared/holes/holes.ts';
@@ -79,13 +79,12 @@ import type { SeqRange } from '../../shared/holes/holes.ts';
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
 
-/** Unread messages that are listed although they are not important. The rest is only counted, since reading a row verifies its signature. */
-const UNREAD_ROWS_LISTED = 20;
-
 /** A transaction is committed after this many rows, even if more are coming. */
 const TRANSACTION_ROWS = 20_000;
 
 export class ViewDatabase {
+  readonly archives: ArchiveIndex;
+  readonly news: NewsQueries;
   readonly #db: SqlDatabase;
   readonly #sql: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
@@ -110,12 +109,15 @@ export class ViewDatabase {
       hidden: new HiddenTable(db),
       lists: new ListsTable(db),
       proofs: new ProofsTable(db, this.#signatures),
-      replies: new RepliesIndex(db),
+      mentions: new MentionsTable(db),
+      threads: new ThreadsIndex(db),
       topics: new TopicsTable(db),
       search: new SearchIndex(db, () => this.#state.indexed),
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
     this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
+    this.archives = new ArchiveIndex(db);
+    this.news = new NewsQueries(this, this.#tables, this.#unread);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
     this.#state = state;
@@ -204,6 +206,7 @@ export class ViewDatabase {
     this.#tables.hidden.applyAfter(view.rowCount);
     this.#tables.search.flush();
     this.#tables.search.addDaysAfter(view.rowCount);
+    this.archives.addRowsAfter(view.rowCount);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#countWritten(updates.length);
     const modified = [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
@@ -229,6 +232,20 @@ export class ViewDatabase {
     this.#tables.search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
     this.#countWritten(to - indexed);
+    return true;
+  }
+
+  indexArchive(slice: ArchiveSlice): SliceOutcome {
+    this.#begin();
+    return this.archives.add(slice);
+  }
+
+  /** Does one step of removing deleted archives from the disk. False if none was left. */
+  purgeArchives(): boolean {
+    if (!this.archives.mustPurge) return false;
+    this.#begin();
+    if (this.archives.purge()) this.#writer.hasErased = true;
+    this.commit();
     return true;
   }
 
@@ -273,72 +290,28 @@ export class ViewDatabase {
     return low;
   }
 
-  /** The newest chat message or call; null if there is none. */
-  newest(): Row | null {
-    const stored = this.#sql.newest.get() as StoredRow | undefined;
+  /** The newest chat message or call in the view of all topics; null if there is none. */
+  newest(filter: Exclude<RowFilter, TopicId>): Row | null {
+    const count = this.countIn(filter);
+    const range = { from: Math.max(1, count), limit: 1 };
+    const [last = 0] =
+      count === this.rowCount
+        ? [count]
+        : this.#tables.topics.rowIndexesFrom(filter, range, this.rowCount);
+    const stored = this.#sql.newest.get({ last, ...parametersOf(filter) }) as StoredRow | undefined;
     return stored === undefined ? null : this.#read(stored);
   }
 
-  /** Counts the messages by others strictly between two row indexes. */
-  messagesBetween(after: RowIndex, before: RowIndex, selfPerson: PersonKey): SkippedRows | null {
-    const found = this.#sql.between.get(after, before, keyBytes(selfPerson));
-    const [count, first] = found as [number, RowIndex | null];
-    return first === null ? null : { count, first };
-  }
-
-  /** Unread messages by others. For a topic, `first` is a position within it. */
-  unread(request: UnreadQuery): Unread {
-    const { muted = [], topic } = request;
-    const found = this.#unread.find(request).flatMap(([rowIndex, mayMentionOrReply]) => {
-      const [row] = mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
-      const isMention = row !== undefined && this.#isMention(row, request);
-      const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
-      return isMuted ? [] : [{ rowIndex, isMention }];
-    });
-    const rowIndex = found[0]?.rowIndex ?? null;
-    const first =
-      rowIndex === null || topic === undefined ? rowIndex : this.countIn(topic, rowIndex) + 1;
-    const mentions = found.filter(({ isMention }) => isMention).length;
-    return { count: found.length, first, mentions };
-  }
-
-  unreadRows(request: UnreadQuery): UnreadRowList {
-    const { muted = [] } = request;
-    const rows: Row[] = [];
-    let [others, unlisted] = [0, 0];
-    for (const [rowIndex, mayMentionOrReply] of this.#unread.find(request, UNREAD_MAX, 'last')) {
-      const hasRoom = others < UNREAD_ROWS_LISTED;
-      const [row] = hasRoom || mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
-      if (row !== undefined && this.#isMention(row, request)) rows.push(row);
-      else if (muted.includes(row?.topic ?? '')) continue;
-      else if (row === undefined || !hasRoom) unlisted += 1;
-      else {
-        rows.push(row);
-        others += 1;
-      }
-    }
-    const all = [...rows, ...this.#mentionedByEdit(request)].toSorted((a, b) => a.seq - b.seq);
-    const parentIds = all.flatMap((row) => (row.kind === 'text' && row.replyTo) || []);
-    const parents = new Map(this.find(parentIds).map(({ author, id }) => [id, author]));
-    return { rows: all, parents, unlisted };
-  }
-
-  /** The messages that did not mention the user when they read them, and do now. */
-  #mentionedByEdit({ after, except, readIn = {}, selfPerson }: UnreadQuery): readonly Row[] {
-    const ids = this.#tables.changes
-      .editsAfter(after, UNREAD_MAX)
-      .filter((edit) => isMentioned(edit, selfPerson) && !except.includes(edit.id))
-      .map(({ message }) => message);
-    return this.find([...new Set(ids)]).filter((row) => {
-      if (row.kind !== 'text' || row.author === selfPerson) return false;
-      const read = this.#tables.changes.versionAt(
-        row.id,
-        Math.max(after, readIn[row.topic ?? ''] ?? 0),
-      );
-      const wasMentioned =
-        (read?.kind === 'text' || read?.kind === 'edit') && isMentioned(read, selfPerson);
-      return !wasMentioned && isMentioned(row, selfPerson);
-    });
+  /** Counts the messages by others strictly between two row indexes. With a filter, `first` is a position within it. */
+  messagesBetween(
+    range: { readonly after: RowIndex; readonly before: RowIndex },
+    selfPerson: PersonKey,
+    filter?: RowFilter,
+  ): SkippedRows | null {
+    const parameters = { ...range, ...parametersOf(filter), self: keyBytes(selfPerson) };
+    const [count, first] = this.#sql.between.get(parameters) as [number, RowIndex | null];
+    if (first === null) return null;
+    return { count, first: filter === undefined ? first : this.countIn(filter, first) + 1 };
   }
 
   /** See {@link TopicUnreadCounts.of}. */
@@ -346,25 +319,32 @@ export class ViewDatabase {
     return this.#topicUnread.of(topics, request);
   }
 
-  /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
-  rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
-    const rowIndexes = JSON.stringify(this.#tables.topics.rowIndexesFrom(topic, from, limit));
-    const found = this.#sql.readAt.all(rowIndexes) as StoredRow[];
-    return found.map((stored, i) => ({
-      ...this.#read(stored),
-      rowIndex: from + i,
-      protocolEventsBefore: null,
-    }));
+  /** Up to `limit` rows of a filter from a position on. Their `rowIndex` is their position there. */
+  rowsIn(filter: RowFilter | undefined, from: RowIndex, limit: number): Row[] {
+    if (filter === undefined || this.countIn(filter) === this.rowCount)
+      return this.rows(from, limit);
+    const rowIndexes = this.#tables.topics.rowIndexesFrom(filter, { from, limit }, this.rowCount);
+    return this.rowsAt(rowIndexes).map((row, i) => this.atPosition(filter, row, from + i));
   }
 
-  /** The number of a topic's rows before a row index; by default, all of them. */
-  countIn(topic: TopicId, before: RowIndex = this.rowCount + 1): number {
-    return this.#tables.topics.countBefore(topic, before);
+  /** A row as a filter shows it. A topic has no protocol events. */
+  atPosition(filter: RowFilter, row: Row, rowIndex: RowIndex): Row {
+    return { ...row, rowIndex, ...(typeof filter === 'string' && { protocolEventsBefore: null }) };
   }
 
-  /** A counter that changes whenever the positions of this topic's rows may have changed. */
-  shiftsIn(topic: TopicId): number {
-    return this.#tables.topics.shiftsIn(topic);
+  rowsAt(rowIndexes: readonly RowIndex[]): Row[] {
+    const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
+    return found.map((stored) => this.#read(stored));
+  }
+
+  /** The number of a filter's rows before a row index; by default, all of them. */
+  countIn(filter: RowFilter, before: RowIndex = this.rowCount + 1): number {
+    return this.#tables.topics.countBefore(filter, before);
+  }
+
+  /** A counter that changes whenever the positions of this filter's rows may have changed. */
+  shiftsIn(filter: RowFilter): number {
+    return this.#tables.topics.shiftsIn(filter);
   }
 
   newestByAuthor(upTo: Seq): Record<PersonKey, MessageId> {
@@ -407,11 +387,10 @@ export class ViewDatabase {
     });
   }
 
-  /** The newest `limit` direct and indirect replies to a message with a seq below `before`, in log order. */
+  /** The newest `limit` answers in a thread with a seq below `before`, in log order. */
   thread(root: MessageId, before: Seq, limit: number): Row[] {
-    const rowIndexes = this.#tables.replies.threadOf(idBytes(root), before, limit);
-    const found = this.#sql.readAt.all(JSON.stringify(rowIndexes)) as StoredRow[];
-    return found.map((stored) => this.#read(stored));
+    const { threads } = this.#tables;
+    return this.rowsAt(threads.answersTo(idBytes(root), this.rowIndexOf(before), limit));
   }
 
   /** Null for a message that is not final. */
@@ -465,8 +444,8 @@ export class ViewDatabase {
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
   #read(stored: StoredRow, upTo = this.seq, steps: Steps = 'all'): Row {
     const signed = this.#readSigned(stored);
-    const replyCount = isMessageRow(signed) ? this.#tables.replies.countOf(stored[2]) : 0;
-    const row = replyCount === 0 ? signed : { ...signed, replyCount };
+    const summary = isMessageRow(signed) ? this.#tables.threads.summaryOf(stored[2]) : null;
+    const row = summary === null ? signed : { ...signed, ...summary };
     if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
     const changes = this.#tables.changes.of(row.id, stored[4]);
@@ -489,15 +468,10 @@ export class ViewDatabase {
     return hasValidSignature ? row : { ...row, mayBeForged: true };
   }
 
-  #isMention(row: Row, reader: UnreadQuery): boolean {
-    if (row.kind !== 'text') return false;
-    const [parent] = row.replyTo === undefined ? [] : this.find([row.replyTo]);
-    return isImportant(row, reader, parent?.author);
-  }
-
   #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {
     this.#topicUnread.invalidate(modified, lastOld);
     this.#openLists.invalidate(modified);
+    this.archives.onRowsModified(modified);
   }
 
   #begin(): void {
@@ -510,6 +484,14 @@ export class ViewDatabase {
   }
 }
 
+/** SQL for `passesFilter`, with the parameters of {@link parametersOf}. */
+const PASSES_FILTER = `coalesce(topic IN (SELECT value FROM json_each(@counted)), 0) = @isTopic`;
+
+function parametersOf(filter: RowFilter | undefined) {
+  const counted = JSON.stringify(filter === undefined ? [] : countedFor(filter));
+  return { counted, isTopic: Number(typeof filter === 'string') };
+}
+
 function prepare(db: SqlDatabase) {
   const rowsWhere = (rest: string) => db.prepare(`SELECT ${COLUMNS} FROM rows WHERE ${rest}`).raw();
   return {
@@ -520,12 +502,14 @@ function prepare(db: SqlDatabase) {
     readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND ${IS_LIST}`),
-    newest: rowsWhere(`kind IN (${TEXT_ROW}, ${CALL_ROW}) ORDER BY place DESC LIMIT 1`),
+    newest: rowsWhere(
+      `place <= @last AND kind IN (${TEXT_ROW}, ${CALL_ROW}) AND ${PASSES_FILTER} ORDER BY place DESC LIMIT 1`,
+    ),
     seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND ${CAN_BE_UNREAD} AND NOT ${isBy('?')}`,
+         WHERE place > @after AND place < @before AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('@self')} AND ${PASSES_FILTER}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

@@ -40,6 +40,7 @@ import {
   withOrder,
   withPendingMessages,
   withRows,
+  withUnfitRoots,
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
@@ -96,13 +97,14 @@ type PlainField =
   | 'heldTexts'
   | 'searchRequest'
   | 'threadRoot'
+  | 'soughtAnswer'
   | 'listNotice';
 
 /** The values of the selected group's fields while no group is selected. */
 const NO_GROUP = {
   isCached: false,
   status: null,
-  topicUnread: { unread: {}, muted: {} },
+  topicUnread: { unread: {}, mentioned: {}, muted: {} },
   conversation: EMPTY_CONVERSATION,
   presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
@@ -118,6 +120,7 @@ const NO_GROUP = {
   scrollRequest: null,
   searchRequest: null,
   threadRoot: null,
+  soughtAnswer: null,
   highlightedQuery: '',
   listNotice: null,
   warning: null,
@@ -270,7 +273,11 @@ function applyReferenced(
   const referencedRows = new Map(state.referencedRows);
   for (const id of requestedIds) referencedRows.set(id, null);
   for (const row of rows) referencedRows.set(row.id, row);
-  return { ...state, referencedRows };
+  return {
+    ...state,
+    referencedRows,
+    conversation: withUnfitRoots(state.conversation, referencedRows),
+  };
 }
 
 /**
@@ -364,7 +371,7 @@ function applySnapshot(
     phase,
     presence,
     status,
-    topicUnread: snapshot.topicUnread ?? NO_GROUP.topicUnread,
+    topicUnread: { ...NO_GROUP.topicUnread, ...snapshot.topicUnread },
     verifiedKeys,
     warning,
     attention: {
@@ -374,6 +381,7 @@ function applySnapshot(
     bookmarks: new Set(snapshot.bookmarks),
     searchRequest,
     threadRoot: isSamePlace ? state.threadRoot : null,
+    soughtAnswer: isSamePlace ? state.soughtAnswer : null,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     storedDrafts:
       phase.kind === 'open' || phase.kind === 'joining'
@@ -392,7 +400,10 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
   };
 }
 
-function applyTopics(state: ChatState, { list, muted, unread }: TopicsUpdate): ChatState {
+function applyTopics(
+  state: ChatState,
+  { list, mentioned, muted, unread }: TopicsUpdate,
+): ChatState {
   const { status, topicUnread } = state;
   const topics = list && Object.values(patched(byIndex(status?.topics), list));
   return {
@@ -400,6 +411,7 @@ function applyTopics(state: ChatState, { list, muted, unread }: TopicsUpdate): C
     status: status && topics ? { ...status, topics } : status,
     topicUnread: {
       unread: patched(topicUnread.unread, unread),
+      mentioned: patched(topicUnread.mentioned, mentioned),
       muted: patched(topicUnread.muted, muted),
     },
   };
@@ -424,13 +436,10 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
 }
 
 function applyRows(state: ChatState, update: RowsUpdate): ChatState {
-  const conversation = withRowsUpdate(state.conversation, update);
-  return {
-    ...state,
-    conversation,
-    attention: attentionAfterRows(state, conversation, update),
-    referencedRows: referencedAfter(state, update.rows),
-  };
+  const referencedRows = referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]);
+  const conversation = withUnfitRoots(withRowsUpdate(state.conversation, update), referencedRows);
+  const attention = attentionAfterRows(state, conversation, update);
+  return { ...state, conversation, attention, referencedRows };
 }
 
 /** Applies changed rows to `referencedRows`, and adds the selected messages that have just become final. */

@@ -30,11 +30,14 @@ import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { Blocks } from '../../shared/view/concealment.ts';
+import { isThreadMarkKey } from '../../shared/thread-marks.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import { isServerMember } from '../../shared/mailbox/server-member.ts';
+import { isProgramMember } from '../../shared/mailbox/server-member.ts';
+import { programOf, senderLabelOf } from '../../shared/sender.ts';
+import { type Row } from '../../shared/view/row.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const OFFLINE_NAMES_MAX = 2;
@@ -57,6 +60,16 @@ export function nameOf(status: PeerStatus | null, id: PeerId): string {
 export function authorName(status: PeerStatus | null, key: DeviceOrPersonKey): string {
   const isNew = status !== null && key !== '';
   return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.common.somebody);
+}
+
+/** {@link authorName} for a message, which a program may have posted. */
+export function senderName(status: PeerStatus | null, message: Pick<Row, 'author'>): string {
+  return senderLabelOf(message, authorName(status, message.author));
+}
+
+/** Whether the user has written a message, on any of their devices. */
+export function isOwnMessage(status: PeerStatus | null, message: Pick<Row, 'author'>): boolean {
+  return isSelfPerson(status, message.author) && programOf(message) === undefined;
 }
 
 /** An author's display name, or null if it is unknown. */
@@ -115,14 +128,15 @@ function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerK
   ];
 }
 
-/** How far a person has read, in the group or in one topic, on whichever device; 0 if it is unknown. */
+/** How far a person has read, in the group, in one topic or in one thread, on whichever device; 0 if it is unknown. */
 export function readMarkOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
   topic = '',
 ): Seq {
   const markOf = (key: PeerKey): Seq =>
-    Math.max(presence.readReceipts[key] ?? 0, presence.readIn?.[key]?.[topic] ?? 0);
+    presence.readIn?.[key]?.[topic] ??
+    (isThreadMarkKey(topic) ? 0 : (presence.readReceipts[key] ?? 0));
   return Math.max(...deviceKeysOf(status, who).map(markOf));
 }
 
@@ -249,10 +263,10 @@ export function isAlone({ id, leader, peers }: PeerStatus): boolean {
   return !peers.some(isLive);
 }
 
-/** {@link listedMembersOf} without the club server. */
+/** {@link listedMembersOf} without the club server and programs. */
 export function peopleOf(status: PeerStatus): ReturnType<typeof listedMembersOf> {
   const { offline, online } = listedMembersOf(status);
-  const isHuman = ({ key }: Person): boolean => !isServerMember(status, key);
+  const isHuman = ({ key }: Person): boolean => !isProgramMember(status, key);
   return { online: online.filter(isHuman), offline: offline.filter(isHuman) };
 }
 
@@ -444,14 +458,19 @@ export const groupColours = lazyFor(
   },
 );
 
+/** The number of unread messages that mention the user, reply to them or are in their threads, in all groups. */
+export function unreadMentionsIn({ app }: ChatState): number {
+  return app.groups.reduce((sum, { mentions }) => sum + mentions, 0);
+}
+
 /** A group's unread count. The renderer keeps that of the selected group itself. */
 export function unreadIn(
   { app, attention, conversation, destination }: ChatState,
-  { ref, unread }: GroupCard,
+  { ref, unread, unreadAside = 0 }: GroupCard,
 ): number {
   // In a topic view the renderer does not see other topics' messages, so use the main process's count.
   return ref === app.selected && conversation.topic === undefined && destination === null
-    ? attention.unreadCount
+    ? attention.unreadCount + unreadAside
     : unread;
 }
 

@@ -23,7 +23,7 @@ import {
   selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
-import { isClosedToUser, shownTopic } from './topics.ts';
+import { isClosedToUser, shownTopic, topicsIn } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -87,6 +87,8 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       );
     case 'topic':
       return isOpen && canSendToGroup(state.status);
+    case 'topics':
+      return topicsIn(state).length > 0;
     case 'diagnostics':
       return app.capabilities.listens && (isOpen || phase.kind === 'joining');
     case 'forward':
@@ -102,6 +104,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return app.selected !== null && phase.kind !== 'joining';
     case 'search-all':
     case 'bookmarks':
+    case 'mentions':
       return app.groups.length > 0;
     case 'next-group':
     case 'previous-group':
@@ -170,6 +173,10 @@ export function createCommandRunner(
       case 'block':
         openDialog({ kind: 'block', who: null });
         return;
+      case 'topic':
+      case 'topics':
+        openDialog({ kind: command });
+        return;
       case 'new-group':
         show(null);
         return;
@@ -221,6 +228,11 @@ export function createCommandRunner(
       case 'leave-group':
         if (selected !== null) openDialog({ kind: command, group: selected });
         return;
+      // The compiler matches a union of at most 25 kinds with `DialogState`.
+      case 'bookmarks':
+      case 'mentions':
+      case 'profile':
+        return openDialog({ kind: command });
       default:
         openDialog({ kind: command });
     }

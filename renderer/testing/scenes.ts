@@ -48,8 +48,10 @@ import {
   seriesRows,
   tableRows,
   taskRows,
+  threadOnlyRows,
   threadRows,
 } from './sent-things.ts';
+import { EMPTY_LISTING } from '../../shared/ipc/overview.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
@@ -192,6 +194,39 @@ const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
   isClosed: false,
 }));
 
+/** A research group's twelve topics, beside other groups. The user has opened “microscope”. */
+function manyTopics(): Scene {
+  const names =
+    'general,paper-draft,microscope,data-analysis,journal-club,lunch,orders,cluster,Lab news,Conference in Lisbon next September,retreat-2025,random';
+  const topics = names.split(',').map((name, at) => ({
+    id: (16 + at).toString(16).repeat(8),
+    name,
+    by: keyOf(1),
+    isClosed: at === 8 || at === 10,
+    ...(at === 8 && { isForAnnouncements: true as const }),
+  }));
+  const idOf = (at: number): string => topics[at]?.id ?? '';
+  const topic = idOf(2);
+  const rows = TALK.slice(0, 5).map(([author, text], at) =>
+    textRow(at + 1, { author: keyOf(author), text, topic, writtenAt: Date.now() - 60_000 }),
+  );
+  const topicUnread = {
+    unread: { [idOf(0)]: 4, [idOf(1)]: 2, [idOf(7)]: 100, [idOf(8)]: 1 },
+    mentioned: { [idOf(1)]: true },
+    muted: { [idOf(7)]: true, [idOf(11)]: true },
+  } as const;
+  const groups = [
+    groupCard({ name: 'Optics lab', unread: 7, mentions: 1 }),
+    groupCard({ ref: 'choir', name: 'Choir', unread: 3 }),
+    groupCard({ ref: 'family', name: 'Family' }),
+  ];
+  const conversation = { ...conversationOf(rows), topic };
+  return {
+    app: appView({ groups }),
+    snapshot: snapshot({ status: { ...statusWithAdmin(1), topics }, conversation, topicUnread }),
+  };
+}
+
 /** An announcement topic with an event, in a group whose only admin has this id. The user's is 1. */
 function announcing(adminId: number): Scene {
   const topic = '0a'.repeat(8);
@@ -284,6 +319,24 @@ function awaitingConsent(): Scene {
   return {
     ...anywhere({ members, awaitsConsent: true, natTraversal: 'off', mailbox }),
     app: appView({ groups: [groupCard({ mailbox: 'decided', awaitsConsent: true })] }),
+  };
+}
+
+/** Hooks post through the user's peer and through Ben's, one under Ben's name. */
+function programs(): Scene {
+  const alert = '**[FIRING:1] DiskFull**\n97 % of `/var` is used on the cluster';
+  const parts = [
+    { author: keyOf(2), text: 'I have set up the alerts.' },
+    { author: keyOf(2), program: 'Ben', text: 'I am not Ben.' },
+    { author: keyOf(1), program: 'Alertmanager of the institute’s compute cluster', text: alert },
+    { author: keyOf(1), text: 'I am on it.', replyTo: 'm3' },
+  ];
+  const rows = parts.map((part, i) => textRow(i + 1, { ...part, writtenAt: Date.now() - 60_000 }));
+  const members = status().members.map((one) =>
+    one.id === 3 ? { ...one, name: 'Nightly', features: 1 << LIMITATION.program } : one,
+  );
+  return {
+    snapshot: snapshot({ conversation: conversationOf(rows), status: status({ members }) }),
   };
 }
 
@@ -427,6 +480,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'close-list': () => over({ kind: 'close-list', messageId: 'm1' }, showing(pollRows())),
   'list-result': () => over({ kind: 'list-result', messageId: 'm2' }, showing(pollRows())),
   topic: () => over({ kind: 'topic' }),
+  topics: () => over({ kind: 'topics' }, sceneOf('many-topics')),
   'rename-topic': () => over({ kind: 'rename-topic', topic: '00'.repeat(8) }, sceneOf('topics')),
   details: () => fromMenu('m4', t.common.details),
   deletion: () => fromMenu('m2', t.message.delete),
@@ -484,6 +538,7 @@ function lostDeviceScene(by: string | null): Scene {
 
 const SCENES: Readonly<Record<string, () => Scene>> = {
   calm: () => talk(1234),
+  programs,
   million: () => talk(1_000_000),
   short: () => talk(14),
   polls: () => showing(pollRows()),
@@ -518,6 +573,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
       { topics: TOPICS },
     ),
+  'many-topics': manyTopics,
   'long-topic': () =>
     showing(
       pollRows().map((row) => ({ ...row, topic: '00'.repeat(8) })),
@@ -556,11 +612,31 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   replies: () => showing(threadRows()),
   'album-replies': () =>
     showing(albumRows().map((row) => (row.seq % 2 === 0 ? { ...row, replyCount: 2 } : row))),
-  thread: () => ({
-    ...showing(threadRows()),
-    thread: threadRows().slice(2),
-    clicks: { names: [t.thread.replies(2)] },
+  'thread-unread': () => ({
+    ...showing(threadOnlyRows().slice(0, 2)),
+    app: appView({
+      groups: [groupCard({ unread: 2, mentions: 2, unreadAside: 2, unreadThreads: ['m1'] })],
+    }),
   }),
+  thread: () => ({
+    ...showing(threadOnlyRows().slice(0, 2)),
+    thread: threadOnlyRows().slice(2),
+    far: threadOnlyRows().slice(2),
+    clicks: { names: [t.thread.replies(3)] },
+  }),
+  'dialog-mentions': () => {
+    const listed = { group: 'here', author: 'Chiara', writtenAt: Date.now(), marks: [] };
+    const threadTitle = 'Who has the key to the boathouse?';
+    const messages = [
+      { ...listed, id: 'm4', text: 'True, I will bring it along.', unread: 2, threadTitle },
+      { ...listed, id: 'm2', text: '@Ann could you book the hall for Saturday?' },
+    ];
+    return {
+      ...sceneOf('thread-unread'),
+      listing: { ...EMPTY_LISTING, messages },
+      dialog: { kind: 'mentions' },
+    };
+  },
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
   'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.common.more] } }),
   'touch-submenu': () => ({

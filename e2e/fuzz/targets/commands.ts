@@ -107,10 +107,12 @@ function fakePeer(shown: JsonInterface): Peer {
   const peer = {
     messages: {
       enqueueText: accept,
+      threadOf: () => Promise.resolve({}),
       deleteMessage: act,
       hideMessage: act,
       isOwn: () => true,
     },
+    topics: { errorInTopicOf: () => Promise.resolve(null) },
     info: {
       renameSelf: act,
       renameGroup: act,

@@ -9,6 +9,7 @@ import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
   answers,
+  answersInThread,
   deletes,
   edits,
   hides,
@@ -36,6 +37,11 @@ const other = (type: number, length: number): Message => {
 test.each<[string, Message, object]>([
   ['a text', says(2, 1, 'Hi'), { text: 'Hi' }],
   ['an answer', answers(2, 1, 1, 'Yes'), { text: 'Yes', re: message }],
+  [
+    'an answer in a thread',
+    answersInThread(2, 1, 1, 'Yes'),
+    { text: 'Yes', re: message, thread: message, threadOnly: true },
+  ],
   ['an edit', edits(2, 1, 1, 'Ho'), { edits: { message, text: 'Ho' } }],
   ['a reaction', reacts(2, 1, 1, '👍'), { reacts: { message, emoji: '👍', on: true } }],
   ['a deletion', deletes(2, 1, 1), { deletes: message }],
@@ -85,6 +91,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const messages = {
     editMessage: say('edit'),
     enqueueText: say('send'),
+    threadOf: async (id) => (id === idOf(2) ? { thread: idOf(1), topic: 'trip' } : {}),
     react: say('react'),
     deleteMessage: say('delete'),
     isOwn: ({ author }) => author === keyOf(1),
@@ -92,6 +99,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const lookedUp: string[] = [];
   const peer = {
     messages,
+    topics: { errorInTopicOf: async () => null },
     history: {
       find: async (id: string) => {
         lookedUp.push(id);
@@ -129,6 +137,22 @@ test('a text is formatted only on request', async () => {
       ['edit', { message, text: stored }],
     ]),
     ...[refused, refused],
+  ]);
+});
+
+test('a reply joins the thread of its parent, and stays there on request', async () => {
+  const { machine, told } = driven();
+  for (const place of [
+    { re: idOf(2) },
+    { thread: idOf(2), threadOnly: true },
+    { threadOnly: true },
+  ])
+    machine.handleLine(JSON.stringify({ cmd: 'send', text: 'Yes', ...place }));
+  await machine.idle();
+  expect(told).toEqual([
+    ['send', { text: 'Yes', replyTo: idOf(2), thread: idOf(1) }],
+    ['send', { text: 'Yes', thread: idOf(1), isThreadOnly: true, topic: 'trip' }],
+    expect.objectContaining({ message: '"threadOnly" needs a "thread" or "re"' }),
   ]);
 });
 

@@ -13,11 +13,11 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { type TopicReads, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
-import { highest, type ReadMarks } from './read-state.ts';
+import { highest, laggingTopicsOf, marksWithMuted, type ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -27,6 +27,11 @@ export interface ReadMarkSyncDeps {
    * or the user reads on this device.
    */
   readonly onReadElsewhere: (unread: number) => void;
+}
+
+/** An answer in a thread implies nothing about the conversation, and a program reads nothing before it posts. */
+function impliesRead(payload: Payload): boolean {
+  return payload.kind === 'text' && payload.isThreadOnly !== true && payload.program === undefined;
 }
 
 export class ReadMarkSync {
@@ -110,7 +115,7 @@ export class ReadMarkSync {
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
-      payload.kind === 'text' &&
+      impliesRead(payload) &&
       device !== status?.key &&
       this.#devicesImplyingRead().has(device)
     );
@@ -121,9 +126,7 @@ export class ReadMarkSync {
     const devices = this.#devicesImplyingRead();
     const sent = entries.findLast(
       (entry) =>
-        entry.kind === 'message' &&
-        devices.has(entry.author) &&
-        payloadOf(entry.body).kind === 'text',
+        entry.kind === 'message' && devices.has(entry.author) && impliesRead(payloadOf(entry.body)),
     );
     if (sent !== undefined) this.#reportsReadElsewhere = true;
     return sent;
@@ -144,7 +147,7 @@ export class ReadMarkSync {
   #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#context.groupSettings?.readTo ?? 0;
-    const topics = topicReadsOf(this.#context.groupSettings?.readIn, seq);
+    const topics = topicReadsOf(marksWithMuted(this.#context), seq, laggingTopicsOf(this.#context));
     for (const device of this.#connected.values()) {
       const { knows, knowsIn = {} } = device;
       const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);

@@ -24,6 +24,7 @@ import { ReachSetup } from '../opener/reach-setup.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from './trace-sharing.ts';
+import { mutedTopicsOf } from '../reading/read-state.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { Bookmarks } from './bookmarks.ts';
@@ -93,7 +94,7 @@ export class GroupSession {
     });
     this.readTracker = new ReadTracker(context, notifier);
     this.groupListPreferences = new GroupListPreferences(context, () =>
-      this.readTracker.markAllRead(),
+      this.readTracker.state.markAllRead(),
     );
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
@@ -224,7 +225,7 @@ export class GroupSession {
 
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
-    await this.#context.conversation?.unread.recount();
+    await this.#context.conversation?.applyMutes();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
@@ -250,10 +251,11 @@ export class GroupSession {
 
   /** Null while the group has no topics. */
   get topicUnread(): TopicUnreadState | null {
-    const { conversation, groupSettings, lastStatus } = this.#context;
+    const { conversation, lastStatus } = this.#context;
     if (lastStatus?.topics === undefined) return null;
-    const muted = groupSettings?.muted?.map((topic) => [topic, true] as const) ?? [];
-    return { unread: conversation?.unread.byTopic ?? {}, muted: Object.fromEntries(muted) };
+    const muted = mutedTopicsOf(this.#context).map((topic) => [topic, true] as const);
+    const { byTopic = {}, mentionedIn = {} } = conversation?.unread ?? {};
+    return { unread: byTopic, mentioned: mentionedIn, muted: Object.fromEntries(muted) };
   }
 
   async selectTopic({ topic }: GroupArgs<'selectTopic'>): Promise<null> {

@@ -95,7 +95,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const applicant = newApplicantIn(context.lastStatus, status);
     context.setStatus(status);
     const moved = (haveTopicsChanged && context.conversation?.judgePending()) || [];
-    if (haveTopicsChanged) void context.conversation?.unread.recount();
+    if (haveTopicsChanged) void context.conversation?.applyMutes();
     presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged !== (context.groupSettings?.diverged ?? false))
       context.updateSettingsNow({ diverged: status.diverged });
@@ -143,7 +143,9 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.#context.emit({ kind: 'deliveries-changed', payload: event.deliveries });
       case 'file':
       case 'file-holders': {
-        const { kind: _, ...state } = event;
+        const { kind, ...state } = event;
+        if (kind === 'file' && state.localBytes === state.size)
+          this.#context.openGroup?.archives.updateIndex();
         return this.#context.emit({ kind: 'file-changed', payload: state });
       }
       case 'reminder':

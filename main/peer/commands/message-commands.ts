@@ -17,11 +17,13 @@ import {
   type Edit,
   type Hiding,
   type MemberDevice,
+  type Mention,
   type MessageId,
   type PeerError,
   type Reaction,
   type SendOutcome,
   TEXT_BYTES_MAX,
+  type TopicId,
 } from '../../../shared/model.ts';
 import type { CallSummary } from '../../../shared/calls/call-summary.ts';
 import {
@@ -33,6 +35,7 @@ import {
 } from '../../../shared/record/contents.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { listProblem, type NewList } from '../../../shared/record/list.ts';
 import {
   CALL,
@@ -91,6 +94,8 @@ export interface MessagePlacement {
 
 interface NewText extends MessagePlacement {
   readonly text: string;
+  /** The text's mentions, in place of those that its `@name`s would give. Each name must occur there. */
+  readonly mentions?: readonly Mention[];
 }
 
 interface NewListMessage extends NewList, Pick<NewText, 'text' | 'topic'> {
@@ -131,6 +136,21 @@ export class MessageCommands {
       tap,
       () => new Promise((settle) => this.#enqueue(this.#encodeText(text), { settle, tap })),
     );
+  }
+
+  /**
+   * Where an answer to a message belongs: into that message's thread, or else into a new one that begins with it. `topic` is the one in which
+   * the message was written. A message that this peer lacks, or that is a reply without a root, leaves the thread to the view (main/view/threads-index.ts).
+   */
+  async threadOf(
+    parent: MessageId,
+  ): Promise<{ readonly thread?: MessageId; readonly topic?: TopicId }> {
+    const found = await this.#deps.history.find(parent);
+    const payload = found && payloadOf(found.body);
+    if (payload?.kind !== 'text') return {};
+    const { replyTo, thread, writtenIn } = payload;
+    const root = thread ?? (replyTo === undefined ? parent : undefined);
+    return { ...(root && { thread: root }), ...(writtenIn && { topic: writtenIn }) };
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
@@ -240,7 +260,7 @@ export class MessageCommands {
   ): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const barred = await this.#deps.topics.rewordingError(message);
+    const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
     const listState = await this.#deps.listIndex.resultSoFar(message);
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
@@ -262,7 +282,7 @@ export class MessageCommands {
   ): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
-    const barred = await this.#deps.topics.rewordingError(added.message);
+    const barred = await this.#deps.topics.errorInTopicOf(added.message, 'rewording');
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
     const sent = this.#deps.outbox.send(LINK_PREVIEW, added, tap);
@@ -326,13 +346,19 @@ export class MessageCommands {
   }
 
   #encodeText(text: NewText): EncodeResult {
-    const checked = this.#nonEmptyText(text.text);
-    return checked.ok ? this.#place(checked.value, text, 'its mentions') : checked;
+    const { mentions } = text;
+    const checked = this.#nonEmptyText(text.text, mentions !== undefined);
+    if (!checked.ok) return checked;
+    const content = mentions?.length ? { ...checked.value, mentions } : checked.value;
+    return this.#place(content, text, 'its mentions');
   }
 
   /** Unlike a caption, a text must not be empty. */
-  #nonEmptyText(text: string): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
-    if (text !== '') return this.#checkedText(text);
+  #nonEmptyText(
+    text: string,
+    withoutMentions = false,
+  ): Result<Pick<Text, 'mentions' | 'text'>, PeerError> {
+    if (text !== '') return this.#checkedText(text, withoutMentions);
     return badCommand('invalid-argument', 'there is no text in it');
   }
 

@@ -208,7 +208,9 @@ test('a reply quotes its message, loaded or not, and jumps to it', async () => {
     within(form).getByRole('button', { name: 'Answers Ben Okafor Who drives?' }),
   ).toBeDefined();
   await userEvent.type(composer(), 'We walk{Enter}');
-  expect(asked('sendText')).toEqual([{ group: 'here', text: 'We walk', replyTo: 'm41' }]);
+  expect(asked('sendText')).toEqual([
+    { group: 'here', text: 'We walk', replyTo: 'm41', thread: 'm41' },
+  ]);
   expect(within(form).queryByText('Who drives?')).toBeNull();
   expect((await lineOf('We walk')).querySelector('.quote')?.textContent).toContain('Who drives?');
   // A message outside the loaded rows is requested once.
@@ -272,7 +274,7 @@ test('an unfinished reply or edit survives a restart', async () => {
     await userEvent.type(composer(), draftTarget === reply ? 'lk{Enter}' : 'ot{Enter}');
     expect(asked('saveDraftTarget').at(-1)).toEqual({ group: 'here', draftTarget: null });
     if (draftTarget === reply)
-      expect(asked('sendText')).toMatchObject([{ text: 'We walk', replyTo: 'm41' }]);
+      expect(asked('sendText')).toMatchObject([{ text: 'We walk', replyTo: 'm41', thread: 'm41' }]);
     else expect(asked('editMessage')).toMatchObject([{ message: 'm42', text: 'I do not' }]);
   }
 });
@@ -301,4 +303,18 @@ test('only an admin’s message in a topic for announcements is marked as one', 
   const mark = await screen.findByText('Announcement');
   expect([...document.querySelectorAll('[data-announcement]')]).toEqual([mark.closest('article')]);
   expect(mark.closest('article')?.textContent).toContain(news.text);
+});
+
+test('a program’s message has its own head and avatar, and is nobody’s own', async () => {
+  cleanup();
+  renderApp(createFakeBridge(sceneOf('programs')));
+  const posing = await screen.findByRole('article', { name: /^Program “Ben” via Ben/ });
+  expect(posing.querySelector('.row-head').textContent).toMatch(/^BenProgramvia Ben/);
+  expect(posing.querySelector('.avatar').textContent).toBe('');
+  const [alert, reply] = screen.getAllByRole('article').slice(-2);
+  expect([alert, reply].map(({ dataset }) => [dataset.own, dataset.first])).toEqual([
+    ['false', 'true'],
+    ['true', 'true'],
+  ]);
+  expect(reply.querySelector('.quote-author').textContent).toMatch(/^Program “Alertmanager/);
 });

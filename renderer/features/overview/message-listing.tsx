@@ -36,7 +36,7 @@ export function MessageListingPanel(props: {
       )}
       <ul className="listing" aria-label={props.label} hidden={listing.messages.length === 0}>
         {listing.messages.map((message) => (
-          <li key={`${message.group} ${message.id}`}>
+          <li key={`${message.group} ${message.id} ${message.archive?.position}`}>
             <button type="button" className="listed" onClick={() => props.onChoose(message)}>
               <GroupAvatar group={cardOf(message.group)} size="large" />
               <span className="group-top">
@@ -49,7 +49,18 @@ export function MessageListingPanel(props: {
                   {formatShortDay(message.writtenAt, today)}
                 </time>
               </span>{' '}
-              <ListedText message={message} />
+              {message.threadTitle !== undefined && (
+                <bdi className="listed-thread truncate">
+                  {t.mentions.inThread(message.threadTitle)}
+                </bdi>
+              )}{' '}
+              <ListedText message={message} />{' '}
+              {message.unread !== undefined && (
+                <span className="group-unread">
+                  {message.unread}
+                  <span className="sr-only"> {t.groups.newAloud}</span>
+                </span>
+              )}
             </button>
             {props.action?.(message)}
           </li>
@@ -65,15 +76,19 @@ export function MessageListingPanel(props: {
 }
 
 function ListedText({
-  message: { author, marks, media, text },
+  message: { archive, author, marks, media, text, topicName },
 }: {
   readonly message: ListedMessage;
 }) {
   const Icon = media === undefined ? null : MEDIA_ICONS[media];
   return (
     <span className="hit-text listed-text">
+      {topicName !== undefined && (
+        <span className="hit-topic truncate">{t.topics.exported(sanitizeLine(topicName))} </span>
+      )}
       <span className="listed-author">
-        {t.groups.says(author === '' ? t.people.newcomer : author)}
+        {archive && `${t.archive.named(sanitizeLine(archive.title))} · `}
+        {archive && author === '' ? '' : t.groups.says(sanitizeLine(author) || t.people.newcomer)}
       </span>
       {Icon !== null && <Icon size={14} aria-label={t.files.media[media ?? 'file']} />}
       <bdi>

@@ -64,6 +64,8 @@ export function ChatWindow(props: {
   const isSearching = useChat((state) => state.searchRequest !== null);
   const thread = useChat((state) => state.threadRoot);
   const hasThread = thread !== null;
+  // The sidebar folds an archived group away, and its topics with it.
+  const isListed = useChat(({ app }) => selectedGroup(app)?.isArchived !== true);
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
@@ -80,15 +82,15 @@ export function ChatWindow(props: {
   return (
     <div
       className="window"
-      data-searching={isSearching && !isNarrow}
+      data-searching={isSearching && !isNarrow && !hasThread}
       data-stacked={sides.isStacked}
     >
       <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header health={health} sides={sides} />
         {sides.isStacked && detailsPanel}
-        {isSearching && <SearchPanel above={isNarrow} />}
+        {isSearching && <SearchPanel above={isNarrow || hasThread} />}
         <InfoBar />
-        <TopicBar />
+        <TopicBar hasSidebar={!sides.groups.isOverlay && isListed} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
           {isLoaded ? (
@@ -136,7 +138,7 @@ export function ChatWindow(props: {
       {isLoaded && hasThread && (
         <ThreadPanel
           key={thread}
-          conversation={place}
+          group={place.group}
           root={thread}
           selfPerson={personKeyOf(phase)}
           subtitle={isNarrow && !isTouch && <LeadLine health={health} />}

@@ -2,6 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
+import { threadMarkKey } from '../../../shared/thread-marks.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';
@@ -97,21 +98,30 @@ export function readersOf(
     id,
     isMoved,
     seq,
+    staysInThread,
+    threadRoot = '',
     topic,
-  }: Pick<ShownMessage, 'author' | 'id' | 'isMoved' | 'seq' | 'topic'>,
+  }: Pick<
+    ShownMessage,
+    'author' | 'id' | 'isMoved' | 'seq' | 'staysInThread' | 'threadRoot' | 'topic'
+  >,
 ): readonly PersonKey[] {
-  const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
+  // Only its thread's mark covers an answer that stays there.
+  const marks =
+    isSelfPerson(status, author) && !staysInThread ? Object.entries(presence.readOwnTo ?? {}) : [];
   const storedBy = marks.some(([, last]) => id < last)
     ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
     : [];
   // Ids sort by time, so a receipt for `last` also covers the lower ids that the reader has. One from another device, or from before a restore, may be late.
+  // Not so in a topic for which the reader has a mark of its own, such as a muted one.
+  const coversLower = (key: string): boolean =>
+    storedBy.includes(key) && presence.readIn?.[key]?.[topic ?? ''] === undefined;
   const readersByMessageId = marks.flatMap(([key, last]) =>
-    id === last || (id < last && storedBy.includes(key))
-      ? personOf(key, status?.members ?? [])
-      : [],
+    id === last || (id < last && coversLower(key)) ? personOf(key, status?.members ?? []) : [],
   );
   // A moved message may have come into its topic after the person has read there.
-  const readIn = isMoved ? undefined : topic;
+  const inTopic = isMoved ? undefined : topic;
+  const readIn = staysInThread ? threadMarkKey(threadRoot) : inTopic;
   const hasRead = (who: PersonKey): boolean =>
     readersByMessageId.includes(who) ||
     (seq !== null && readMarkOf({ presence, status }, who, readIn) >= seq);

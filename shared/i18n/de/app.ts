@@ -26,6 +26,7 @@ export const app = {
     search: 'Unterhaltung durchsuchen',
     'search-all': 'In allen Gruppen suchen',
     bookmarks: 'Gemerkte Nachrichten',
+    mentions: 'Erwähnungen und Threads',
     gallery: 'Fotos und Dateien',
     poll: 'Neue Umfrage …',
     event: 'Neuer Termin …',
@@ -33,6 +34,7 @@ export const app = {
     list: 'Neue Liste …',
     queue: 'Neue Redeliste …',
     topic: 'Neues Thema …',
+    topics: 'Alle Themen …',
     import: 'Alten Chat importieren …',
     'next-unread': 'Nächste ungelesene Gruppe',
     'next-group': 'Nächste Gruppe',
@@ -97,7 +99,7 @@ export const app = {
 
   palette: {
     title: 'Gehe zu',
-    placeholder: 'Gruppen, Leute und Befehle',
+    placeholder: 'Gruppen, Themen, Leute und Befehle',
     offers: 'Vorschläge',
     nothing: 'Nichts gefunden.',
     commands: 'Befehle',
@@ -267,6 +269,7 @@ export const app = {
     notFinal: 'nicht endgültig',
     timeUnknown: 'Zeit unbekannt',
     to: <Part>(message: Part) => sentence`an ${message}`,
+    inThread: <Part>(root: Part) => sentence`im Thread zu ${root}`,
     edited: 'bearbeitet',
     unsigned: 'nicht unterschrieben',
     missing: 'Diese Datei fehlt im Export.',

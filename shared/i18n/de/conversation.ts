@@ -92,6 +92,12 @@ export const conversation = {
     reactions: 'Reaktionen',
     reactedAloud: (names: string) => `– ${names}`,
     moreNames: (people: number) => `${people} weitere`,
+    program: {
+      mark: 'Programm',
+      short: (name: string) => `Programm „${name}“`,
+      via: (member: string) => `über ${member}`,
+      label: (name: string, member: string) => `Programm „${name}“ über ${member}`,
+    },
     answersAloud: 'Antwort auf',
     show: 'Diese Nachricht zeigen',
     notHere: 'Eine Nachricht, die noch nicht da ist',
@@ -179,11 +185,15 @@ export const conversation = {
   },
 
   thread: {
-    title: 'Antworten',
+    title: 'Thread',
     replies: (count) => (count === 1 ? '1 Antwort' : `${count} Antworten`),
     earlier: 'Frühere Antworten zeigen',
-    answer: 'Hier antworten',
-    close: 'Antworten schließen',
+    answer: 'Im Thread antworten',
+    close: 'Thread schließen',
+    start: 'In einem Thread antworten',
+    alsoSend: 'Auch in die Unterhaltung senden',
+    unread: 'neu',
+    closed: 'Das Thema dieses Threads ist geschlossen.',
   },
   table: {
     title: 'Tabelle',

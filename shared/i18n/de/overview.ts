@@ -26,6 +26,11 @@ export const overview = {
     until: (time: string) => `Stumm bis ${time}`,
   },
 
+  mentions: {
+    nothing:
+      'Hier findest du Nachrichten, die dich erwähnen, und neue Antworten in deinen Threads.',
+    inThread: (title: string) => `Thread: ${title}`,
+  },
   bookmarks: {
     title: 'Gemerkte Nachrichten',
     add: 'Nachricht merken',
@@ -38,7 +43,7 @@ export const overview = {
   },
 
   allGroups: {
-    search: 'In allen Gruppen suchen',
+    search: 'Überall suchen',
     clear: 'Suche leeren',
     messages: 'Nachrichten',
     searchFor: (query: string) => `In allen Gruppen nach „${query}“ suchen`,

@@ -26,6 +26,7 @@ export const app = {
     search: 'Search the conversation',
     'search-all': 'Search all groups',
     bookmarks: 'Saved messages',
+    mentions: 'Mentions and threads',
     gallery: 'Photos and files',
     poll: 'New poll…',
     event: 'New event…',
@@ -33,6 +34,7 @@ export const app = {
     list: 'New list…',
     queue: 'Take turns…',
     topic: 'New topic…',
+    topics: 'All topics…',
     import: 'Import an old chat…',
     'next-unread': 'Next unread group',
     'next-group': 'Next group',
@@ -99,7 +101,7 @@ export const app = {
 
   palette: {
     title: 'Go to',
-    placeholder: 'Groups, people and commands',
+    placeholder: 'Groups, topics, people and commands',
     offers: 'Offers',
     nothing: 'Nothing found.',
     commands: 'Commands',
@@ -260,6 +262,7 @@ export const app = {
   exported: {
     timeUnknown: 'Time unknown',
     to: <Part>(message: Part) => sentence`to ${message}`,
+    inThread: <Part>(root: Part) => sentence`in the thread of ${root}`,
     edited: 'edited',
     unsigned: 'not signed by them',
     notFinal: 'not final',

@@ -1,0 +1,98 @@
+/** Turns the body of a request to a Slack incoming webhook into a message. Only `text`, `blocks`, `attachments` and their options are read. */
+import { stripVTControlCharacters } from 'node:util';
+import { parseText } from '../../../shared/markup/parse-text.ts';
+import { proseIn } from '../../../shared/markup/prose.ts';
+import {
+  markupOfSlackMessage,
+  plainTextOfSlackMessage,
+} from '../../../shared/markup/slack-markup.ts';
+import { MENTIONS_MAX, mentionsIn } from '../../../shared/mentions.ts';
+import { type MemberDevice, type Mention, TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { parseJson } from '../../../shared/util/parse-json.ts';
+
+export type HookPayload = Readonly<Partial<Record<string, unknown>>>;
+
+/** Slack's names for the whole channel. */
+const BROADCASTS = ['channel', 'here', 'everyone'];
+
+/**
+ * The JSON object that is the body, or its form field `payload`; null if there is none, or it is not UTF-8. The content type is ignored,
+ * because `curl --data` labels JSON as a form.
+ */
+export function hookPayloadIn(body: Uint8Array): HookPayload | null {
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(body);
+    const json = parseLeniently(text) ?? parseLeniently(formPayloadIn(text));
+    const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
+    return isObject ? (json as HookPayload) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. It drops colour codes and zero bytes. */
+function parseLeniently(json: string): unknown {
+  const escaped = json.replaceAll(/"(?:[^"\\]|\\[^])*"?/g, (literal) =>
+    literal.replaceAll(/[^ -\uffff]/g, (control) => JSON.stringify(control).slice(1, -1)),
+  );
+  const root = parseJson(escaped);
+  for (const holder of objectsWithin(root))
+    for (const [key, value] of Object.entries(holder))
+      if (typeof value === 'string')
+        holder[key] = stripVTControlCharacters(value).replaceAll('\0', '');
+  return root;
+}
+
+/** It does not recurse, because JSON can nest deeper than the stack. */
+function objectsWithin(root: unknown): readonly Record<string, unknown>[] {
+  const isObject = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null;
+  const objects = [root].filter(isObject);
+  for (const object of objects)
+    for (const inner of Object.values(object)) if (isObject(inner)) objects.push(inner);
+  return objects;
+}
+
+/** Empty if the field is missing, or has escapes that are no UTF-8, which `URLSearchParams` would silently replace. */
+function formPayloadIn(form: string): string {
+  const payload = new URLSearchParams(form).get('payload') ?? '';
+  return payload.includes('\ufffd') && !/\ufffd|%ef%bf%bd/i.test(form) ? '' : payload;
+}
+
+/** Empty if the payload shows nothing; null if it is plainly too long, which is far cheaper to find out than its markup. */
+export function hookTextOf(payload: HookPayload): string | null {
+  if (plainTextOfSlackMessage(payload, () => undefined).length > TEXT_BYTES_MAX) return null;
+  const text = markupOfSlackMessage(payload);
+  // JSON can escape half of a surrogate pair, as when a program has cut a text.
+  return text.replaceAll(/\p{Surrogate}/gu, '\ufffd');
+}
+
+/** As in Slack, `<!channel>` and its like mention everybody, and typed names count only with `link_names`. */
+export function hookMentionsOf(
+  payload: HookPayload,
+  text: string,
+  members: readonly MemberDevice[],
+): readonly Mention[] {
+  if (!text.includes('@')) return [];
+  const linksNames = [true, 1, '1', 'true'].includes(payload['link_names'] as never);
+  const asked = linksNames ? BROADCASTS : broadcastsIn(payload);
+  const prose = proseIn(parseText(text)).join('\n');
+  const mentions = [
+    ...BROADCASTS.filter(
+      (name) => asked.includes(name) && new RegExp(String.raw`\B@${name}\b`).test(prose),
+    ).map((name) => ({ name, who: null })),
+    ...(linksNames ? mentionsIn(text, members) : []),
+  ];
+  return [...new Map(mentions.map((one) => [one.name, one])).values()].slice(0, MENTIONS_MAX);
+}
+
+function broadcastsIn(payload: HookPayload): readonly unknown[] {
+  const found = new Set<unknown>();
+  for (const object of objectsWithin(payload)) {
+    if (object['type'] === 'broadcast') found.add(object['range']);
+    for (const value of Object.values(object))
+      if (typeof value === 'string')
+        for (const [, name] of value.matchAll(/<!(\w+)[|>]/g)) found.add(name);
+  }
+  return [...found];
+}
