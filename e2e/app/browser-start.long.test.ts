@@ -2,6 +2,7 @@
  * Every wait of a page's start ends, in the chat or in a sentence with a button. After the newcomer's, each test
  * continues from the previous one.
  */
+import { existsSync, statSync } from 'node:fs';
 import type { Page, Request, Route } from '@playwright/test';
 import { expect, onTestFinished, test } from 'vitest';
 import { german } from '../../shared/i18n/de.ts';
@@ -20,13 +21,24 @@ declare const lockstep: LockstepBridge;
 const { obstacles, overdue } = english;
 
 /** With Brotli. */
-const UNTIL_JOIN_BYTES_MAX = 420_000;
+const UNTIL_JOIN_BYTES_MAX = 290_000;
+/** The page's script, the worker's, SQLite and the groups' screens. */
+const FIRST_FILES = /\/(?:index|main|screens)-[^/]*\.js$|\.wasm$/;
+const FIRST_FILES_BYTES_MAX = 960_000;
 
 let group: Awaited<ReturnType<typeof groupAtPageServer>>;
 let phone: Phone;
 let page: Page;
 
 const tap = (name: string) => phone.tap(page.getByRole('button', { name, exact: true }));
+
+/** The size of the requested files as the build has compressed them, each counted once. */
+function bytesOf(requests: readonly Request[]): number {
+  const paths = new Set(requests.map((one) => new URL(one.url()).pathname));
+  return [...paths]
+    .map((path) => new URL(`../../dist/web${path}.br`, import.meta.url))
+    .reduce((sum, file) => sum + (existsSync(file) ? statSync(file).size : 0), 0);
+}
 
 /** Opens a document of the page's origin that holds a part of the storage, as a frozen tab does. */
 async function holdStorage(hold: () => Promise<unknown>): Promise<Page> {
@@ -49,16 +61,9 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   await ada.messages.sendText({ text: 'Who brings bread?' });
   phone = await openPhone('about:blank');
   ({ page } = phone.app);
-  await page.addInitScript(() => {
-    const construct = (target: typeof Worker, args: unknown[]): object => {
-      Object.assign(window, { hadForm: document.querySelector('form .start-go') !== null });
-      return Reflect.construct(target, args);
-    };
-    window.Worker = new Proxy(Worker, { construct });
-  });
   const requests: Request[] = [];
   page.on('request', (request) => requests.push(request));
-  const workerRoute = new Promise<Route>((hold) => void page.route(/\/entry-/, hold, { times: 1 }));
+  const workerRoute = new Promise<Route>((hold) => void page.route(/\/main-/, hold, { times: 1 }));
   await page.goto(url);
   await page.getByLabel(t.start.name).fill('Ben');
   const join = page.getByRole('button', { name: t.invitation.join('Lake weekend').join('') });
@@ -66,13 +71,13 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   await expect.poll(() => join.isDisabled()).toBe(true);
 
   const held = await workerRoute;
-  expect(await page.evaluate(() => Reflect.get(window, 'hadForm'))).toBe(true);
+  // SQLite doesn't wait for the worker's code, and the groups' screens do.
+  const isSqlite = (one: Request): boolean => one.url().endsWith('.wasm');
+  await expect.poll(() => requests.filter(isSqlite)).toHaveLength(1);
+  expect(requests.filter((one) => one.url().includes('/screens-'))).toEqual([]);
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
-  const sizes = await Promise.all(
-    requests.filter((one) => one !== held.request()).map((one) => one.sizes()),
-  );
-  const bytes = sizes.reduce((sum, one) => sum + one.responseHeadersSize + one.responseBodySize, 0);
-  expect(bytes).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
+  const ofPage = requests.filter((one) => one !== held.request() && !isSqlite(one));
+  expect(bytesOf(ofPage)).toBeLessThan(UNTIL_JOIN_BYTES_MAX);
 
   await held.abort();
   await tap(NOT_LOADED.en.action);
@@ -104,6 +109,41 @@ test('a newcomer can tap Join before the worker has loaded, and the tap outlasts
   expect(await refusalOfWorker()).toMatchObject(inGerman);
 });
 
+test('up to the first message, a newcomer downloads each large file once, and no service worker competes', async () => {
+  const { ada, url } = await groupAtPageServer('localhost');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
+  const newcomer = await openPhone('about:blank');
+  const tab = newcomer.app.page;
+  const requests: Request[] = [];
+  tab.on('request', (request) => requests.push(request));
+  const screensRoute = new Promise<Route>(
+    (hold) => void tab.route(/\/screens-/, hold, { times: 1 }),
+  );
+  await tab.addInitScript(() => {
+    // The service worker waits for the first messages or for this timeout, which a busy machine would reach.
+    const apply = (target: typeof setTimeout, _: unknown, [task, ms]: [() => void, number]) =>
+      ms === 4_000 ? 0 : target(task, ms);
+    window.setTimeout = new Proxy(setTimeout, { apply });
+  });
+  await tab.goto(url);
+  const registrations = () =>
+    tab.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+  await tab.getByLabel(t.start.name).fill('Ben');
+  // Only a worker that has started answers this.
+  await tab.evaluate(() => lockstep.readInvite({ link: 'none' }));
+  expect(await registrations()).toBe(0);
+  const early = () => requests.filter((one) => FIRST_FILES.test(one.url()));
+  await newcomer.tap(tab.getByRole('button', { name: t.invitation.join('Lake weekend').join('') }));
+
+  // The join doesn't wait for the screens.
+  await expect.poll(() => ada.status().members.map(({ name }) => name)).toEqual(['Ada', 'Ben']);
+  await (await screensRoute).continue();
+  await expect.poll(() => shownTexts(newcomer)).toEqual(['Who brings bread?']);
+  expect(early()).toHaveLength(4);
+  expect(bytesOf(early())).toBeLessThan(FIRST_FILES_BYTES_MAX);
+  await expect.poll(registrations).toBe(1);
+});
+
 test('a first load that loses a file says so, and keeps the invitation', async () => {
   launcher.console.provokes(/ERR_FAILED|Failed to fetch|wasm|Aborted|ArrayBuffer instantiation/);
   const { data, onEnd } = lasting();
@@ -120,7 +160,8 @@ test('a first load that loses a file says so, and keeps the invitation', async (
     all: /./,
     styles: /\.css$/,
     texts: /\/en-/,
-    worker: /\/entry-/,
+    entry: /\/entry-/,
+    worker: /\/main-/,
     sqlite: /\.wasm$/,
   };
   for (const [name, pattern] of Object.entries(files)) {

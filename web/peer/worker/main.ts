@@ -29,12 +29,6 @@ Object.assign(globalThis, {
   ),
 });
 
-/** Loads while the page takes the tab lock. */
-const sqlite = startSqlite();
-sqlite.catch((error: unknown) =>
-  post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: String(error) } }),
-);
-
 /** Null without OPFS. */
 let areFilesOpen: (() => boolean) | null = null;
 let wereFilesClosed = false;
@@ -62,6 +56,10 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
+/** Time for a *Join* that was tapped before the start to arrive. It cancels the warm-up, which would only delay it. */
+const WARM_UP_DELAY_MS = 300;
+let warmUpTimer: ReturnType<typeof setTimeout> | undefined;
+
 /**
  * Pays one-time costs while the user types a name: the first signature builds a table, and the first verification and the first SQL
  * statements compile code.
@@ -75,7 +73,10 @@ function warmUp(): void {
   db.close();
 }
 
-async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
+async function start(
+  pageInfo: PageInfo,
+  sqlite: ReturnType<typeof startSqlite>,
+): Promise<BrowserHost | null> {
   setAppLanguage('system', pageInfo.language);
   const hasTexts = loadCatalogue('system', pageInfo.language);
   try {
@@ -107,7 +108,8 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
       postWhenSaved(storage),
     );
     post({ kind: 'started' });
-    if (pageInfo.inviteLink !== null) setTimeout(warmUp);
+    if (pageInfo.inviteLink !== null && pageInfo.acceptedAs === null)
+      warmUpTimer = setTimeout(warmUp, WARM_UP_DELAY_MS);
     return host;
   } catch (error) {
     post({ kind: 'stopped', obstacle: obstacleOf(error) });
@@ -122,8 +124,6 @@ function obstacleOf(error: unknown): TabObstacle {
   return { kind, reason: String(error) };
 }
 
-let host: Promise<BrowserHost | null> = Promise.resolve(null);
-
 // Any other uncaught exception reaches the page, which ends this worker.
 addEventListener('error', (event) => {
   if (!(event.error instanceof ContainedBug)) return;
@@ -131,8 +131,19 @@ addEventListener('error', (event) => {
   consoleLogger.error('bug', { reason: event.error.stack ?? event.error.message });
 });
 
-addEventListener('message', ({ data }: MessageEvent<PageMessage>) => {
-  if (data.kind === 'returned') checkFiles();
-  if (data.kind === 'start') host = start(data.pageInfo);
-  else void host.then((started) => started?.receive(data));
-});
+/** Starts SQLite, while the page takes the tab lock. Returns the receiver of the page's messages. */
+export function serve(compiled: Promise<WebAssembly.Module>): (message: PageMessage) => void {
+  post({ kind: 'loaded' });
+  const sqlite = startSqlite(compiled);
+  sqlite.catch((error: unknown) =>
+    post({ kind: 'stopped', obstacle: { kind: 'not-loaded', reason: String(error) } }),
+  );
+  let host: Promise<BrowserHost | null> = Promise.resolve(null);
+  return (message) => {
+    if (message.kind === 'returned') checkFiles();
+    const call = message.kind === 'call' ? message.call : null;
+    if (call?.kind === 'request' && call.name === 'joinGroup') clearTimeout(warmUpTimer);
+    if (message.kind === 'start') host = start(message.pageInfo, sqlite);
+    else void host.then((started) => started?.receive(message));
+  };
+}
