@@ -2,6 +2,7 @@
  * A fake IPC bridge for component tests and the gallery. It answers from a snapshot and a row generator, records every
  * request, and emits events on demand. It implements no protocol: the test decides what a real peer would emit next.
  */
+import { NO_ARCHIVE_HITS } from '../../shared/view/archive-hits.ts';
 import type { CallSession } from '../../shared/ipc/calls.ts';
 import type { Finding } from '../../shared/diagnostics/findings.ts';
 import type {
@@ -224,6 +225,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     ],
     getDetails: () => answers.details,
     search: () => answers.found,
+    searchArchives: () => NO_ARCHIVE_HITS,
     searchAllGroups: () => answers.listing,
     getBookmarks: () => answers.listing,
     getMentions: () => answers.listing,

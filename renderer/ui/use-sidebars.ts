@@ -46,7 +46,7 @@ export function useSidebars(): Sidebars {
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isGroupsOverlayOpen = overlay === 'groups' && !groupsFit && hasGroups;
   const isDetailsOverlayOpen = overlay === 'details' && !detailsFit;
-  useBackGesture(hasGroups && !groupsFit && !isGroupsOverlayOpen, () => setOverlay('groups'));
+  useBackGesture(hasGroups && !groupsFit && !isGroupsOverlayOpen, () => setOverlay('groups'), true);
   useBackGesture(isDetailsOverlayOpen, () =>
     setOverlay((current) => (current === 'details' ? null : current)),
   );
@@ -66,10 +66,11 @@ export function useSidebars(): Sidebars {
     if (wantsSearch && !groupsFit) setOverlay('groups');
   }, [groupsFit, wantsSearch]);
   const scrollRequest = useChat((state) => state.scrollRequest);
+  const soughtAnswer = useChat((state) => state.soughtAnswer);
   useEffect(() => {
-    if (scrollRequest !== null)
+    if (scrollRequest !== null || soughtAnswer !== null)
       setOverlay((current) => (isTouch || current === 'groups' ? null : current));
-  }, [scrollRequest, isTouch]);
+  }, [scrollRequest, soughtAnswer, isTouch]);
 
   useListener(overlay === null ? null : window, 'keydown', (event) => {
     // An open dialog closes first.

@@ -7,8 +7,9 @@ import { type KeyboardEvent, lazy, type ReactNode, useEffect, useMemo, useRef } 
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { draftArgsOf } from '../../store/composer/place.ts';
-import { canSendToGroup } from '../../store/selectors.ts';
+import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { isClosedToUser, topicById } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -38,13 +39,18 @@ export function ThreadPanel(props: {
   // A thread belongs to the topic of its first message, from whichever view it is opened.
   const rootTopic = useMessage(root)?.topic;
   const topic = useChat((state) => topicById(state, rootTopic)?.id);
+  const topicName = useChat((state) => topicById(state, topic)?.name);
   const isClosed = useChat((state) => isClosedToUser(state.status, topicById(state, topic)));
   const place = useMemo(() => draftArgsOf({ group, topic, thread: root }), [group, root, topic]);
   const { openThread } = useActions();
   const close = (): void => openThread(null);
   const canAnswer = useChat(({ status }) => canSendToGroup(status));
   const panel = useRef<HTMLElement>(null);
-  const followsEndRef = useRef(false);
+  const opensAtEnd = useChat(
+    ({ app, soughtAnswer }) =>
+      soughtAnswer === null && selectedGroup(app)?.unreadThreads?.includes(root) === true,
+  );
+  const followsEndRef = useRef(opensAtEnd);
   useReturnFocus();
   useBackGesture(true, close);
   useCloseForConversation(isCovering);
@@ -69,7 +75,9 @@ export function ThreadPanel(props: {
     >
       <header className="thread-head">
         <div className="header-group">
-          <h2>{t.thread.title}</h2>
+          <h2 className="truncate">
+            {topicName === undefined ? t.thread.title : t.thread.inTopic(sanitizeLine(topicName))}
+          </h2>
           {props.subtitle}
         </div>
         <IconButton Icon={X} label={t.thread.close} onClick={close} />

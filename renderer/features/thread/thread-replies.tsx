@@ -35,25 +35,38 @@ export function ThreadReplies(props: {
   const language = useLanguage();
   const messages = message ? [message, ...replies] : replies;
   const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages);
+  const lastTop = useRef(0);
   useLayoutEffect(() => {
-    if (followsEndRef.current && list.current) list.current.scrollTop = list.current.scrollHeight;
-  }, [above, followsEndRef, replies]);
+    const scroller = list.current;
+    if (scroller === null) return undefined;
+    const follow = (): void => {
+      if (followsEndRef.current) scroller.scrollTop = scroller.scrollHeight;
+    };
+    follow();
+    // A file's preview makes its row grow later.
+    const observer = new ResizeObserver(follow);
+    for (const slot of scroller.querySelectorAll('.list-slot')) observer.observe(slot);
+    return () => observer.disconnect();
+  }, [above, followsEndRef, mounted.length, replies]);
   const soughtAt = messages.findIndex(({ id }) => id === sought?.id);
   const isSoughtMounted = mounted.some(({ id }) => id === sought?.id);
   const reached = useRef<typeof sought>(null);
   useLayoutEffect(() => {
     if (soughtAt === -1 || reached.current === sought) return;
+    followsEndRef.current = false;
     if (!isSoughtMounted) return mountAt(soughtAt);
     reached.current = sought;
     list.current?.querySelector('[data-sought]')?.scrollIntoView({ block: 'center' });
-  }, [isSoughtMounted, mountAt, sought, soughtAt]);
+  }, [followsEndRef, isSoughtMounted, mountAt, sought, soughtAt]);
   useThreadReading(list, root, replies, isCovered);
   return (
     <div
       ref={list}
       className="thread-list"
       onScroll={({ currentTarget: { clientHeight, scrollHeight, scrollTop } }) => {
-        followsEndRef.current = scrollHeight - scrollTop - clientHeight < END_DISTANCE;
+        if (scrollHeight - scrollTop - clientHeight < END_DISTANCE) followsEndRef.current = true;
+        else if (scrollTop < lastTop.current) followsEndRef.current = false;
+        lastTop.current = scrollTop;
         onScroll(scrollTop);
       }}
     >

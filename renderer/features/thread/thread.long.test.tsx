@@ -1,7 +1,7 @@
 /** Reply counts, and reading and answering in a thread. */
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -189,4 +189,27 @@ test('a thread that is paged far back mounts only the replies near the viewport'
     await panel.findByText(first);
   }
   expect(panel.getAllByText(/^message \d+$/).length).toBeLessThan(100);
+});
+
+test('a jump into a thread closes the list of groups, and closing the thread keeps the search', async () => {
+  const place = { thread: 'm1', threadRoot: 'm1', staysInThread: true } as const;
+  const thread = [textRow(12, place)];
+  const fake = start({ thread, far: thread }, 400);
+  await screen.findByText('Training starts at six today.');
+  await userEvent.click(screen.getByRole('button', { name: t.common.search }));
+  await userEvent.click(screen.getByRole('button', { name: new RegExp(`^${t.groups.title}`) }));
+  await screen.findByRole('navigation', { name: t.groups.title });
+  act(() => fake.emit('notification-clicked', 'm12'));
+  const panel = within(await screen.findByRole('complementary', { name: t.thread.title }));
+  expect(screen.queryByRole('navigation', { name: t.groups.title })).toBeNull();
+  await userEvent.click(panel.getByRole('button', { name: t.thread.close }));
+  expect(screen.queryByRole('search')).not.toBeNull();
+});
+
+test('an unread thread opens at its end', async () => {
+  start({ app: appView({ groups: [groupCard({ unreadThreads: ['m1'] })] }) });
+  const height = vi.spyOn(HTMLDivElement.prototype, 'scrollHeight', 'get').mockReturnValue(5_000);
+  onTestFinished(() => height.mockRestore());
+  await (await openThread()).findByText('True, I will bring it along.');
+  expect(document.querySelector('.thread-list').scrollTop).toBe(5_000);
 });

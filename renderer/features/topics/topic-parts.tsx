@@ -1,7 +1,7 @@
 /** Topic components outside their lists: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, FolderInput } from 'lucide-react';
-import { useState } from 'react';
+import { use, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
@@ -11,7 +11,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { isAdmin } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import {
   isClosedToUser,
   mayManage,
@@ -24,14 +24,15 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topics.css';
 
-/** A click filters the conversation to this topic. Hidden while that filter is active. */
+/** A click filters the conversation to this topic. Hidden while that filter is active, and in a thread of this topic. */
 export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable: boolean }) {
   const { isTabbable, topic } = props;
   const { selectTopic } = useActions();
+  const isInItsThread = use(PlaceContext)?.topic === topic;
   const name = useChat((state) =>
     state.conversation.topic === topic ? '' : sanitizeLine(topicById(state, topic)?.name ?? ''),
   );
-  if (name === '') return null;
+  if (name === '' || isInItsThread) return null;
   return (
     <button
       type="button"
@@ -99,7 +100,8 @@ export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
   const topics = useChat(topicsIn);
   const [isAnnouncing, setAnnouncing] = useState(false);
 
-  async function open(name: string) {
+  async function open(typed: string) {
+    const name = withoutHashSign(typed);
     if (findTopicByName(topics, name) !== undefined) return err({ message: t.topics.taken });
     const opened = await getOrCreateTopic({ name });
     if (!opened.ok) return opened;
@@ -133,8 +135,13 @@ export function RenameTopicDialog(props: {
     <NameDialog
       {...t.topics.rename}
       name={name}
-      onSave={(next) => renameTopic({ topic, name: next })}
+      onSave={(next) => renameTopic({ topic, name: withoutHashSign(next) })}
       onClose={onClose}
     />
   );
+}
+
+/** People type a channel's name as Slack shows it. In `#1` the sign means “number”. */
+function withoutHashSign(name: string): string {
+  return name.replace(/^\s*#(?=\p{L})/u, '');
 }

@@ -130,8 +130,7 @@ function createPanelActions(store: StateStore) {
       store.setFields({
         threadRoot,
         soughtAnswer: null,
-        searchRequest: null,
-        highlightedQuery: '',
+        ...(threadRoot !== null && { searchRequest: null, highlightedQuery: '' }),
       }),
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => store.setFields({ highlightedQuery: query }),

@@ -16,8 +16,8 @@ let layers: readonly Layer[] = [];
 /** A `history.go()` of this module is under way. Entries pushed meanwhile would be lost. */
 let isRewinding = false;
 
-/** While `isOpen`, on a touch screen, the back gesture calls `onBack` unless a later layer is open. */
-export function useBackGesture(isOpen: boolean, onBack: () => void): void {
+/** While `isOpen`, on a touch screen, the back gesture calls `onBack` unless a later layer is open. One that `isLowest` goes below those that are open. */
+export function useBackGesture(isOpen: boolean, onBack: () => void, isLowest = false): void {
   // The layer outlasts touch mode: removing its entry would cancel a navigation that is under way.
   const hadTouch = useRef(false);
   if (useIsTouch()) hadTouch.current = true;
@@ -29,9 +29,9 @@ export function useBackGesture(isOpen: boolean, onBack: () => void): void {
     const layer = { close: () => latest.current() };
     // Adding the same listener again has no effect.
     window.addEventListener('popstate', onPopState);
-    setLayers([...layers, layer]);
+    setLayers(isLowest ? [layer, ...layers] : [...layers, layer]);
     return () => setLayers(layers.filter((other) => other !== layer));
-  }, [isActive]);
+  }, [isActive, isLowest]);
 }
 
 function setLayers(next: readonly Layer[]): void {

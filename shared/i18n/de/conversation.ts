@@ -186,6 +186,7 @@ export const conversation = {
 
   thread: {
     title: 'Thread',
+    inTopic: (topic: string) => `Thread in ${topic}`,
     replies: (count) => (count === 1 ? '1 Antwort' : `${count} Antworten`),
     earlier: 'Frühere Antworten zeigen',
     answer: 'Im Thread antworten',

@@ -191,6 +191,7 @@ export const conversation = {
 
   thread: {
     title: 'Thread',
+    inTopic: (topic: string) => `Thread in ${topic}`,
     replies: (count: number) => (count === 1 ? '1 reply' : `${count} replies`),
     earlier: 'Show earlier replies',
     answer: 'Reply in the thread',
