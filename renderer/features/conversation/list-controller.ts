@@ -98,7 +98,11 @@ export class ListController {
       rootMargin: `${100 * MARGINS.scrolling}% 0px`,
     });
     this.#sizeObserver = new ResizeObserver(() => {
-      if (this.#layout.isResized()) this.update();
+      if (!this.#layout.isResized()) return;
+      // The update may resize the list again, which browsers report as an error while it is observed.
+      this.#sizeObserver.disconnect();
+      this.#frame ||= requestAnimationFrame(() => this.#observeSizes());
+      this.update();
     });
     this.#observeSizes();
     const options = { passive: true, signal: this.#listeners.signal };
