@@ -19,7 +19,7 @@ import { t } from '../shared/i18n/texts.ts';
 import { english } from '../web/peer/i18n/en.ts';
 import { type DistantHost, openDistantHost } from './page/distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
-import { FLING_PIXELS, lateShareOf, scrollUp, withStaticRows } from './scrolling.ts';
+import { blankShareOf, FLING_PIXELS, lateShareOf, scrollUp, withStaticRows } from './scrolling.ts';
 import { readBenchOptions } from './options.ts';
 
 const LOAD_MAX_MS = 600_000;
@@ -157,11 +157,14 @@ async function scroll(phone: Phone): Promise<Figures> {
 }
 
 async function frameTimes(phone: Phone, pixels: number, prefix = ''): Promise<Figures> {
-  const gaps = await throttled(phone, () => scrollUp(phone.app, pixels));
+  const [gaps, blankShare] = await throttled(phone, () =>
+    Promise.all([scrollUp(phone.app, pixels), prefix === '' ? blankShareOf(phone.app) : null]),
+  );
   const name = `${prefix}${pixels} px a step`;
   return {
     [`${name}: late frames, %`]: lateShareOf(gaps),
     [`${name}: ms between frames`]: gaps.reduce((a, b) => a + b) / gaps.length,
+    ...(blankShare !== null && { [`${name}: frames with a blank row, %`]: blankShare }),
   };
 }
 

@@ -1,4 +1,4 @@
-/** Frame times while the conversation in a window scrolls upwards. */
+/** Frame times and blank rows while the conversation in a window scrolls upwards. */
 import type { AppDriver } from '../e2e/app/electron-app.ts';
 
 const SCROLL_MS = 5_000;
@@ -22,6 +22,11 @@ export async function scrollUp(app: AppDriver, pixels: number): Promise<readonly
   const end = performance.now() + SCROLL_MS;
   while (performance.now() < end) await app.page.mouse.wheel(0, -pixels);
   return frames;
+}
+
+/** Of the frames during a {@link scrollUp} that starts now, the share with a spacer or a placeholder in view, percent. */
+export function blankShareOf(app: AppDriver): Promise<number> {
+  return app.conversation.evaluate(watchBlanks, SCROLL_MS);
 }
 
 /** Runs `work` while static copies of the mounted rows stand in for the list: what scrolling costs without any script. */
@@ -61,4 +66,25 @@ async function watchFrames(forMs: number): Promise<readonly number[]> {
     last = now;
   }
   return gaps;
+}
+
+/** Runs in the renderer. The compositor scrolls the previous frame's rows, so a frame also counts if it has moved beyond those. */
+async function watchBlanks(list: HTMLElement, forMs: number): Promise<number> {
+  const next = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));
+  /** The least `scrollTop` that shows only loaded rows. */
+  const limit = (): number => {
+    const { bottom, top } = list.getBoundingClientRect();
+    const ends = [...list.querySelectorAll('.list-spacer:first-child, .row-placeholder')]
+      .map((blank) => blank.getBoundingClientRect())
+      .filter((box) => box.height > 0 && box.top < bottom)
+      .map((box) => box.bottom);
+    return list.scrollTop + Math.max(...ends) - top;
+  };
+  let [frames, blanks, before] = [0, 0, -Infinity];
+  for (const begun = await next(); (await next()) - begun < forMs; frames++) {
+    const now = limit();
+    if (list.scrollTop < Math.max(before, now)) blanks++;
+    before = now;
+  }
+  return (100 * blanks) / frames;
 }

@@ -2,42 +2,17 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { AppDriver } from '../../e2e/app/electron-app.ts';
 import { sendFileAt } from '../../main/cli/files.ts';
-import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { openLocalStore } from '../../main/peer/storage/testing/local-store.ts';
 import { valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { tableSourceOf } from '../../shared/markup/tables.ts';
 import { type MessageId, personKeyFrom } from '../../shared/model.ts';
-import { Random } from '../../shared/util/random.ts';
 import { startPeer } from '../local-peer.ts';
-
-interface Stage {
-  readonly app: AppDriver;
-  /** The other member. */
-  readonly ben: Peer;
-  readonly folder: string;
-  /** Measures a step, and prints its row. */
-  readonly time: (step: string, work: () => Promise<unknown>) => Promise<void>;
-}
-
-type Run = (stage: Stage, size: number) => Promise<void>;
+import { navigation } from './navigation.ts';
+import { chance, press, rowOf, type Run, say, shown, type Stage, times, words } from './stage.ts';
 
 const POLL_MS = 5;
-
-const chance = new Random(1);
-const WORDS = 'Probe Größe north buffer 12,5 µl pending Émile 2027-03-14 ok 東京 €40 n/a'.split(
-  ' ',
-);
-
-function times<Item>(count: number, make: (n: number) => Item): Item[] {
-  return Array.from({ length: count }, (_, n) => make(n));
-}
-
-function words(count: number): string {
-  return times(count, () => WORDS[chance.below(WORDS.length)]).join(' ');
-}
 
 function cells(rows: number, columns: number): string[][] {
   return times(rows, () => times(columns, (n) => (n % 2 ? `${chance.below(9_999)}` : words(1))));
@@ -50,23 +25,6 @@ function formula(n: number): string {
     String.raw`$$\sum_{k=${a}}^{${n}} \binom{n}{k} \int_0^{${b}} e^{-kt}\,dt$$`,
     String.raw`and $\begin{pmatrix} ${a} & \alpha \\ ${n} & ${b} \end{pmatrix}$`,
   ][n % 3] as string;
-}
-
-async function say({ ben }: Stage, text: string, replyTo?: MessageId): Promise<MessageId> {
-  return valueOf(await ben.messages.sendText({ text, replyTo }));
-}
-
-/** Waits by CSS selectors only: a query by role or text would be among the longest tasks. */
-function shown({ app }: Stage, selector: string): Promise<void> {
-  return app.page.locator(selector).first().waitFor({ state: 'attached' });
-}
-
-function press({ app }: Stage, selector: string): Promise<void> {
-  return app.page.locator(selector).dispatchEvent('click');
-}
-
-function rowOf(id: MessageId | undefined): string {
-  return `[data-message="${id}"][data-seq]`;
 }
 
 /** Sending brings the list to its end, where it follows new messages. */
@@ -224,6 +182,7 @@ const blocked: Run = async (stage, size) => {
 };
 
 export const FEATURES: readonly { name: string; sizes: readonly number[]; run: Run }[] = [
+  { name: 'messages to move among', sizes: [30, 1_000], run: navigation },
   {
     name: 'rows of a table',
     sizes: [5, 200],

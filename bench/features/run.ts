@@ -11,6 +11,7 @@ import { type AppDriver, AppLauncher } from '../../e2e/app/electron-app.ts';
 import { Phone } from '../../e2e/app/phone.ts';
 import { joinAsAda } from '../../e2e/app/window-peers.ts';
 import { freePort } from '../../e2e/free-port.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { SILENT } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { root } from '../../scripts/lib/paths.mjs';
@@ -88,13 +89,28 @@ async function measure(host: 'app' | 'page'): Promise<void> {
   const pages = new PageHost({ folder, publicOrigin: origin, logger: SILENT });
   await pages.start({ host: '127.0.0.1', port });
   const data = join(launcher.folder, `ben-${host}`);
-  const ben = await startPeer({ id: 2, name: 'Ben', groupName: 'Lab', data, pages: pages.attach });
+  const peers: Peer[] = [];
+  const startGroup = async (groupName: string, at: string): Promise<Peer> => {
+    const peer = await startPeer({ id: 2, name: 'Ben', groupName, data: at, pages: pages.attach });
+    peers.push(peer);
+    return peer;
+  };
   try {
+    const ben = await startGroup('Lab', data);
     const link = await inviteLinkOf(ben, 1);
     const app = await (host === 'app' ? openApp(link) : openPage(`${origin}/#${link}`));
     app.page.setDefaultTimeout(WAIT_MAX_MS);
     const session = await app.page.context().newCDPSession(app.page);
     const throttle = (rate: number) => session.send('Emulation.setCPUThrottlingRate', { rate });
+    const joinGroup = async (groupName: string): Promise<Peer> => {
+      const peer = await startGroup(groupName, `${data}-${peers.length}`);
+      const profile = { id: null, name: 'Ada', host: '127.0.0.1', port: 0 };
+      const form = { ...profile, seed: '', code: '', inviteLink: await inviteLinkOf(peer, 1) };
+      await app.page.evaluate(`lockstep.joinGroup(${JSON.stringify(form)})`);
+      await app.page.locator('.header-title', { hasText: groupName }).waitFor();
+      await app.untilOpen();
+      return peer;
+    };
     printRow(`${host}, ms`, ['longest task', 'all tasks']);
     for (const { name, run, sizes } of FEATURES.filter((one) => one.name.includes(match))) {
       for (const size of sizes) {
@@ -108,12 +124,12 @@ async function measure(host: 'app' | 'page'): Promise<void> {
             figures.map((ms) => ms.toFixed(0)),
           );
         };
-        await run({ app, ben, folder: data, time }, size);
+        await run({ app, ben, folder: data, joinGroup, time }, size);
       }
     }
     await app.kill();
   } finally {
-    await ben.close();
+    for (const peer of peers) await peer.close();
     await pages.close();
   }
 }
