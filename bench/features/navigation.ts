@@ -1,4 +1,4 @@
-/** The everyday steps among groups, topics, threads and dialogs. A tenth as many topics as messages, and a fifth of the messages mention the user. */
+/** The everyday steps among groups, topics, threads and dialogs. For 50 messages there are five topics, a group, and ten mentions of the user. */
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { valueOf } from '../../main/peer/testing/peers.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -81,6 +81,8 @@ export const navigation: Run = async (stage, size) => {
   const closeDialog = (): Promise<void> =>
     step('close it', () => press(stage, '.dialog-head > .icon-button:last-child'));
 
+  for (let n = 1; n < size / 50; n++)
+    valueOf(await (await stage.joinGroup(`Team ${n}`)).messages.sendText({ text: chatText(n) }));
   const name = `Club ${size}`;
   const [root, lastReply] = await fill(await stage.joinGroup(name), size);
   await readAll(stage, root);
