@@ -208,6 +208,7 @@ function HitLine(props: {
   const author = useChat(({ status }) => senderName(status, hit.row));
   const canSend = useChat(({ status }) => canSendToGroup(status));
   const topic = useChat((state) => topicById(state, hit.row.topic)?.name);
+  const place = describePlace(topic, hit.row.staysInThread === true);
   const hidesProtocolDetails = useHidesProtocolDetails();
   const today = useToday();
   return (
@@ -221,15 +222,19 @@ function HitLine(props: {
           </span>
         )}
       </span>
-      {topic !== undefined && (
-        <span className="hit-topic truncate">{t.topics.exported(sanitizeLine(topic))}</span>
-      )}
+      {place !== '' && <span className="hit-topic truncate">{place}</span>}
       <HitText hit={hit} query={props.query} />
       {hit.row.kind === 'text' && hit.row.list && (
         <span className="hit-head">{describeList(hit.row.list)}</span>
       )}
     </ComboboxOption>
   );
+}
+
+/** Empty for a message in the conversation that has no topic. */
+function describePlace(topic: string | undefined, isInThread: boolean): string {
+  if (topic === undefined) return isInThread ? t.thread.title : '';
+  return (isInThread ? t.thread.inTopic : t.topics.exported)(sanitizeLine(topic));
 }
 
 function HitText(props: { readonly hit: AnyHit; readonly query: string }) {

@@ -3,6 +3,7 @@ import { memo, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import { useToday } from '../../hooks/use-today.ts';
 import { SINGLE_TILE } from '../../store/conversation/albums.ts';
 import { isText, type ShownMessage } from '../../store/conversation/rows.ts';
@@ -36,11 +37,20 @@ export function ThreadReplies(props: {
   const messages = message ? [message, ...replies] : replies;
   const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages);
   const lastTop = useRef(0);
+  /** The sought answer stays centred until the user acts, because the rows around it may yet mount or resize. */
+  const followsSought = useRef(false);
+  const release = (): void => {
+    followsSought.current = false;
+  };
+  useListener(document, 'wheel', release);
+  useListener(document, 'pointerdown', release);
+  useListener(document, 'keydown', release);
   useLayoutEffect(() => {
     const scroller = list.current;
     if (scroller === null) return undefined;
     const follow = (): void => {
       if (followsEndRef.current) scroller.scrollTop = scroller.scrollHeight;
+      else if (followsSought.current) centreSought(scroller);
     };
     follow();
     // A file's preview makes its row grow later.
@@ -56,7 +66,8 @@ export function ThreadReplies(props: {
     followsEndRef.current = false;
     if (!isSoughtMounted) return mountAt(soughtAt);
     reached.current = sought;
-    list.current?.querySelector('[data-sought]')?.scrollIntoView({ block: 'center' });
+    followsSought.current = true;
+    centreSought(list.current);
   }, [followsEndRef, isSoughtMounted, mountAt, sought, soughtAt]);
   useThreadReading(list, root, replies, isCovered);
   return (
@@ -64,7 +75,8 @@ export function ThreadReplies(props: {
       ref={list}
       className="thread-list"
       onScroll={({ currentTarget: { clientHeight, scrollHeight, scrollTop } }) => {
-        if (scrollHeight - scrollTop - clientHeight < END_DISTANCE) followsEndRef.current = true;
+        const isAtEnd = scrollHeight - scrollTop - clientHeight < END_DISTANCE;
+        if (isAtEnd && !followsSought.current) followsEndRef.current = true;
         else if (scrollTop < lastTop.current) followsEndRef.current = false;
         lastTop.current = scrollTop;
         onScroll(scrollTop);
@@ -93,6 +105,10 @@ export function ThreadReplies(props: {
       </MessagePopups>
     </div>
   );
+}
+
+function centreSought(list: HTMLElement | null): void {
+  list?.querySelector('[data-sought]')?.scrollIntoView({ block: 'center' });
 }
 
 /** A row of the conversation without its neighbours. A thread has no day dividers, so a message of an earlier day names its date. */

@@ -213,3 +213,42 @@ test('an unread thread opens at its end', async () => {
   await (await openThread()).findByText('True, I will bring it along.');
   expect(document.querySelector('.thread-list').scrollTop).toBe(5_000);
 });
+
+test('a search hit says that it is in a thread', async () => {
+  const answer = textRow(12, { thread: 'm1', threadRoot: 'm1', staysInThread: true });
+  const hits = [answer, textRow(11)].map((row) => ({ row, marks: [] }));
+  start({ found: { hits, isComplete: true } });
+  await screen.findByText('Training starts at six today.');
+  await userEvent.click(screen.getByRole('button', { name: t.common.search }));
+  await userEvent.type(screen.getByRole('combobox', { name: t.commands.search }), 'message');
+  const lines = await screen.findAllByRole('option');
+  expect(lines.map((line) => within(line).queryAllByText(t.thread.title).length)).toEqual([1, 0]);
+});
+
+test('a sought answer stays in view when a row grows, until the user scrolls', async () => {
+  const callbacks = new Map<unknown, () => void>();
+  vi.stubGlobal(
+    'ResizeObserver',
+    class {
+      constructor(readonly callback: () => void) {}
+      observe = (target: Element) =>
+        target.closest('.thread') && callbacks.set(this, this.callback);
+      unobserve = () => undefined;
+      disconnect = () => callbacks.delete(this);
+    },
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const place = { thread: 'm1', threadRoot: 'm1', staysInThread: true } as const;
+  const thread = [textRow(11, place), textRow(12, place)];
+  const fake = start({ thread, far: thread }, 400);
+  await screen.findByText('Training starts at six today.');
+  act(() => fake.emit('notification-clicked', 'm12'));
+  const slot = (await screen.findByText('message 12')).closest('[data-sought]');
+  const centre = vi.spyOn(slot, 'scrollIntoView');
+  const grow = () => act(() => callbacks.forEach((callback) => callback()));
+  grow();
+  expect(centre).toHaveBeenCalledTimes(1);
+  fireEvent.pointerDown(slot);
+  grow();
+  expect(centre).toHaveBeenCalledTimes(1);
+});
