@@ -20,10 +20,10 @@ import { Button } from '../../ui/button.tsx';
 import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
 import { copySources } from './copy-sources.ts';
+import { isFewEmoji } from './few-emoji.ts';
 import { firstNodes, weightOf } from './first-nodes.ts';
 import { Formula } from './formula.tsx';
 import { Table, TableNote } from './table.tsx';
-import { lazy } from '../../../shared/util/lazy.ts';
 
 /** Longer texts are collapsed: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
@@ -38,17 +38,6 @@ const ELEMENTS_PER_FRAME = 400;
 
 /** Matches the partial word at the cut; a longer word is cut in the middle. */
 const CUT_WORD = /\s\S{0,40}$/;
-
-/**
- * Matches a text of only a few emoji, which is shown large. Built from a string, because the `v` flag is newer than the
- * compile target.
- */
-const fewEmoji = lazy(() => new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v'));
-
-/** The pattern covers thousands of emoji and is slow to compile, so a cheap check rules out most texts first. */
-function isFewEmoji(text: string): boolean {
-  return !/[a-z]/i.test(text) && fewEmoji().test(text);
-}
 
 /** Maximum hanging indent of a list item, in characters. */
 const INDENT_MAX = 12;
