@@ -16,6 +16,7 @@ import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { LINES_PER_FRAME, useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
@@ -141,6 +142,7 @@ function ListContent(props: {
       ? isArchived !== true
       : nameMatches(name, query) || nameMatches(description, query),
   );
+  const count = useGrowingCount(listed.length, LINES_PER_FRAME);
   // An accepted invitation stays in `invitations` for a moment after its group has appeared; don't list both.
   const invitations = (direct?.invitations ?? []).filter(
     ({ chat }) => query === '' && !groups.some(({ sharedId }) => sharedId === chat),
@@ -157,7 +159,7 @@ function ListContent(props: {
             onChoose={() => onChoose(invitation.chat)}
           />
         ))}
-        {listed.map(lineOf)}
+        {listed.slice(0, count).map(lineOf)}
       </ul>
       {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
       {query !== '' && (

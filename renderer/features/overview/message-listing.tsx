@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ListedMessage, MessageListing as Listing } from '../../../shared/ipc/overview.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { LINES_PER_FRAME, useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
@@ -29,13 +30,14 @@ export function MessageListingPanel(props: {
     groups.find(({ ref }) => ref === group) ?? { ref: group, name: '' };
   const nameOf = (group: string): string => sanitizeLine(cardOf(group).name);
   const today = useToday();
+  const count = useGrowingCount(listing.messages.length, LINES_PER_FRAME);
   return (
     <>
       {listing.unreadable.length > 0 && (
         <p className="listing-note">{t.allGroups.unreadable(listing.unreadable.map(nameOf))}</p>
       )}
       <ul className="listing" aria-label={props.label} hidden={listing.messages.length === 0}>
-        {listing.messages.map((message) => (
+        {listing.messages.slice(0, count).map((message) => (
           <li key={`${message.group} ${message.id} ${message.archive?.position}`}>
             <button type="button" className="listed" onClick={() => props.onChoose(message)}>
               <GroupAvatar group={cardOf(message.group)} size="large" />

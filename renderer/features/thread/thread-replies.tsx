@@ -35,7 +35,7 @@ export function ThreadReplies(props: {
   const list = useRef<HTMLDivElement>(null);
   const language = useLanguage();
   const messages = message ? [message, ...replies] : replies;
-  const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages);
+  const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages, followsEndRef.current);
   const lastTop = useRef(0);
   /** The sought answer stays centred until the user acts, because the rows around it may yet mount or resize. */
   const followsSought = useRef(false);

@@ -1,6 +1,7 @@
 /** Mounts only the part of a long thread that is near the viewport. Spacers stand in for the rest, with the heights that it last had. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
+import { useGrowingCount } from '../../hooks/use-growing-count.ts';
 import type { ShownMessage } from '../../store/conversation/rows.ts';
 
 /** Height of a reply of one line, px. */
@@ -9,24 +10,26 @@ const ROW_ESTIMATE = 48;
 /** Rows that are mounted beyond each edge of the viewport. */
 const MARGIN = 25;
 
-/** The mounted part moves by this many rows at a time. */
+/** The mounted part moves, and at first grows, by this many rows at a time. */
 const STEP = 5;
 
 /** `list` holds a slot with `data-id` for each of `mounted`. `above` and `below` are the spacers' heights. */
 export function useMountedReplies(
   list: RefObject<HTMLElement | null>,
   messages: readonly ShownMessage[],
+  opensAtEnd: boolean,
 ) {
   const [heights] = useState(() => new Map<MessageId, number>());
-  const [firstInView, setFirstInView] = useState(0);
+  const [firstInView, setFirstInView] = useState(opensAtEnd ? Infinity : 0);
   useLayoutEffect(() => {
     for (const slot of list.current?.querySelectorAll<HTMLElement>('.list-slot') ?? [])
       heights.set(slot.dataset['id'] ?? '', slot.getBoundingClientRect().height);
   });
   const heightOf = (rows: readonly ShownMessage[]): number =>
     rows.reduce((sum, { id }) => sum + (heights.get(id) ?? ROW_ESTIMATE), 0);
-  const count = 2 * MARGIN + Math.ceil(innerHeight / ROW_ESTIMATE);
-  const from = Math.max(0, Math.min(firstInView - MARGIN, messages.length - count));
+  const margin = useGrowingCount(Math.min(MARGIN, messages.length), STEP);
+  const count = 2 * margin + Math.ceil(innerHeight / ROW_ESTIMATE);
+  const from = Math.max(0, Math.min(firstInView - margin, messages.length - count));
   return {
     mounted: messages.slice(from, from + count),
     above: heightOf(messages.slice(0, from)),
