@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { must } from '../../../shared/util/assert.ts';
+import { useDeferredMount } from '../../hooks/use-deferred-mount.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -69,6 +70,7 @@ export function ChatWindow(props: {
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
+  const showsList = useDeferredMount(isLoaded);
   const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();
@@ -93,7 +95,7 @@ export function ChatWindow(props: {
         <TopicBar hasSidebar={!sides.groups.isOverlay && isListed} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
-          {isLoaded ? (
+          {showsList && phase !== null ? (
             <PlaceContext value={place}>
               {/* Protocol rows and the language change row heights, so they remount the list. */}
               <MessageList
