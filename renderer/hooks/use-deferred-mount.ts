@@ -2,7 +2,7 @@
 import { startTransition, useEffect, useState } from 'react';
 
 /** Each update of the store restarts a sliced render, so after this time the part is rendered at once. */
-const SLICING_MAX_MS = 200;
+const SLICING_MAX_MS = 300;
 
 /** Whether to render the part. It turns true after `isWanted`, and false with it. */
 export function useDeferredMount(isWanted: boolean): boolean {

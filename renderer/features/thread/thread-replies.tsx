@@ -1,5 +1,5 @@
 /** A thread's first message, with its answers. */
-import { memo, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { memo, type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
@@ -35,7 +35,11 @@ export function ThreadReplies(props: {
   const list = useRef<HTMLDivElement>(null);
   const language = useLanguage();
   const messages = message ? [message, ...replies] : replies;
-  const { above, below, mountAt, mounted, onScroll } = useMountedReplies(list, messages, followsEndRef.current);
+  const { above, below, mountAt, mounted, onScroll } = useMountedReplies(
+    list,
+    messages,
+    followsEndRef.current,
+  );
   const lastTop = useRef(0);
   /** The sought answer stays centred until the user acts, because the rows around it may yet mount or resize. */
   const followsSought = useRef(false);
@@ -121,6 +125,7 @@ const ThreadRow = memo(function ThreadRow(props: {
   // A selection finds its messages in the store.
   useMessage(props.row.id);
   const [unfolded, setUnfolded] = useState(false);
+  const toggle = useCallback(() => setUnfolded((before) => !before), []);
   return (
     <ErrorBoundary fallback={<RowErrorFallback seq={props.row.seq} />}>
       <ConversationRow
@@ -142,7 +147,7 @@ const ThreadRow = memo(function ThreadRow(props: {
         hasUnreadDivider={false}
         showsProtocol={false}
         unfolded={unfolded}
-        onToggle={() => setUnfolded(!unfolded)}
+        onToggle={toggle}
       />
     </ErrorBoundary>
   );

@@ -10,7 +10,10 @@ const ROW_ESTIMATE = 48;
 /** Rows that are mounted beyond each edge of the viewport. */
 const MARGIN = 25;
 
-/** The mounted part moves, and at first grows, by this many rows at a time. */
+/** The margins start with this many rows, and grow by as many in each frame. */
+const GROWTH = 3;
+
+/** The mounted part moves by this many rows at a time. */
 const STEP = 5;
 
 /** `list` holds a slot with `data-id` for each of `mounted`. `above` and `below` are the spacers' heights. */
@@ -27,7 +30,7 @@ export function useMountedReplies(
   });
   const heightOf = (rows: readonly ShownMessage[]): number =>
     rows.reduce((sum, { id }) => sum + (heights.get(id) ?? ROW_ESTIMATE), 0);
-  const margin = useGrowingCount(Math.min(MARGIN, messages.length), STEP);
+  const margin = useGrowingCount(Math.min(MARGIN, messages.length), GROWTH);
   const count = 2 * margin + Math.ceil(innerHeight / ROW_ESTIMATE);
   const from = Math.max(0, Math.min(firstInView - margin, messages.length - count));
   return {

@@ -51,14 +51,14 @@ test.each([-200, 200])(
     for (let top = 22_000; top > 0 && top < 44 * TOTAL - HEIGHT; top += step) {
       expect(showsSpacer(geometry(range, top))).toBe(false);
       range = nextWindow(geometry(range, top), MARGINS.scrolling);
-      expect(range.to - range.from).toBeLessThan(75);
+      expect(range.to - range.from).toBeLessThan(80);
     }
   },
 );
 
 test('a fling mounts no more rows in a frame than it passes, and one to spare', () => {
   const [step, px] = [400, 100];
-  let range = { from: 495, to: 512 };
+  let range = { from: 489, to: 518 };
   for (let top = 500 * px - step; top > 400 * px; top -= step) {
     const next = nextWindow(geometry(range, top, px), MARGINS.scrolling);
     expect(range.from - next.from).toBeLessThanOrEqual(step / px + 1);

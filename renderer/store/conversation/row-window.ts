@@ -21,9 +21,11 @@ const ROWS_ABOVE = 3;
 const BATCH = 8;
 const BATCH_MIN = 4;
 const BATCH_MAX = 12;
+/** A list at rest is in no hurry, and a tap must not wait for its batch. */
+const IDLE_BATCH_MAX = 6;
 
 /** How far the window reaches beyond each edge of the viewport, in viewport heights. */
-export const MARGINS = { none: 0, least: 0.25, scrolling: 1, idle: 3 } as const;
+export const MARGINS = { none: 0, least: 0.25, scrolling: 2, idle: 3 } as const;
 
 /** Limits a margin whose rows are low or hidden. */
 const MARGIN_ROWS_MAX = 60;
@@ -86,18 +88,25 @@ export function nextWindow(geometry: ListGeometry, margin: number): RowRange {
   const below = boxes.map((box) => box.bottom - top - height).toReversed();
   const isTravelling = margin === MARGINS.scrolling && showsSpacer(geometry, margin);
   const [least, most] = [margin * height, (isTravelling ? margin : MARGINS.idle) * height];
-  const from = Math.max(1, range.from - growthOf(above, least, most));
-  const to = Math.min(total, range.to + growthOf(below, least, most));
+  const batchMax = margin === MARGINS.idle ? IDLE_BATCH_MAX : BATCH_MAX;
+  const from = Math.max(1, range.from - growthOf(above, least, most, batchMax));
+  const to = Math.min(total, range.to + growthOf(below, least, most, batchMax));
   const grows = from < range.from || to > range.to;
   return grows || boxes.length - (to - from + 1) > 2 * BATCH ? { from, to } : range;
 }
 
 /** Rows to add on one side; negative to drop. `reaches` is how far each row extends beyond the viewport there, outermost first. */
-function growthOf(reaches: readonly number[], least: number, most: number): number {
+function growthOf(
+  reaches: readonly number[],
+  least: number,
+  most: number,
+  batchMax: number,
+): number {
   const [outermost = 0] = reaches;
   if (outermost < 0) return Math.max(BATCH, rowsIn(-outermost));
   const outside = reaches.filter((reach) => reach >= 0).length;
-  if (outermost < least && outside < MARGIN_ROWS_MAX) return batchFor(least - outermost, reaches);
+  if (outermost < least && outside < MARGIN_ROWS_MAX)
+    return Math.min(batchFor(least - outermost, reaches), batchMax);
   const distant = reaches.filter((reach) => reach >= most).length;
   return Math.min(0, BATCH - Math.max(distant, outside - MARGIN_ROWS_MAX));
 }
@@ -109,7 +118,7 @@ function growthOf(reaches: readonly number[], least: number, most: number): numb
 function batchFor(length: number, reaches: readonly number[]): number {
   const rowHeight = ((reaches[0] ?? 0) - (reaches.at(-1) ?? 0)) / (reaches.length - 1);
   const rows = rowHeight > 0 ? Math.ceil(length / rowHeight) + 1 : BATCH;
-  return Math.max(BATCH_MIN, Math.min(rows, BATCH_MAX));
+  return Math.max(BATCH_MIN, rows);
 }
 
 /** Whether a part of the viewport, widened by `margin`, lies in a spacer. */
