@@ -24,7 +24,7 @@ const RARE_EVENTS = [
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
-  final: ['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole', 'nextTopic'],
+  final: ['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole', 'nextTopic', 'program'],
   history: ['cut'],
   error: ['outcome'],
   invite: ['asks'],
@@ -73,9 +73,14 @@ async function writeRecords(peer: PeerProcess): Promise<string> {
   const address = 'https://example.org/';
   const message = await peer.say({ cmd: 'send', text: `@all ${address}`, topic: 'Trip' });
   const list = await peer.say({ cmd: 'list', text: 'Who rides?', options: ['Train', 'Car'] });
+  await peer.say({ cmd: 'preview', message, address, title: 'Cabin' });
+  // The edit erases the preview.
+  await peer.until('the preview is final', () => peer.final.some((entry) => 'previews' in entry));
+  await peer.say({ cmd: 'edit', message, text: 'Hello' });
+  // The deletion erases the edit.
+  await peer.until('the edit is final', () => peer.final.some((entry) => 'edits' in entry));
   for (const command of [
-    { cmd: 'preview', message, address, title: 'Cabin' },
-    { cmd: 'edit', message, text: 'Hello' },
+    { cmd: 'send', text: 'By train', thread: list, threadOnly: true },
     { cmd: 'react', message, emoji: '👍' },
     { cmd: 'move', message, topic: null },
     { cmd: 'restrict-info' },
