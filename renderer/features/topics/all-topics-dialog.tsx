@@ -4,7 +4,6 @@ import { Fragment, type KeyboardEvent, useEffect, useMemo, useRef, useState } fr
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicUnreadState } from '../../../shared/ipc/contract.ts';
 import type { TopicView } from '../../../shared/model.ts';
-import { useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -23,8 +22,6 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { TopicButton } from './topic-button.tsx';
 import { EVERYTHING, stopProps, useTabStop } from './use-tab-stop.ts';
 import './all-topics-dialog.css';
-
-const TOPICS_PER_FRAME = 17;
 
 interface Line {
   /** Undefined for the view of all topics. */
@@ -94,8 +91,7 @@ export function AllTopicsDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function Lines(props: { readonly lines: readonly Line[]; readonly onChosen: () => void }) {
-  const { mounted: batches, refAt } = useIncrementalList(props.lines);
-  const mounted = batches.slice(0, useGrowingCount(batches.length, TOPICS_PER_FRAME));
+  const { mounted, refAt } = useIncrementalList(props.lines);
   const keys = mounted.map(({ topic }) => topic?.id ?? EVERYTHING);
   const { handlers, stop } = useTabStop(keys, keys[0] ?? '');
   return (
