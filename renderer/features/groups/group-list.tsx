@@ -107,7 +107,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
       {showsContent ? (
         <ListContent showsTopics={!isOverlay} onChoose={choose} onLeave={closeOverlay} />
       ) : (
-        <div className="groups-scroller" />
+        <div className="groups-scroller" aria-busy />
       )}
       <footer className="groups-foot">
         <IconButton

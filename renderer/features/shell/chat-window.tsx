@@ -105,7 +105,7 @@ export function ChatWindow(props: {
               />
             </PlaceContext>
           ) : (
-            <div className="conversation" />
+            <div className="conversation" aria-busy={isLoaded} />
           )}
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
