@@ -44,7 +44,7 @@ export async function runStartupAction(
   commandLine: AppCommandLine,
 ): Promise<void> {
   await showFirstScreen(options, commandLine);
-  void options.manager.openAll();
+  void options.controller.whenFirstScreenLoaded().then(() => options.manager.openAll());
 }
 
 async function showFirstScreen(

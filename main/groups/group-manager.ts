@@ -45,6 +45,7 @@ export interface GroupManagerDeps extends Omit<
 const OPENS_AT_ONCE = 8;
 /** A group that takes longer than this to open gives up its concurrency slot. */
 const OPEN_SLOT_MS = 2_000;
+const SETTLING_MS_PER_GROUP = 4;
 /** Timeout for {@link GroupListener.beforeShutdown}. */
 const SHUTDOWN_WAIT_MS = 1_000;
 
@@ -55,6 +56,7 @@ export class GroupManager {
   readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
   #isShutDown = false;
+  #isOpeningAll = false;
 
   constructor(deps: GroupManagerDeps) {
     this.#deps = deps;
@@ -77,6 +79,14 @@ export class GroupManager {
   /** True after `shutDown`: no group opens, and listeners get no more card updates. */
   get isShutDown(): boolean {
     return this.#isShutDown;
+  }
+
+  /**
+   * How long work across all groups should wait after a change; 0 unless {@link openAll} is under way. Each group that opens reports
+   * several changes, so such work would otherwise grow with the square of their number.
+   */
+  get settlingMs(): number {
+    return this.#isOpeningAll ? this.#listed.size * SETTLING_MS_PER_GROUP : 0;
   }
 
   /** The groups in the order of the group list. */
@@ -149,7 +159,9 @@ export class GroupManager {
     const openNext = async (): Promise<void> => {
       for (const stored of waiting) await this.#openIfIdle(stored.ref, reopenParams(stored));
     };
+    this.#isOpeningAll = true;
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
+    this.#isOpeningAll = false;
     for (const join of settingsStore.joins())
       await this.#openIfIdle(join.ref, resumeJoinParams(join));
     await this.#recoverGroups();

@@ -25,33 +25,33 @@ import { hasSmallOrder } from '../util/small-order.ts';
 const DIGEST_BYTES = 32;
 const CHACHA = 'chacha20-poly1305';
 const TAG_BYTES = 16;
-/** The DER before a raw private key and before a raw public key (RFC 8410). */
-const ED25519 = derPrefixes('2b6570');
-const X25519 = derPrefixes('2b656e');
 
-interface DerPrefixes {
+interface Curve {
+  readonly crv: string;
+  /** The DER before a raw private key (RFC 8410). */
   readonly pkcs8: Buffer;
-  readonly spki: Buffer;
 }
 
-function derPrefixes(algorithmId: string): DerPrefixes {
-  return {
-    pkcs8: Buffer.from(`302e02010030050603${algorithmId}04220420`, 'hex'),
-    spki: Buffer.from(`302a30050603${algorithmId}032100`, 'hex'),
-  };
+const ED25519 = curveOf('Ed25519', '2b6570');
+const X25519 = curveOf('X25519', '2b656e');
+
+function curveOf(crv: string, algorithmId: string): Curve {
+  return { crv, pkcs8: Buffer.from(`302e02010030050603${algorithmId}04220420`, 'hex') };
 }
 
-function privateKeyOf({ pkcs8 }: DerPrefixes, raw: Uint8Array): KeyObject {
+function privateKeyOf({ pkcs8 }: Curve, raw: Uint8Array): KeyObject {
   return createPrivateKey({ key: Buffer.concat([pkcs8, raw]), format: 'der', type: 'pkcs8' });
 }
 
-function publicKeyOf({ spki }: DerPrefixes, raw: Uint8Array): KeyObject {
-  return createPublicKey({ key: Buffer.concat([spki, raw]), format: 'der', type: 'spki' });
+/** As a JWK, since OpenSSL takes about as long to decode DER as to verify a signature. */
+function publicKeyOf({ crv }: Curve, raw: Uint8Array): KeyObject {
+  const x = Buffer.from(raw).toString('base64url');
+  return createPublicKey({ key: { kty: 'OKP', crv, x }, format: 'jwk' });
 }
 
 function rawPublicKeyOf(privateKey: KeyObject): Uint8Array {
-  const spki = createPublicKey(privateKey).export({ type: 'spki', format: 'der' });
-  return new Uint8Array(spki.subarray(-KEY_BYTES));
+  const { x = '' } = createPublicKey(privateKey).export({ format: 'jwk' });
+  return new Uint8Array(Buffer.from(x, 'base64url'));
 }
 
 function signingKey(seed: Uint8Array): SigningKey {

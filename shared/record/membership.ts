@@ -12,6 +12,7 @@
  */
 import type { SignedTerms } from '../invites/terms.ts';
 import type { InviteKey, PeerKey } from '../model.ts';
+import { bytesEqual } from '../protocol/types.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { RecordType, ValueOf } from './declaration.ts';
@@ -75,6 +76,19 @@ export function countersignedBytes({ key, maker }: Pick<Invite, 'key' | 'maker'>
 }
 
 export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
+
+/** Like `verify`, but remembers each key's last valid signature: all who join with one invite bring its maker's signature. */
+export function rememberingLast(verify: Verify): Verify {
+  const valid = new Map<PeerKey, readonly [Uint8Array, Uint8Array]>();
+  return (key, bytes, signature) => {
+    const last = valid.get(key);
+    if (last !== undefined && bytesEqual(last[0], bytes) && bytesEqual(last[1], signature))
+      return true;
+    if (!verify(key, bytes, signature)) return false;
+    valid.set(key, [Uint8Array.from(bytes), Uint8Array.from(signature)]);
+    return true;
+  };
+}
 
 /** Whether the signatures are valid, and the invite is one that admits. */
 export function verifyAdmission(admission: Admission, verify: Verify): boolean {

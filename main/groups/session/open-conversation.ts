@@ -15,7 +15,8 @@ export function openConversation(
   { onFailed, origin, peerHandle, selfPerson, wasTruncated }: PeerWithGroup,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
-  const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
+  const first = peerHandle.status();
+  const status = (): PeerStatus => context.lastStatus ?? first;
   return new Conversation({
     listener,
     onFailed,
@@ -24,10 +25,10 @@ export function openConversation(
     folder: context.settingsStore.folderOf(context.ref),
     origin: bytesOfHex(origin),
     wasTruncated,
-    holes: peerHandle.status().holes,
+    holes: first.holes,
     readState: readTracker.storedState(),
-    commit: peerHandle.status().commit,
-    admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,
+    commit: first.commit,
+    admissionSeq: () => selfMemberOf(context.currentStatus ?? first)?.joinSeq ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isPermitted: (message) => peerHandle.memory.history.isPermitted(message),

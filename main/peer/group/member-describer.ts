@@ -33,11 +33,13 @@ export class MemberDescriber {
     return this.#deps.onlinePeers.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
-  /** The replica's members, and the admitted devices that only the log names: one that took part by mail may never have met this peer. */
+  /** The replica's members, and the admitted devices that only the log names: one that took part by mail may never have met this peer, and the replica hears of learners only in its first turn. */
   withLoggedMembers(known: readonly MemberDevice[]): readonly MemberDevice[] {
     const { directories, group } = this.#deps;
     const keys = new Set(known.map(({ key }) => key));
-    const logged = [...directories.mail.members.values()]
+    const learners = Array.from(group.learners.all.values(), ({ member }) => member);
+    const named = [...learners, ...directories.mail.members.values()];
+    const logged = [...new Map(named.map((member) => [member.key, member])).values()]
       .filter(({ key }) => !keys.has(key) && group.roster.admittedDevices.has(key))
       .map((member) => ({ ...member, voter: false }));
     return logged.length === 0 ? known : [...logged, ...known].sort((a, b) => a.id - b.id);

@@ -1,5 +1,5 @@
 /** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
-import { yieldToEventLoop } from '../../util/clock.ts';
+import { Alarm, yieldToEventLoop } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { ServiceDeps } from './lazy-service.ts';
 
@@ -21,6 +21,7 @@ export class Reconciler {
   #queue: Promise<unknown> = Promise.resolve();
   #isQueued = false;
   #commands = 0;
+  readonly #settled = new Alarm(() => this.#reconcileSoon());
 
   constructor(deps: ReconcilerDeps) {
     this.#deps = deps;
@@ -31,8 +32,15 @@ export class Reconciler {
     return this.#commands > 0;
   }
 
-  /** Queues a reconciliation, unless one is waiting. */
+  /** Queues a reconciliation, unless one is waiting. While many groups open, it first lets their changes settle. */
   reconcile(): void {
+    const { settlingMs } = this.#deps.manager;
+    if (settlingMs > 0 && !this.isBusy) this.#settled.within(settlingMs);
+    else this.#reconcileSoon();
+  }
+
+  #reconcileSoon(): void {
+    this.#settled.clear();
     if (this.#isQueued) return;
     this.#isQueued = true;
     this.#enqueue(async () => {

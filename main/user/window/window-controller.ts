@@ -27,6 +27,7 @@ import type { GroupListener } from '../../groups/group-manager.ts';
 import { MessageListings } from '../../groups/overview/message-listings.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { knownClubRelays, relayToFollowOf } from '../../groups/mailbox/club-relays.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
@@ -52,6 +53,9 @@ export interface WindowControllerDeps extends StartScreenDeps {
 
 /** Updates of cards, and of the topics' unread counts, are delayed by this long, so that the renderer can mark messages as read first. */
 const CARD_UPDATE_DELAY_MS = 100;
+
+/** The other groups wait at most this long for a window to load the first. */
+const FIRST_SNAPSHOT_TIMEOUT_MS = 2_000;
 
 /** Polling interval of the status on screen, whose latency, phi and lag change without an event. */
 const POLL_MS = 1_000;
@@ -86,6 +90,8 @@ export class WindowController
   /** The invitation to a direct chat that is shown in place of a group. */
   #invitation: DirectChatView | null = null;
   #firstScreenDecided: Promise<void> = Promise.resolve();
+  #onSnapshot = (): void => undefined;
+  readonly #firstSnapshot = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
   /** For the group of the last snapshot; null if that was not open. */
@@ -121,6 +127,13 @@ export class WindowController
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
   deferFirstScreenUntil(decided: Promise<void>): void {
     this.#firstScreenDecided = decided;
+  }
+
+  /** Waits for the window's first snapshot of an open group. All groups share this thread, so opening the others sooner would delay it. */
+  async whenFirstScreenLoaded(): Promise<void> {
+    if (this.#selected === null || this.#deps.manager.get(this.#selected)?.phase.kind !== 'open')
+      return;
+    await waitAtMost(this.#firstSnapshot, FIRST_SNAPSHOT_TIMEOUT_MS);
   }
 
   /** The selected group; null for the start screen. */
@@ -181,6 +194,7 @@ export class WindowController
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
+    if (snapshot?.phase.kind === 'open') this.#onSnapshot();
     return snapshot === null ? null : { ...snapshot, warning };
   }
 
@@ -324,12 +338,12 @@ export class WindowController
     // The window must know of a debt before the request's answer makes the action look done.
     if (!this.#showsDebt && only?.debt !== null && this.#deps.user.owed !== null)
       this.#emitAppView();
-    this.refreshSoon();
+    this.refreshSoon(only?.ref === this.#selected ? 0 : this.#deps.manager.settlingMs);
   }
 
   /** Sends the `AppView` again, if it has changed. */
-  refreshSoon(): void {
-    this.#cardsDue.within(CARD_UPDATE_DELAY_MS);
+  refreshSoon(delayMs = 0): void {
+    this.#cardsDue.within(Math.max(delayMs, CARD_UPDATE_DELAY_MS));
     this.#deselectEndedInvitation();
   }
 

@@ -22,7 +22,13 @@ import { Departures } from './departures.ts';
 import { Inheritances, isInheritanceRecord } from './inheritances.ts';
 import type { DirectTerms } from '../direct.ts';
 import { adminDeletionIn, erasureTargetsOf } from '../erasure.ts';
-import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
+import {
+  type Admission,
+  type Invite,
+  rememberingLast,
+  type Verify,
+  verifyAdmission,
+} from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
 import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT, STANDING_PICK } from '../record-types.ts';
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
@@ -95,7 +101,7 @@ export class Roster {
     forks: readonly ForkPoint[] = [],
     isDirect = false,
   ) {
-    this.#checks = checks;
+    this.#checks = { ...checks, verify: rememberingLast(checks.verify) };
     this.#forks = new ForkHistory(forks);
     const { hasValidSignature } = checks;
     this.#departures = {

@@ -53,8 +53,6 @@ import { watchLateWrites } from './late-writes.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
-/** Maximum delay before the other groups open, milliseconds. They open sooner once the page has received its first snapshot. */
-const FIRST_SNAPSHOT_TIMEOUT_MS = 2_000;
 
 /** The requests that send a file. They resume suspended peers, because sending may continue or even start while the page is hidden. */
 const FILE_SENDING_REQUESTS: ReadonlySet<RequestName> = new Set([
@@ -110,7 +108,6 @@ export class BrowserHost {
   /** A computer or a club server has served the page, and not the static site. So a join dials it. */
   readonly #hasPageServer: boolean;
   #isFocused = true;
-  #onSnapshot = noop;
 
   constructor(pageInfo: PageInfo, storage: HostStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
@@ -204,7 +201,7 @@ export class BrowserHost {
       hasAccepted ? shown : waitAtMost(shown, FIRST_GROUP_TIMEOUT_MS),
     );
     void shown
-      .then(() => this.#waitForFirstSnapshot())
+      .then(() => controller.whenFirstScreenLoaded())
       .then(() => setTimeout(() => void manager.openAll()));
   }
 
@@ -260,7 +257,6 @@ export class BrowserHost {
       if (call.name === 'joinGroup' && this.#hasPageServer) dialAhead();
       const answer = await answerRequest(call, this.#handlers, logger);
       this.#lastScreen.invalidate();
-      if (call.name === 'getSnapshot') this.#onSnapshot();
       return answer;
     }
     if (call.kind === 'file') return readFile(this.#manager, call.wanted);
@@ -397,14 +393,6 @@ export class BrowserHost {
       capabilities: { listens: false, relays: reachableRelaysOf(pageInfo), retention },
     });
     return { ...groups, peers };
-  }
-
-  /** Waits for the page's first snapshot of an open group. All groups share this thread, so opening the others sooner would delay it. */
-  async #waitForFirstSnapshot(): Promise<void> {
-    const { selected } = this.#window;
-    if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
-    const requested = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
-    await waitAtMost(requested, FIRST_SNAPSHOT_TIMEOUT_MS);
   }
 
   /** Shows the first that exists: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
