@@ -11,7 +11,7 @@ import {
   ADMIN_RESCHEDULE,
   DELETED_ADDITIONS_MAX,
 } from '../../../shared/record/record-types.ts';
-import { isAddition, isErased, recordTypeOf } from '../../../shared/record/record.ts';
+import { isErased, recordTypeOf } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -41,6 +41,8 @@ export class AdminDeletions implements MessageListener {
   readonly #indexes = new Map<PeerKey, Promise<AdditionIndex>>();
   /** The devices of which no addition has arrived since their index was last asked for. */
   readonly #unchanged = new Set<PeerKey>();
+  /** The additions that are not final, by their message. */
+  readonly #pending = new Map<MessageId, Set<MessageId>>();
   /** The admins' final changes of each event. */
   readonly #reschedules = new Map<MessageId, Set<MessageId>>();
 
@@ -72,11 +74,10 @@ export class AdminDeletions implements MessageListener {
 
   /** The additions to a message that are not erased, final or not: its author's, and the admins' changes of an event. */
   async #additionsTo({ author, id }: Message): Promise<MessageId[]> {
-    const { group, history } = this.#deps;
+    const { group } = this.#deps;
     const found = new Set((await this.#reschedulesOf(id)).map((change) => change.id));
     // Pending ones first: one that enters the log meanwhile is then found there.
-    for (const addition of history.pending((body) => addedToIn(body) === id))
-      found.add(addition.id);
+    for (const addition of this.#pending.get(id) ?? []) found.add(addition);
     for (const device of group.devicesOf(author))
       for (const addition of (await this.#indexOf(device)).byMessage.get(id) ?? [])
         found.add(addition);
@@ -116,7 +117,7 @@ export class AdminDeletions implements MessageListener {
   apply(message: Message, { isReplay, stage }: MessageArrival): void {
     const { erasures, files, group } = this.#deps;
     const deletion = adminDeletionIn(message.body);
-    if (isAddition(message.body)) this.#unchanged.delete(message.author);
+    this.#trackAddition(message, stage === 'final');
     if (message.author === group.self && stage !== 'final')
       for (const id of deletion?.additions ?? []) this.#named.add(id);
     if (stage === 'final') this.#trackReschedules(message);
@@ -126,6 +127,17 @@ export class AdminDeletions implements MessageListener {
     erasures.apply(message);
     files.onMessageDeleted(deletion.message, 'any');
     this.#deleteLateAdditions(deletion.message);
+  }
+
+  #trackAddition({ author, body, id }: Message, isFinal: boolean): void {
+    const target = addedToIn(body);
+    if (target === null) return;
+    this.#unchanged.delete(author);
+    const pending = this.#pending.get(target) ?? new Set();
+    if (isFinal) pending.delete(id);
+    else pending.add(id);
+    if (pending.size === 0) this.#pending.delete(target);
+    else this.#pending.set(target, pending);
   }
 
   #trackReschedules({ body, id }: Message): void {

@@ -467,7 +467,9 @@ export class Roster {
   }
 
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
-  readonly personOf = (key: DeviceOrPersonKey): PersonKey => this.#current.personOf(key);
+  readonly personOf = (key: DeviceOrPersonKey): PersonKey =>
+    // No pending record changes a final admission, and `#current` is rebuilt after each final record.
+    this.#final.admittedDevices.get(key as PeerKey)?.person ?? this.#current.personOf(key);
 
   /** Like {@link personOf}, by final messages alone. */
   finalPersonOf(device: PeerKey): PersonKey {
