@@ -57,3 +57,13 @@ test.each([
   expect(names(older, newer)).toEqual(['Olga', 'Olga (2)']);
   expect(names(newer, older)).toEqual(['Olga (2)', 'Olga']);
 });
+
+test('an admitted learner is listed before the replica has heard of it', () => {
+  const [mia, stranger] = [2, 3].map((id) => ({ id, key: keyOf(id), name: 'Mia', address: '' }));
+  const group = {
+    roster: { admittedDevices: new Map([[mia.key, {}]]) },
+    learners: { all: new Map([mia, stranger].map((member) => [member.key, { member }])) },
+  };
+  const describer = new MemberDescriber({ directories: new Directories(group), group });
+  expect(describer.withLoggedMembers([])).toEqual([{ ...mia, voter: false }]);
+});

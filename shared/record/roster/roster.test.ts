@@ -164,3 +164,15 @@ test('only another admin of the final log takes a dismissal back', () => {
   roster.applyPending(setsAdmin(1, ben, true));
   expect(roster.isDismissed(ben)).toBe(false);
 });
+
+test('an invite’s signature is verified once for all who join with it, and another signature is not taken for it', () => {
+  const invite = inviteBy(ada, { key: keyOf(99) });
+  const forged = { ...invite, signature: new Uint8Array(64).fill(1) };
+  const signers: PeerKey[] = [];
+  const verify = (key, _, given) => signers.push(key) > 0 && given[0] === 0;
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify });
+  for (const each of [admits(1, ben, invite), admits(1, cleo, invite), admits(1, dan, forged)])
+    roster.applyFinal(each);
+  expect([ben, cleo, dan].map((key) => roster.isAuthorised(key))).toEqual([true, true, false]);
+  expect(signers).toEqual([ada, invite.key, invite.key, ada]);
+});
