@@ -22,7 +22,13 @@ import { Departures } from './departures.ts';
 import { Inheritances, isInheritanceRecord } from './inheritances.ts';
 import type { DirectTerms } from '../direct.ts';
 import { adminDeletionIn, erasureTargetsOf } from '../erasure.ts';
-import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
+import {
+  type Admission,
+  type Invite,
+  rememberingLast,
+  type Verify,
+  verifyAdmission,
+} from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
 import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT, STANDING_PICK } from '../record-types.ts';
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
@@ -95,7 +101,7 @@ export class Roster {
     forks: readonly ForkPoint[] = [],
     isDirect = false,
   ) {
-    this.#checks = checks;
+    this.#checks = { ...checks, verify: rememberingLast(checks.verify) };
     this.#forks = new ForkHistory(forks);
     const { hasValidSignature } = checks;
     this.#departures = {
@@ -461,7 +467,9 @@ export class Roster {
   }
 
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
-  readonly personOf = (key: DeviceOrPersonKey): PersonKey => this.#current.personOf(key);
+  readonly personOf = (key: DeviceOrPersonKey): PersonKey =>
+    // No pending record changes a final admission, and `#current` is rebuilt after each final record.
+    this.#final.admittedDevices.get(key as PeerKey)?.person ?? this.#current.personOf(key);
 
   /** Like {@link personOf}, by final messages alone. */
   finalPersonOf(device: PeerKey): PersonKey {
