@@ -121,7 +121,7 @@ test('a line that goes and comes back within one frame is shown whole', () => {
     vi.advanceTimersToNextFrame();
     for (const [element, before] of reported) {
       reported.set(element, element.getBoundingClientRect().height);
-      if (reported.get(element) !== before) report();
+      if (reported.get(element) !== before) report([]);
     }
   };
   const { list, place, system } = openList();

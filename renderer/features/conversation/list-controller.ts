@@ -97,9 +97,9 @@ export class ListController {
       root: scroller,
       rootMargin: `${100 * MARGINS.scrolling}% 0px`,
     });
-    this.#sizeObserver = new ResizeObserver(() => {
-      if (!this.#layout.isResized()) return;
-      // The update may resize the list again, which browsers report as an error while it is observed.
+    this.#sizeObserver = new ResizeObserver((entries) => {
+      if (!this.#layout.isResized() && !entries.some(isOutdated)) return;
+      // A second resize in one frame, as by the update, is an error to browsers while the list is observed.
       this.#sizeObserver.disconnect();
       this.#frame ||= requestAnimationFrame(() => this.#observeSizes());
       this.update();
@@ -342,6 +342,11 @@ export class ListController {
     if (!shallow(state, this.#reported)) this.#owner.setState(state);
     this.#reported = state;
   }
+}
+
+/** WebKit can report the height of a first layout, which the next one corrects. */
+function isOutdated({ borderBoxSize: [size], target }: ResizeObserverEntry): boolean {
+  return Math.abs((size?.blockSize ?? 0) - (target as HTMLElement).offsetHeight) >= 1;
 }
 
 /** A target as a row and its offset. An infinite offset scrolls as far as possible. */
