@@ -97,6 +97,11 @@ test.runIf(has('root on Linux'))(
       expect(await page.evaluate('lockstep.getApp({}).then(({ groups }) => groups.length)')).toBe(
         1,
       );
+      // A draft may have been stored before the disk was full, and would join what is typed before it has loaded.
+      const storedDraft = await page.evaluate(
+        'lockstep.getApp({}).then(({ selected: group }) => lockstep.getSnapshot({ group })).then(({ draft }) => draft)',
+      );
+      await expect.poll(() => composer.inputValue()).toBe(storedDraft);
       await phone.say('afterwards');
       const all = ['final', 'unsent', 'afterwards'];
       await expect.poll(() => shownTexts(phone)).toEqual(all);

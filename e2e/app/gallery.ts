@@ -102,6 +102,7 @@ export async function showScene(page: Page, address: string, scene: string, lang
     () => (window as { clicks?: Clicks }).clicks ?? {},
   );
   if (menuOf !== undefined) {
+    await untilMounted(page);
     await page.locator(`[data-message="${menuOf}"] .row-head`).click({ button: 'right' });
   }
   for (const name of names) await page.getByText(name, { exact: true }).last().click();
