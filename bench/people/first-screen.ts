@@ -41,7 +41,7 @@ try {
     const app = await launcher.open({ data });
     await app.page.locator('article').first().waitFor();
     const shownMs = performance.now() - began;
-    await app.closeUnasked();
+    await app.kill();
     return { 'start → the first message, ms': shownMs };
   });
 } finally {
