@@ -9,6 +9,7 @@
 import './set-up.ts';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
 import { freePort } from '../e2e/free-port.ts';
@@ -16,6 +17,7 @@ import { lastOf } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
 import { root } from '../scripts/lib/paths.mjs';
 import { t } from '../shared/i18n/texts.ts';
+import { PROTOCOL } from '../shared/protocol-number.ts';
 import { english } from '../web/peer/i18n/en.ts';
 import { type DistantHost, openDistantHost } from './page/distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
@@ -34,6 +36,11 @@ const { messages, pairs, selected, ...values } = readBenchOptions({
 });
 if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'index.html'))) {
   console.error('--with takes the folder of another checkout that is built.');
+  process.exit(2);
+}
+const other = pathToFileURL(resolve(values.with ?? root, 'shared', 'protocol-number.ts'));
+if (((await import(other.href)) as { PROTOCOL: number }).PROTOCOL !== PROTOCOL) {
+  console.error('The other page can’t join this build, since it has another protocol number.');
   process.exit(2);
 }
 
