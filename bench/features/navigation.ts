@@ -95,10 +95,10 @@ export const navigation: Run = async (stage, size) => {
   await page.evaluate(untilQuiet, QUIET_MS);
   await showGroups();
   await tap('switch the group', await buttonOf('.group-name', name), rowOf(root));
-  if ((await page.locator('.topics-all').count()) > 0) {
-    await tap('all topics', '.topics-all', 'dialog[open] .topic');
-  }
-  await tap('switch the topic', await buttonOf('.topic:not([inert])', 'Plans'), rowOf(root));
+  const hasDialog = (await page.locator('.topics-all').count()) > 0;
+  const topics = hasDialog ? 'dialog[open] .topic' : '.topic:not([inert])';
+  if (hasDialog) await tap('all topics', '.topics-all', topics);
+  await tap('switch the topic', await buttonOf(topics, 'Plans'), rowOf(root));
   await tap('open a thread', `${rowOf(root)} .replies-button`, `.thread ${rowOf(lastReply)}`);
   await step('close it', () => press(stage, '.thread-head > .icon-button'));
   await page.locator('.composer-field').focus();
