@@ -313,6 +313,8 @@ test('in a narrow window errors are visible, hints are not clipped, and paired b
 
 test('a message’s menu stays within a window that shrinks', async () => {
   await showAt('files', WIDE);
+  // Playwright repeats a click on a row that still moves, and scrolls the row under a button for that.
+  await page.locator('.list[data-still="true"]').waitFor();
   const head = page.locator('[data-message] .row-head').last();
   await head.click({ button: 'right' });
   await page.getByRole('menu').waitFor();

@@ -37,7 +37,7 @@ test('a member relays between two others, and survives when one of them vanishes
   const listening = await carrier.listen(at, {
     ...host,
     onAddressChanged: () => undefined,
-    onDhtReachability: () => found(),
+    onDhtReachability: (isReachable) => isReachable && found(),
   });
   if (listening.ok) at = listening.value;
   await isFound;
@@ -90,7 +90,8 @@ test('the cached route of a destroyed stream is dropped', async () => {
     const listening = called.listen(dhtAddress(''), {
       enter: () => ({ release: () => undefined }),
       accepted: () => undefined,
-      onDhtReachability: () => void listening.then((place) => place.ok && resolve(place.value)),
+      onDhtReachability: (isReachable) =>
+        isReachable && void listening.then((place) => place.ok && resolve(place.value)),
       onAddressChanged: () => undefined,
       failed: () => undefined,
     });
@@ -244,7 +245,7 @@ function announced(
         const listening = transport.listen(at, {
           ...owner,
           onAddressChanged: () => undefined,
-          onDhtReachability: () => resolve(listening),
+          onDhtReachability: (isReachable) => isReachable && resolve(listening),
         });
       }),
   };
