@@ -97,12 +97,10 @@ test.runIf(has('root on Linux'))(
       expect(await page.evaluate('lockstep.getApp({}).then(({ groups }) => groups.length)')).toBe(
         1,
       );
-      // A draft may have been stored before the disk was full, and would join what is typed before it has loaded.
-      const storedDraft = await page.evaluate(
-        'lockstep.getApp({}).then(({ selected: group }) => lockstep.getSnapshot({ group })).then(({ draft }) => draft)',
+      // Not through the composer: the long draft may return to it at any moment, and would join the text.
+      await page.evaluate(
+        "lockstep.getApp({}).then(({ selected: group }) => lockstep.sendText({ group, text: 'afterwards', replyTo: null }))",
       );
-      await expect.poll(() => composer.inputValue()).toBe(storedDraft);
-      await phone.say('afterwards');
       const all = ['final', 'unsent', 'afterwards'];
       await expect.poll(() => shownTexts(phone)).toEqual(all);
       const back = await restart();
