@@ -4,12 +4,12 @@ import HyperDHT from 'hyperdht';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { hexOf } from '../../util/bytes.ts';
 import { valueOf } from '../../peer/testing/peers.ts';
-import { type Address, dhtAddress, dhtKeyOf } from '../../util/addresses.ts';
+import { dhtAddress, dhtKeyOf } from '../../util/addresses.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import type { KeyedTransport } from '../../peer/network/combined-transport.ts';
-import type { Transport, TransportOwner } from '../../peer/network/transport.ts';
+import type { TransportOwner } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { DhtNodes } from './dht-nodes.ts';
 import { DhtTransport, relayKeys } from './dht-transport.ts';
@@ -24,23 +24,18 @@ beforeAll(async () => {
 });
 afterAll(() => network.close());
 
+const QUIET_OWNER = {
+  enter: () => ({ release: () => undefined }),
+  accepted: ({ stream }) => stream.on('data', (bytes) => stream.write(bytes)),
+  onAddressChanged: () => undefined,
+  onDhtReachability: () => undefined,
+  failed: () => undefined,
+};
+
 test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
-  const carrier = new DhtTransport(
-    { bootstrap, groupId: () => group.id },
-    newDhtKeys(),
-    new DhtNodes(),
-  );
-  let [found, at] = [(): void => undefined, dhtAddress('')];
-  const isFound = new Promise<void>((resolve) => (found = resolve));
-  const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
-  const listening = await carrier.listen(at, {
-    ...host,
-    onAddressChanged: () => undefined,
-    onDhtReachability: (isReachable) => isReachable && found(),
-  });
-  if (listening.ok) at = listening.value;
-  await isFound;
+  const carrier = announced(group.id);
+  const at = valueOf(await carrier.listen(dhtAddress(''), { ...QUIET_OWNER, enter: () => null }));
   const place = Buffer.from(dhtKeyOf(at) ?? '', 'hex');
   const token = Buffer.from(secureRandomBytes(32));
   const options = { bootstrap, ephemeral: true, host: '127.0.0.1', randomPunchInterval: 1 };
@@ -78,24 +73,8 @@ test('a member relays between two others, and survives when one of them vanishes
 
 test('the cached route of a destroyed stream is dropped', async () => {
   const connect = vi.spyOn(HyperDHT.prototype, 'connect');
-  const [called, caller] = [0, 1].map(
-    () =>
-      new DhtTransport(
-        { bootstrap: network.bootstrap, groupId: () => null },
-        newDhtKeys(),
-        new DhtNodes(),
-      ),
-  ) as [Transport, Transport];
-  const at = await new Promise<Address>((resolve) => {
-    const listening = called.listen(dhtAddress(''), {
-      enter: () => ({ release: () => undefined }),
-      accepted: () => undefined,
-      onDhtReachability: (isReachable) =>
-        isReachable && void listening.then((place) => place.ok && resolve(place.value)),
-      onAddressChanged: () => undefined,
-      failed: () => undefined,
-    });
-  });
+  const [called, caller] = [announced(null), announced(null)];
+  const at = valueOf(await called.listen(dhtAddress(''), QUIET_OWNER));
   const channel = await caller.dial(at);
   const { _socketPool: pool } = connect.mock.contexts[0] as HyperDHT;
   connect.mockRestore();
@@ -166,14 +145,6 @@ test('two groups share a node, each with its own relay keys, and one outlives th
   expect(destroy).toHaveBeenCalledOnce();
   await Promise.all([choir, club].flatMap(({ far, relay }) => [far.close(), relay.close()]));
 });
-
-const QUIET_OWNER = {
-  enter: () => ({ release: () => undefined }),
-  accepted: ({ stream }) => stream.on('data', (bytes) => stream.write(bytes)),
-  onAddressChanged: () => undefined,
-  onDhtReachability: () => undefined,
-  failed: () => undefined,
-};
 
 test('keys are added and withdrawn while a channel stays open', async () => {
   const [first, second, link] = [newDhtKeys(), newDhtKeys(), createIdentity()];
