@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { RowChange, Rows } from '../peer/platform/rows.ts';
 import { rowsInFile } from '../peer/storage/page-reader.ts';
 import { fileErrorCode } from '../util/file-error.ts';
+import { keepJournalsInMemory } from '../util/sql-journals.ts';
 import { fsyncPath } from './fs/fsync.ts';
 import { retryWhileBusySync } from './fs/retry-busy.ts';
 import { CENSUS_ID, censusIn, idOf, storedRowsOf, sumOf } from './sqlite/row-records.ts';
@@ -38,6 +39,7 @@ function withDatabase<Value>(path: string, work: (db: SqliteDatabase.Database) =
   const db = new SqliteDatabase(path, { fileMustExist: true, timeout: BUSY_MS });
   try {
     db.exec('PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON');
+    keepJournalsInMemory(db);
     return work(db);
   } finally {
     db.close();

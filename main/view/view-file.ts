@@ -3,6 +3,7 @@ import { sql, type SqlDatabase } from '#platform/sql';
 import { fromFormat, mapValues, toFormat } from '../../shared/util/rename-keys.ts';
 import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
+import { keepJournalsInMemory } from '../util/sql-journals.ts';
 import { ARCHIVES_LAYOUT } from './archive-index.ts';
 import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
@@ -92,15 +93,21 @@ export function openViewFile<T>(
   const db = sql.open(folder, VIEW_FILE);
   try {
     configure(db);
-    if (tablesOf(db).length === 0) return begin(db, createViewSchema(db, origin, EMPTY_FOLD_STATE));
-    const stored = startsOver ? null : storedState(db);
-    if (stored?.group === origin) return begin(db, stored);
-    replaceTables(db);
-    return begin(db, { group: origin, view: EMPTY_FOLD_STATE, hash: '', indexed: 0 });
+    const state = prepareTables(db, origin, startsOver);
+    keepJournalsInMemory(db);
+    return begin(db, state);
   } catch (error) {
     db.close();
     throw error;
   }
+}
+
+function prepareTables(db: SqlDatabase, origin: string, startsOver: boolean): StoredFoldState {
+  if (tablesOf(db).length === 0) return createViewSchema(db, origin, EMPTY_FOLD_STATE);
+  const stored = startsOver ? null : storedState(db);
+  if (stored?.group === origin) return stored;
+  replaceTables(db);
+  return { group: origin, view: EMPTY_FOLD_STATE, hash: '', indexed: 0 };
 }
 
 /** Empties the view in one transaction: a crash leaves either the old rows or their times. */

@@ -1,0 +1,10 @@
+/** Keeps what a database erases out of the system's folder for temporary files. */
+import type { SqlDatabase } from '#platform/sql';
+
+/**
+ * A statement that may have to be undone copies each page before it changes it. By default, SQLite moves more than 64 KiB of such copies to a temporary
+ * file, which it never overwrites. Call this after a migration, whose statements may copy a whole table.
+ */
+export function keepJournalsInMemory(db: Pick<SqlDatabase, 'exec'>): void {
+  db.exec('PRAGMA temp_store = MEMORY');
+}
