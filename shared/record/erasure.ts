@@ -33,9 +33,15 @@ import {
 
 export type AdminDeletion = ValueOf<typeof ADMIN_DELETION>;
 
+/** The roster, the store and many listeners ask about the same deletion in a row. */
+let lastDecoded: { readonly body: Uint8Array; readonly value: AdminDeletion } | null = null;
+
 /** Null for a record of another type, or if malformed. */
 export function adminDeletionIn(body: Uint8Array): AdminDeletion | null {
-  return valueIn(ADMIN_DELETION, body);
+  if (lastDecoded?.body === body) return lastDecoded.value;
+  const value = valueIn(ADMIN_DELETION, body);
+  if (value !== null) lastDecoded = { body, value };
+  return value;
 }
 
 /** The records that a deletion of any type names; empty for other records. */

@@ -4,6 +4,7 @@
  * lines needs few signatures.
  */
 import { HASH_BYTES, type Sha256 } from '../protocol/wire/entry-codec.ts';
+import { must } from '../util/assert.ts';
 import { NODE_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
 
 /** The most records under one signature. */
@@ -56,23 +57,35 @@ export function buildMerkleTree(
   };
 }
 
-/** Computes the root from a record's Merkle path. The author's signature must be over this root. */
+/** The last pair that {@link merkleRootOf} has hashed at each height. Records are mostly read in a row, and neighbours share most of their way to the root. */
+const lastSteps = Array.from({ length: MERKLE_DEPTH_MAX }, () => ({
+  hashedBy: null as Sha256 | null,
+  pairWords: new Int32Array(2 * NODE_WORDS),
+  hash: new Uint8Array(HASH_BYTES) as Uint8Array,
+}));
+
+/** Computes the root from a record's Merkle path, valid until the next call. The author's signature must be over this root. */
 export function merkleRootOf(
   sha256: Sha256,
   digest: Uint8Array,
   { path, leafIndex }: MerkleProof,
 ): Uint8Array {
-  let node = digest;
+  let hash = digest;
   for (let height = 0; height < path.length / NODE_BYTES; height++) {
     const side = (leafIndex >> height) & 1;
-    pair.set(node.subarray(0, NODE_BYTES), side * NODE_BYTES);
-    pair.set(
-      path.subarray(height * NODE_BYTES, (height + 1) * NODE_BYTES),
-      (side ^ 1) * NODE_BYTES,
-    );
-    node = sha256(pair);
+    for (let i = 0; i < NODE_BYTES; i++) {
+      pair[side * NODE_BYTES + i] = hash[i] as number;
+      pair[(side ^ 1) * NODE_BYTES + i] = path[height * NODE_BYTES + i] as number;
+    }
+    const last = must(lastSteps[height], 'a decoded path is no longer than the deepest tree’s');
+    if (last.hashedBy !== sha256 || last.pairWords.some((word, i) => word !== pairWords[i])) {
+      last.hash = sha256(pair, last.hash);
+      last.pairWords.set(pairWords);
+      last.hashedBy = sha256;
+    }
+    hash = last.hash;
   }
-  return node;
+  return hash;
 }
 
 /** Copies one tree node. Offsets count nodes. */

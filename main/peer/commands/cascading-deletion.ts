@@ -21,6 +21,7 @@ import { containsUrl } from '../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
+  ADMIN_DELETION,
   ADMIN_SCHEDULE,
   ADMIN_SERIES_END,
   DELETION,
@@ -193,6 +194,8 @@ export class CascadingDeletion implements MessageListener {
     const { group } = this.#deps;
     if (stage === 'detached') return;
     if (isReplay && stage === 'pending' && author === group.self) this.track(message);
+    // An admin's deletion erases nothing before it is final.
+    if (stage !== 'final' && recordTypeOf(body) === ADMIN_DELETION) return;
     const isOwnAddition = author === group.self && isTracked(body);
     const targets = isOwnAddition ? [this.#trackIfSigned(message)] : erasureTargetsOf(body);
     for (const target of targets)

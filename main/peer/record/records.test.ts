@@ -77,6 +77,8 @@ test.each([1, 2, 3, 31, 32])('each Merkle proof in a batch of %d leads to the ro
   for (const [place, digest] of digests.entries()) {
     const proof = { leafIndex: place, path: paths[place] as Uint8Array, signature };
     expect(merkleRootOf(sha256, digest, proof)).toEqual(root);
+    const forged = { ...proof, path: proof.path.map((byte, i) => byte ^ Number(i === 15)) };
+    if (count > 1) expect(merkleRootOf(sha256, digest, forged)).not.toEqual(root);
     const wrong = merkleRootOf(sha256, digest, { ...proof, leafIndex: place ^ 1 });
     if (count > 1) expect(wrong).not.toEqual(root);
   }

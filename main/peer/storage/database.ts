@@ -336,6 +336,17 @@ export class LogDatabase {
     return w.take();
   }
 
+  /** Packed entries of the messages with these packed ids, where the log has them. */
+  readMessages(packed: Uint8Array): Uint8Array {
+    const w = this.#writer;
+    w.reset();
+    for (let at = 0; at < packed.length; at += UUID_BYTES) {
+      const row = this.#statements.readOne.get(packed.subarray(at, at + UUID_BYTES), 1, Infinity);
+      if (row !== undefined) packRow(w, validLogRow(row as LogRow));
+    }
+    return w.take();
+  }
+
   /** Packed entries of the range. */
   readEntries(range: EntryRange): Uint8Array {
     const w = this.#writer;

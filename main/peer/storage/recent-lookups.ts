@@ -1,6 +1,6 @@
 /**
  * Remembers the lookups of entries by message id for a moment. A lookup waits in the store's queue behind every fsync, and one command makes several
- * for the same message. Each write drops the lookups that it may change, so a remembered one still sees every write before it.
+ * for the same message. The lookups of one turn go to the store together. Each write drops the lookups that it may change, so a remembered one still sees every write before it.
  */
 import type { MessageId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -12,9 +12,16 @@ import type { StoreOp } from './log-store.ts';
 const IDLE_MS = 5_000;
 /** More than the commands in one chunk of a program's input, which are looked up together. */
 const LOOKUPS_MAX = 2_048;
+/** Lookups in one read, which bounds its answer to 16 MB. */
+const BATCH_MAX = 256;
+
+type Found = readonly Entry[];
 
 export class RecentLookups {
-  readonly #lookups = new Map<MessageId, Promise<readonly Entry[]>>();
+  readonly #read: (ids: readonly MessageId[]) => Promise<Found>;
+  readonly #lookups = new Map<MessageId, Promise<Found>>();
+  /** The lookups that the store has not been asked for yet. */
+  #batch = new Map<MessageId, (found: Found) => void>();
   #wasAsked = false;
   readonly #expiry: Alarm = new Alarm(() => {
     if (this.#wasAsked) this.#expiry.within(IDLE_MS);
@@ -22,16 +29,33 @@ export class RecentLookups {
     this.#wasAsked = false;
   });
 
-  get(id: MessageId, read: () => Promise<readonly Entry[]>): Promise<readonly Entry[]> {
+  constructor(read: (ids: readonly MessageId[]) => Promise<Found>) {
+    this.#read = read;
+  }
+
+  get(id: MessageId): Promise<Found> {
     this.#wasAsked = true;
     const known = this.#lookups.get(id);
     if (known !== undefined) return known;
     const [oldest] = this.#lookups.keys();
     if (oldest !== undefined && this.#lookups.size >= LOOKUPS_MAX) this.#lookups.delete(oldest);
-    const lookup = read();
+    const lookup = new Promise<Found>((resolve) => this.#batch.set(id, resolve));
     this.#lookups.set(id, lookup);
     this.#expiry.within(IDLE_MS);
+    if (this.#batch.size === 1) queueMicrotask(() => this.send());
+    else if (this.#batch.size === BATCH_MAX) this.send();
     return lookup;
+  }
+
+  /** Asks the store now. Call it before a write that an earlier lookup must not see. */
+  send(): void {
+    const batch = this.#batch;
+    if (batch.size === 0) return;
+    this.#batch = new Map();
+    void this.#read([...batch.keys()]).then((entries) => {
+      const byId = new Map(entries.map((entry) => [entry.id, [entry]]));
+      for (const [id, resolve] of batch) resolve(byId.get(id) ?? []);
+    });
   }
 
   onWrite(op: StoreOp): void {
@@ -41,13 +65,14 @@ export class RecentLookups {
     else if (op.kind === 'add-pending') for (const message of op.messages) this.onStored(message);
   }
 
-  /** Storing a deletion also erases its targets. */
+  /** Storing a deletion also erases its targets. A lookup that is not sent yet will see that. */
   onStored({ body, id }: Message): void {
-    this.#lookups.delete(id);
-    for (const target of erasureTargetsOf(body)) this.#lookups.delete(target);
+    for (const changed of [id, ...erasureTargetsOf(body)])
+      if (!this.#batch.has(changed)) this.#lookups.delete(changed);
   }
 
   clear(): void {
+    this.send();
     this.#lookups.clear();
     this.#expiry.clear();
   }

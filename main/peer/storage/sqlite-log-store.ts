@@ -76,7 +76,11 @@ class SqliteLogStore implements LogStore {
   readonly #handlers: LogStoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #pendingRequests = new Map<number, (bytes: Uint8Array) => void>();
-  readonly #lookups = new RecentLookups();
+  readonly #lookups = new RecentLookups(async (ids) =>
+    unpackEntries(
+      await this.#request((token) => ({ kind: 'read-messages', token, ids: packIds(ids) })),
+    ),
+  );
   #lastToken = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
@@ -130,6 +134,7 @@ class SqliteLogStore implements LogStore {
 
   write({ number, ops, urgent }: StoreWrite): void {
     if (!this.#isOpen) return;
+    if (ops.length > 0) this.#lookups.send();
     for (const op of ops) {
       packOp(this.#packer, op);
       this.#lookups.onWrite(op);
@@ -156,8 +161,8 @@ class SqliteLogStore implements LogStore {
 
   async replace(entries: readonly Entry[]): Promise<void> {
     if (!this.#isOpen) return;
-    packReplacement(this.#packer, entries);
     this.#lookups.clear();
+    packReplacement(this.#packer, entries);
     this.write({ number: this.#lastWrite, ops: [], urgent: true });
     // A read waits for the writes before it.
     await this.findIds([]);
@@ -171,12 +176,10 @@ class SqliteLogStore implements LogStore {
   }
 
   async readEntries(range: EntryRange): Promise<readonly Entry[]> {
-    const read = async (wanted: EntryRange) => unpackEntries(await this.readPacked(wanted));
     const { from, only, to } = range;
-    if (typeof only !== 'object' || !('message' in only) || !this.#isOpen) return read(range);
-    const found = await this.#lookups.get(only.message, () =>
-      read({ ...range, from: 1, to: Infinity }),
-    );
+    if (typeof only !== 'object' || !('message' in only) || !this.#isOpen)
+      return unpackEntries(await this.readPacked(range));
+    const found = await this.#lookups.get(only.message);
     return found.filter(({ seq }) => seq >= from && seq <= to);
   }
 
@@ -214,6 +217,7 @@ class SqliteLogStore implements LogStore {
   }
 
   async #close(): Promise<void> {
+    this.#lookups.send();
     this.#flush();
     this.#port.post({ kind: 'close' });
     await this.#port.closed;

@@ -20,6 +20,7 @@ export type StorageRequest =
     }
   | { readonly kind: 'save-recovery'; readonly token: number; readonly recovery: Recovery }
   | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
+  | { readonly kind: 'read-messages'; readonly token: number; readonly ids: Uint8Array }
   | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }
   /** Checkpoints, and then leaves the database file unchanged until `unpin`. */
   | { readonly kind: 'pin'; readonly token: number }

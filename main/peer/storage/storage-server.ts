@@ -196,6 +196,8 @@ export class StorageServer {
         return NOTHING;
       case 'find-ids':
         return this.#db.findIds(request.ids);
+      case 'read-messages':
+        return this.#db.readMessages(request.ids);
       case 'read-entries':
         return this.#db.readEntries(request.range);
       case 'pin':

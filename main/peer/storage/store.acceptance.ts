@@ -363,6 +363,20 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     await store.close();
   });
 
+  test('lookups that are made together each get their own entry, and see no later write', async () => {
+    const log = makeLog(300);
+    const { store, write } = await openFounded(fresh(), log);
+    write({ kind: 'append', entries: log.slice(1, 290) });
+    const found = log
+      .slice(1)
+      .map(({ id }) => store.readEntries({ from: 1, to: 300, only: { message: id }, bytesMax: 1 }));
+    write({ kind: 'append', entries: log.slice(290) });
+    expect(await Promise.all(found)).toEqual(
+      log.slice(1).map((one) => (one.seq > 290 || one.kind !== 'message' ? [] : [one])),
+    );
+    await store.close();
+  });
+
   test('a lookup by id sees every write since the same lookup was last made', async () => {
     const log = makeLog(2);
     const { store, write } = await openFounded(fresh(), log);

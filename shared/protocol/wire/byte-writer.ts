@@ -7,8 +7,8 @@ import { assert } from '../../util/assert.ts';
 import { KEY_BYTES, writeKey } from './key.ts';
 import { UUID_BYTES, writeUuid } from './uuid.ts';
 
-/** Initial capacity in bytes. Most frames fit, and the buffer grows by doubling. */
-const FIRST_CAPACITY = 16 * 1024;
+/** Initial capacity in bytes. Most writers serve one small value, and the buffer grows by doubling. */
+const FIRST_CAPACITY = 512;
 /** The largest buffer, in bytes, that is reused for the next frame. */
 const KEPT_CAPACITY = 1024 * 1024;
 
