@@ -4,10 +4,15 @@ import { useEffect, useState } from 'react';
 /** A step for lists of groups or messages: about a phone's screen. */
 export const LINES_PER_FRAME = 10;
 
-/** How many of `total` items to render: `step` at first, and `step` more after each frame. */
-export function useGrowingCount(total: number, step: number): number {
+/** How many of `total` items to render: `step` at first, and `step` more after each frame. It starts over if `isTooMany` says so of the count. */
+export function useGrowingCount(
+  total: number,
+  step: number,
+  isTooMany?: (count: number) => boolean,
+): number {
   const [count, setCount] = useState(step);
   if (count > Math.max(total, step)) setCount(Math.max(total, step));
+  else if (count > step && isTooMany?.(count) === true) setCount(step);
   useEffect(() => {
     if (count >= total) return undefined;
     const frame = requestAnimationFrame(() => setCount(count + step));

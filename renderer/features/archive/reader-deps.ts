@@ -1,5 +1,6 @@
 /** The browser's `ReaderDeps`: exports and archives are parsed on the UI thread, in time slices. */
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
+import { nextTask } from '../../next-task.ts';
 
 /** Length of a time slice, after which the reader yields to rendering. */
 const SLICE_MS = 12;
@@ -18,19 +19,6 @@ export function createReaderDeps(signal: AbortSignal): ReaderDeps {
       signal.throwIfAborted();
     },
   };
-}
-
-/** Yields to the event loop. Uses a message channel, because browsers throttle a hidden page's timers to one per second. */
-function nextTask(): Promise<void> {
-  const { port1, port2 } = new MessageChannel();
-  return new Promise((resolve) => {
-    port1.addEventListener('message', () => {
-      port1.close();
-      resolve();
-    });
-    port1.start();
-    port2.postMessage(null);
-  });
 }
 
 async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -24,19 +24,35 @@ export function useMountedReplies(
 ) {
   const [heights] = useState(() => new Map<MessageId, number>());
   const [firstInView, setFirstInView] = useState(opensAtEnd ? Infinity : 0);
+  const [mountedIds] = useState(() => new Set<MessageId>());
   useLayoutEffect(() => {
-    for (const slot of list.current?.querySelectorAll<HTMLElement>('.list-slot') ?? [])
-      heights.set(slot.dataset['id'] ?? '', slot.getBoundingClientRect().height);
+    mountedIds.clear();
+    for (const slot of list.current?.querySelectorAll<HTMLElement>('.list-slot') ?? []) {
+      const id = slot.dataset['id'] ?? '';
+      mountedIds.add(id);
+      heights.set(id, slot.getBoundingClientRect().height);
+    }
   });
   const heightOf = (rows: readonly ShownMessage[]): number =>
     rows.reduce((sum, { id }) => sum + (heights.get(id) ?? ROW_ESTIMATE), 0);
-  const margin = useGrowingCount(Math.min(MARGIN, messages.length), GROWTH);
-  const count = 2 * margin + Math.ceil(innerHeight / ROW_ESTIMATE);
-  const from = Math.max(0, Math.min(firstInView - margin, messages.length - count));
+  const screenful = Math.ceil(innerHeight / ROW_ESTIMATE);
+  const inView = useGrowingCount(screenful, 2 * GROWTH);
+  const rangeWith = (margin: number): readonly [from: number, to: number] => {
+    const count = 2 * margin + inView;
+    const from = Math.max(0, Math.min(firstInView - margin, messages.length - count));
+    return [from, from + count];
+  };
+  // After a jump, or a page of earlier replies, most rows are new: the margins then grow again.
+  const isTooMany = (margin: number): boolean =>
+    messages.slice(...rangeWith(margin)).filter(({ id }) => !mountedIds.has(id)).length >
+    screenful + 2 * GROWTH;
+  const [from, to] = rangeWith(
+    useGrowingCount(Math.min(MARGIN, messages.length), GROWTH, isTooMany),
+  );
   return {
-    mounted: messages.slice(from, from + count),
+    mounted: messages.slice(from, to),
     above: heightOf(messages.slice(0, from)),
-    below: heightOf(messages.slice(from + count)),
+    below: heightOf(messages.slice(to)),
     /** Mounts the rows around this one. */
     mountAt: setFirstInView,
     onScroll: (scrollTop: number): void => {
