@@ -148,9 +148,11 @@ test('the roster is loaded before the peer accepts connections', async () => {
   const founder = await openPeer(optionsOn({ folder }, port), () => undefined);
   if (founder.ok) await founder.value.close();
   const free: (number | null)[] = [];
+  // One at a time, since each holds the port for a moment.
+  let probe = Promise.resolve(0);
   const change: Disk['change'] = (store) => ({
     readEntries: async (range) => {
-      free.push(await canListen(port));
+      await (probe = probe.then(async () => free.push(await canListen(port))));
       return store.readEntries(range);
     },
   });

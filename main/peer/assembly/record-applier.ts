@@ -148,21 +148,26 @@ export class RecordApplier {
   async replay(durable: DurableState): Promise<Entry | undefined> {
     const { cascadingDeletion, directories, group, history, outbox } = this.#deps;
     const { commitIndex } = durable;
-    const first = commitIndex === 0 ? undefined : await history.first();
-    if (first !== undefined) group.trackFirstEntry(first);
-    for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
-      for (const entry of entries) directories.applyVoters(entry);
-    }
     // This device's edits are replayed before deletions, so that a deletion can clean up its message's orphaned edits.
-    for await (const edits of history.all({ additionsBy: group.self }, commitIndex)) {
-      for (const edit of edits) cascadingDeletion.track(edit);
-    }
-    for (const kind of ['control-records', 'voters'] as const) {
-      for await (const entries of history.all(kind, commitIndex)) {
-        // In slices, since signatures are verified and other groups share the thread.
-        for await (const entry of inTimeSlices(entries)) this.#applyFinal(entry, true);
-      }
-    }
+    const trackEdits = async (): Promise<void> => {
+      for await (const edits of history.all({ additionsBy: group.self }, commitIndex))
+        for (const edit of edits) cascadingDeletion.track(edit);
+    };
+    // Together, because waking the store's thread costs more than such a read.
+    const [first, voterSets] = await Promise.all([
+      commitIndex === 0 ? undefined : history.first(),
+      history.read({ only: 'voters', from: 1, to: commitIndex }),
+      trackEdits(),
+    ]);
+    if (first !== undefined) group.trackFirstEntry(first);
+    if (group.forks.length > 0) for (const entry of voterSets) directories.applyVoters(entry);
+    // In slices, since signatures are verified and other groups share the thread.
+    const applyAll = async (entries: readonly Entry[]): Promise<void> => {
+      for await (const entry of inTimeSlices(entries)) this.#applyFinal(entry, true);
+    };
+    for await (const entries of history.all('control-records', commitIndex))
+      await applyAll(entries);
+    await applyAll(voterSets);
     const pending = uncommittedOnDisk(durable);
     this.#deps.erasures.applyStored(pending);
     const detached = await this.#deps.detachedMessages.load(pending);

@@ -3,9 +3,16 @@
  * are no longer in memory. A store makes no protocol decisions. It must never acknowledge a write before it is on disk,
  * and must stop after a failed write. sqlite-log-store.ts implements it, and store.acceptance.ts tests it.
  */
-import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import {
+  BODY_BYTES_MAX,
+  type PeerError,
+  type PeerId,
+  type PeerKey,
+  type Seq,
+} from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
+import { framedBytes, framedLength } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { Recovery } from '../../../shared/recovery/recovery.ts';
 import type { TapId } from '../../../shared/taps.ts';
 import type { Result } from '../../../shared/util/result.ts';
@@ -159,7 +166,7 @@ export interface LogStore {
   readonly replace: (entries: readonly Entry[]) => Promise<void>;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
-  /** Stored entries of the range in order, perhaps fewer than asked for. */
+  /** Stored entries of the range in order, as many as fit. */
   readonly readEntries: (range: EntryRange) => Promise<readonly Entry[]>;
   /**
    * Like `readEntries`, but as transferable bytes for another thread. `unpackEntries` (write-codec.ts) decodes them.
@@ -185,9 +192,16 @@ export async function* readBatches(
     const last = entries.at(-1);
     if (last === undefined) return;
     yield entries;
-    if (last.seq >= range.to) return;
+    // An open range may have grown meanwhile.
+    if (last.seq >= range.to || (range.to !== Infinity && leavesRoom(entries))) return;
     from = last.seq + 1;
   }
+}
+
+/** Whether any further entry would have fitted into this batch, which is therefore the last. */
+function leavesRoom(entries: readonly Entry[]): boolean {
+  const bytes = entries.reduce((sum, { body }) => sum + framedBytes(body), 0);
+  return bytes + framedLength(BODY_BYTES_MAX) <= READ_BYTES;
 }
 
 export async function readAllEntries(store: LogStore, range: WholeRange): Promise<Entry[]> {

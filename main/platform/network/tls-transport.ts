@@ -13,6 +13,7 @@ import {
 } from 'node:tls';
 import { type Duplex, getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import type { Whereabouts } from '../../../shared/status/peer.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   type Address,
@@ -111,18 +112,22 @@ export class TlsTransport implements Transport<Duplex> {
    * exchange.
    */
   #createAcceptHandler(owner: TransportOwner<Duplex>): (socket: Socket) => void {
-    const secure = createTlsServer(createCertificate(), [INVITE_REQUEST_PROTOCOL]);
     /** The TCP sockets and their limiter slots, by remote `host:port`. */
     const admitted = new Map<string, { readonly tcp: Socket; readonly slot: LimiterSlot }>();
-    secure.on('secureConnection', (socket) => {
+    const onSecure = (socket: TLSSocket): void => {
       socket.on('error', () => undefined);
       const from = remoteAddressOf(socket);
       const inbound = admitted.get(from);
       if (inbound === undefined) socket.destroy();
       else if (socket.alpnProtocol === INVITE_REQUEST_PROTOCOL) this.#answer(socket, owner);
       else owner.accepted(tlsChannel(socket, from, inbound.tcp), inbound.slot);
-    });
-    secure.on('tlsClientError', (_error, socket) => socket.destroy());
+    };
+    // Its key and context take more than a millisecond, and nobody may call a silent group all day.
+    const secure = lazy(() =>
+      createTlsServer(createCertificate(), [INVITE_REQUEST_PROTOCOL])
+        .on('secureConnection', onSecure)
+        .on('tlsClientError', (_error, socket) => socket.destroy()),
+    );
     return (socket) => {
       const slot = owner.enter(socket.remoteAddress ?? '', () => socket.destroy());
       if (slot === null) {
@@ -136,7 +141,8 @@ export class TlsTransport implements Transport<Duplex> {
         slot.release(socket.bytesRead);
         admitted.delete(from);
       });
-      withMinimalReadAhead(() => secure.emit('connection', socket));
+      const server = secure();
+      withMinimalReadAhead(() => server.emit('connection', socket));
     };
   }
 
