@@ -35,7 +35,14 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['direct-partner.ts'],
   ],
   'renderer/': [
-    ['bridge.ts', 'browser-kind.ts', 'double-tap.ts', 'idle-caret.ts', 'trusted-types.ts'],
+    [
+      'bridge.ts',
+      'browser-kind.ts',
+      'double-tap.ts',
+      'idle-caret.ts',
+      'next-task.ts',
+      'trusted-types.ts',
+    ],
     ['text/'],
     ['store/'],
     ['hooks/'],
