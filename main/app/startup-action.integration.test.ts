@@ -108,12 +108,22 @@ test.each<[string, object]>([
   await start(...words.split(' '));
   expect(controller.view().selected).toBe('aa');
   expect(fakePeer.opened[0]).toMatchObject({ ...options, data: settingsStore.folderOf('aa') });
+  // The others open once the window has loaded the first.
+  await controller.getSnapshot({ group: 'aa' });
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
   expect(fakePeer.opened[1]).toMatchObject({
     ...asItWas,
     id: 5,
     data: settingsStore.folderOf('bb'),
   });
+});
+
+test('the other groups open even if no window ever loads the first', async () => {
+  know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
+  fakePeer.startupEvents = [ready];
+  await start();
+  expect(fakePeer.opened).toHaveLength(1);
+  await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
 });
 
 test.each<[string, object]>([

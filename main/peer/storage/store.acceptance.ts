@@ -1,5 +1,5 @@
 /** The acceptance suite for implementations of `LogStore`. Each test opens, closes and reopens one folder. */
-import type { Seq } from '../../../shared/model.ts';
+import { BODY_BYTES_MAX, type Seq } from '../../../shared/model.ts';
 import type { WriteOp } from '../../../shared/protocol/ready.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type {
@@ -14,12 +14,13 @@ import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { HEALTHY } from '../../../shared/recovery/recovery.ts';
 import { sha256 } from '../keys/identity.ts';
 import { stored, testGroup } from '../keys/testing/groups.ts';
-import type {
-  FolderMetadata,
-  LogStore,
-  StoredGroup,
-  LogStoreHandlers,
-  TailLimits,
+import {
+  type FolderMetadata,
+  type LogStore,
+  type StoredGroup,
+  type LogStoreHandlers,
+  type TailLimits,
+  readAllEntries,
 } from './log-store.ts';
 import { unpackEntries } from './write-codec.ts';
 import { expect, test } from 'vitest';
@@ -360,6 +361,17 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     // Even short messages count with their framed size, because an ENTRIES frame has a size limit.
     const three = log.slice(1, 4).reduce((sum, { body }) => sum + framedBytes(body), 0);
     expect(await store.readEntries({ from: 2, to: 30, bytesMax: three })).toEqual(log.slice(1, 4));
+    await store.close();
+  });
+
+  test('a range of several batches is read whole, whatever room a batch has left', async () => {
+    const log = makeLog(60).map((entry) =>
+      entry.kind === 'message' ? { ...entry, body: new Uint8Array(BODY_BYTES_MAX) } : entry,
+    );
+    const { store, write } = await openFounded(fresh(), log);
+    write({ kind: 'append', entries: log.slice(1) });
+    const read = await readAllEntries(store, { from: 1, to: 60 });
+    expect(read.map(({ seq }) => seq)).toEqual(log.map(({ seq }) => seq));
     await store.close();
   });
 
