@@ -10,13 +10,15 @@ export function useGrowingCount(
   step: number,
   isTooMany?: (count: number) => boolean,
 ): number {
-  const [count, setCount] = useState(step);
-  if (count > Math.max(total, step)) setCount(Math.max(total, step));
-  else if (count > step && isTooMany?.(count) === true) setCount(step);
+  // An object, so that starting over asks for the next frame even if the count stays the same.
+  const [growth, setGrowth] = useState({ count: step });
+  const { count } = growth;
+  if (count > Math.max(total, step)) setGrowth({ count: Math.max(total, step) });
+  else if (count > step && isTooMany?.(count) === true) setGrowth({ count: step });
   useEffect(() => {
-    if (count >= total) return undefined;
-    const frame = requestAnimationFrame(() => setCount(count + step));
+    if (growth.count >= total) return undefined;
+    const frame = requestAnimationFrame(() => setGrowth({ count: growth.count + step }));
     return () => cancelAnimationFrame(frame);
-  }, [count, step, total]);
+  }, [growth, step, total]);
   return Math.min(count, total);
 }

@@ -15,6 +15,7 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { readUuid, UUID_BYTES } from '../protocol/wire/uuid.ts';
+import { lazyFor } from '../util/lazy.ts';
 import type { ValueOf } from './declaration.ts';
 import { deletionTargetOf, deviceDeletionIn, isPathTo } from './device-deletion.ts';
 import { ADMIN_DELETION, EDIT, hasTrait } from './record-types.ts';
@@ -33,15 +34,12 @@ import {
 
 export type AdminDeletion = ValueOf<typeof ADMIN_DELETION>;
 
-/** The roster, the store and many listeners ask about the same deletion in a row. */
-let lastDecoded: { readonly body: Uint8Array; readonly value: AdminDeletion } | null = null;
+/** The roster, the store and many listeners ask about the same deletion. */
+const decodedAdminDeletion = lazyFor((body: Uint8Array) => valueIn(ADMIN_DELETION, body));
 
 /** Null for a record of another type, or if malformed. */
 export function adminDeletionIn(body: Uint8Array): AdminDeletion | null {
-  if (lastDecoded?.body === body) return lastDecoded.value;
-  const value = valueIn(ADMIN_DELETION, body);
-  if (value !== null) lastDecoded = { body, value };
-  return value;
+  return recordTypeOf(body) === ADMIN_DELETION ? decodedAdminDeletion(body) : null;
 }
 
 /** The records that a deletion of any type names; empty for other records. */

@@ -12,7 +12,7 @@ import type { StoreOp } from './log-store.ts';
 const IDLE_MS = 5_000;
 /** More than the commands in one chunk of a program's input, which are looked up together. */
 const LOOKUPS_MAX = 2_048;
-/** Lookups in one read, which bounds its answer to 16 MB. */
+/** Lookups in one read, which bounds its answer to 20 MiB. */
 const BATCH_MAX = 256;
 
 type Found = readonly Entry[];
@@ -21,7 +21,7 @@ export class RecentLookups {
   readonly #read: (ids: readonly MessageId[]) => Promise<Found>;
   readonly #lookups = new Map<MessageId, Promise<Found>>();
   /** The lookups that the store has not been asked for yet. */
-  #batch = new Map<MessageId, (found: Found) => void>();
+  #batch = new Map<MessageId, (found: Promise<Found>) => void>();
   #wasAsked = false;
   readonly #expiry: Alarm = new Alarm(() => {
     if (this.#wasAsked) this.#expiry.within(IDLE_MS);
@@ -52,10 +52,10 @@ export class RecentLookups {
     const batch = this.#batch;
     if (batch.size === 0) return;
     this.#batch = new Map();
-    void this.#read([...batch.keys()]).then((entries) => {
-      const byId = new Map(entries.map((entry) => [entry.id, [entry]]));
-      for (const [id, resolve] of batch) resolve(byId.get(id) ?? []);
-    });
+    const byId = this.#read([...batch.keys()]).then(
+      (entries) => new Map(entries.map((entry) => [entry.id, [entry]])),
+    );
+    for (const [id, resolve] of batch) resolve(byId.then((found) => found.get(id) ?? []));
   }
 
   onWrite(op: StoreOp): void {

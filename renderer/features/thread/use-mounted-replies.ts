@@ -42,10 +42,14 @@ export function useMountedReplies(
     const from = Math.max(0, Math.min(firstInView - margin, messages.length - count));
     return [from, from + count];
   };
-  // After a jump, or a page of earlier replies, most rows are new: the margins then grow again.
-  const isTooMany = (margin: number): boolean =>
-    messages.slice(...rangeWith(margin)).filter(({ id }) => !mountedIds.has(id)).length >
-    screenful + 2 * GROWTH;
+  // After a jump, or a page of earlier replies, most rows are new: the margins then grow again. But a burst of replies moves
+  // the rows that the user reads into the upper margin, and they must stay.
+  const isTooMany = (margin: number): boolean => {
+    const [from, to] = rangeWith(margin);
+    const fresh = messages.slice(from, to).filter(({ id }) => !mountedIds.has(id));
+    const dropped = messages.slice(from, rangeWith(GROWTH)[0]);
+    return fresh.length > screenful + 2 * GROWTH && !dropped.some(({ id }) => mountedIds.has(id));
+  };
   const [from, to] = rangeWith(
     useGrowingCount(Math.min(MARGIN, messages.length), GROWTH, isTooMany),
   );
