@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { needs } from '../../main/platform/testing/needs.ts';
+import { MARGINS } from '../../renderer/store/conversation/row-window.ts';
 import { freePort } from '../free-port.ts';
 import { openHistory, PEOPLE } from '../long-history.ts';
 import { groupAtPageServer } from './browser-peer.ts';
@@ -13,8 +14,6 @@ import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 const MESSAGES = 1_000;
 const MOUNTED_MAX = 150;
-/** A list at rest has mounted more rows than this. */
-const ROWS_MIN = 30;
 const NAME = '//form//input';
 
 /** Runs a function in the page. */
@@ -30,6 +29,14 @@ function onScreen() {
     const text = row.querySelector('.text')?.textContent;
     return { seq: Number(row.dataset['seq'] ?? 0), text, top: Math.round(top - frame.top) };
   });
+}
+
+/** Whether the list is at rest, and its loaded rows reach so many viewports above the visible ones. */
+function hasMarginAbove(viewports: number): boolean {
+  const list = document.querySelector('.list[data-still="true"]');
+  if (list === null || list.querySelector('.row-placeholder') !== null) return false;
+  const top = list.querySelector('.list-slot')?.getBoundingClientRect().top ?? Infinity;
+  return list.getBoundingClientRect().top - top >= viewports * list.clientHeight - 1;
 }
 
 /** Scrolls in steps. `slip` is the most by which a visible row has moved otherwise than the step, px. */
@@ -202,12 +209,13 @@ test('in Chromium the list follows its end, jumps, otherwise stays put, and is n
   const { page } = (await Phone.open(launcher, url)).app;
   await page.locator(NAME).fill('Mia');
   await page.keyboard.press('Enter');
-  await page.locator('.list[data-still="true"] article').nth(ROWS_MIN).waitFor();
+  await page.waitForFunction(hasMarginAbove, MARGINS.idle);
+  const rows = await page.locator('.list article').count();
   const elements = await page.locator('.list *').count();
   // A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
   for (const before of ['.list-slot:first-child', '.list'])
     expect.soft(await restyledBy(page, before, insertAfter), before).toBeLessThan(elements / 3);
-  expect.soft(await restyledBy(page, '.list', stir)).toBeLessThan(ROWS_MIN);
+  expect.soft(await restyledBy(page, '.list', stir)).toBeLessThan(rows);
   await expectListToFollowJumpAndStay(page.evaluate.bind(page) as Run, ada);
 });
 
