@@ -41,7 +41,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
+export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'runner'>;
 
 export interface ListResult {
   readonly author: PersonKey;
@@ -169,7 +169,7 @@ export class ListIndex implements MessageListener {
   async resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {
     const list = await this.#find(messageId);
     if (list === null) return null;
-    const { commit } = this.#deps.status.current();
+    const commit = this.#deps.runner.commitIndex;
     // A pending event has its first schedule, as a pending list has its options.
     const changes = isFinal(list)
       ? this.#changesIn(await this.#entriesUpTo(list, commit, isWanted), list)
@@ -211,7 +211,7 @@ export class ListIndex implements MessageListener {
   async #readSoFar(messageId: MessageId, isWanted?: OccurrenceFilter) {
     const list = await this.#find(messageId);
     if (list === null) return null;
-    const { commit } = this.#deps.status.current();
+    const commit = this.#deps.runner.commitIndex;
     const pending = this.#deps.history.pending((body) => isAbout(body, messageId));
     const entries = isFinal(list) ? await this.#entriesUpTo(list, commit, isWanted) : [];
     const changes = [
@@ -228,12 +228,12 @@ export class ListIndex implements MessageListener {
 
   /** The people who have lately moved up on a current list by its committed steps, and whom no seat notice names yet, not even a pending one. */
   async untoldOn(messageId: MessageId): Promise<readonly SeatNotice[]> {
-    const { history, status } = this.#deps;
+    const { history, runner } = this.#deps;
     const outline = (await this.listStateOf(messageId))?.list;
     if (outline?.options.some(({ seats }) => seats > 0) !== true) return [];
     const list = await this.#find(messageId);
     if (list === null || !isFinal(list)) return [];
-    const { commit } = status.current();
+    const commit = runner.commitIndex;
     const pending = history.pending(
       (body) => recordTypeOf(body) === SEAT_NOTICE && isAbout(body, messageId),
     );
@@ -271,11 +271,11 @@ export class ListIndex implements MessageListener {
 
   /** A list's options, schedule and closed state, pending records included, without picks and edits. Null for an unknown, deleted or hidden list. */
   async listStateOf(messageId: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
-    const { history, status } = this.#deps;
+    const { history, runner } = this.#deps;
     const list = await this.#find(messageId);
     if (list === null) return null;
     if (isFinal(list) && !this.#listsWithLoadedOptions.has(messageId)) {
-      const additions = await this.#additionsTo(list, status.current().commit);
+      const additions = await this.#additionsTo(list, runner.commitIndex);
       for (const entry of additions)
         if (targetOf(entry) === messageId) this.apply(entry, { entry });
       this.#listsWithLoadedOptions.add(messageId);
@@ -286,16 +286,16 @@ export class ListIndex implements MessageListener {
       isFinal(record) ? [] : history.decodePending(record, null),
     );
     const pending = changesIn(uncommitted).get(messageId) ?? [];
-    return this.#resultAfter(list, [...final, ...pending], status.current().commit);
+    return this.#resultAfter(list, [...final, ...pending], runner.commitIndex);
   }
 
   /** The list's record, as an `Entry` if it is committed. Null for an unknown, deleted or hidden list. */
   async #find(messageId: MessageId): Promise<Entry | Message | null> {
-    const { history, status } = this.#deps;
+    const { history, runner } = this.#deps;
     const found = await history.find(messageId);
     if (found === null || !hasList(found.body) || history.hiderOf(messageId) !== null) return null;
     const [entry] = await history.read({ only: { message: messageId }, from: 1, to: Infinity });
-    return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
+    return entry !== undefined && entry.seq <= runner.commitIndex ? entry : messageOf(found);
   }
 
   #resultAfter(list: Message, changes: readonly IndexedListChange[], seq: Seq): ListResult | null {

@@ -62,8 +62,8 @@ export class MemberDescriber {
     member: MemberDevice,
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
   ): MemberDevice {
-    const { directories, group, onlinePeers } = this.#deps;
-    const { id, key } = member;
+    const { directories, group } = this.#deps;
+    const { key } = member;
     const { profiles } = directories;
     const person = group.personOf(key);
     const first = firstDeviceOf(person);
@@ -76,7 +76,6 @@ export class MemberDescriber {
     const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const protocol = this.#protocolOf(key);
-    const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     const foundedAs = key === group.knownGroup?.roots.founder ? group.founderId : null;
     return {
       ...member,
@@ -90,9 +89,14 @@ export class MemberDescriber {
       ...(protocol !== 0 && { protocol }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
-      ...(!isConnected &&
-        onlinePeers.isHeardByOthers(id) && { isHeardOnlyByOthers: true as const }),
+      ...(this.isHeardOnlyByOthers(member, peers) && { isHeardOnlyByOthers: true as const }),
     };
+  }
+
+  isHeardOnlyByOthers({ id, key }: MemberDevice, peers: ReplicaStatus['peers']): boolean {
+    const { group, onlinePeers } = this.#deps;
+    const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
+    return !isConnected && onlinePeers.isHeardByOthers(id);
   }
 
   #featuresOf(key: PeerKey): Features {

@@ -52,10 +52,16 @@ export class StatusReporter {
   }
 
   current(): PeerStatus {
+    const { network, runner } = this.#deps;
+    if (runner.replica === null) return this.#withExtensions(joiningStatus(network.member));
+    return this.extend(this.ofReplica());
+  }
+
+  /** The protocol's part of {@link current}, which costs much less. Its members are neither complete nor described. */
+  ofReplica(): ReplicaStatus {
     const { lifecycle, network, runner } = this.#deps;
-    const status = runner.replica?.status();
-    if (status === undefined) return this.#withExtensions(joiningStatus(network.member));
-    return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
+    const status = runner.replica?.status() ?? joiningStatus(network.member);
+    return lifecycle.isReadOnly ? disconnectedStatus(status) : status;
   }
 
   /** Turns the replica's status into the peer's, by adding the fields from the roster, the directories, the network and the extensions. */

@@ -104,11 +104,18 @@ export class MailTopology {
 
   /** The devices that are connected neither to this peer nor to one of its peers. */
   get absent(): readonly MailDevice[] {
-    const { members, peers } = this.#deps.status.current();
+    const { memberDescriber, status } = this.#deps;
+    const { members, peers } = status.ofReplica();
     const present = new Set(
       [
         ...peers.filter(({ connected }) => connected),
-        ...members.filter(({ isHeardOnlyByOthers }) => isHeardOnlyByOthers === true),
+        ...memberDescriber
+          .withLoggedMembers(members)
+          .filter(
+            (member) =>
+              memberDescriber.isHeardOnlyByOthers(member, peers) &&
+              memberDescriber.isListed(member),
+          ),
       ].map(({ key }) => key),
     );
     return this.otherDevices.filter(({ member }) => !present.has(member.key));
@@ -123,8 +130,8 @@ export class MailTopology {
   }
 
   get mailGroup(): MailGroup {
-    const { group, options, status } = this.#deps;
-    const { commit } = status.current();
+    const { group, options, runner } = this.#deps;
+    const commit = runner.commitIndex;
     const { absent, devices } = this;
     const relays = [...new Set([...this.relays, ...(options.linkRelays?.() ?? [])])];
     return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#relayOverlap };
@@ -172,12 +179,12 @@ export class MailTopology {
   }
 
   get hasQuorum(): boolean {
-    return this.#deps.status.current().established;
+    return this.#deps.status.ofReplica().established;
   }
 
   /** Whether this peer posts for the connected peers. The poster is the leader or, if that has no mail keys, the peer with the lowest key. */
   get isPoster(): boolean {
-    const { key: self, id, leader, peers } = this.#deps.status.current();
+    const { key: self, id, leader, peers } = this.#deps.status.ofReplica();
     const devices = new Set(this.devices.map(({ member }) => member.key));
     const connectedWithKeys = peers.filter(({ connected, key }) => connected && devices.has(key));
     if (leader === id) return true;
