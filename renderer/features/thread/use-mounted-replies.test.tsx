@@ -1,16 +1,17 @@
 /** Which rows of a long thread are mounted, frame by frame. */
 import { act, render } from '@testing-library/react';
-import { useRef } from 'react';
+import { createRef, useImperativeHandle, useRef } from 'react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useMountedReplies } from './use-mounted-replies.ts';
 
-let mountAt;
+const handle = createRef<(at: number) => void>();
+const mountAt = (at: number): void => handle.current?.(at);
 
 function Thread({ first, count }) {
   const list = useRef(null);
   const messages = Array.from({ length: count }, (_, n) => ({ id: `${first + n}` }));
   const replies = useMountedReplies(list, messages, false);
-  ({ mountAt } = replies);
+  useImperativeHandle(handle, () => replies.mountAt);
   return (
     <div ref={list}>
       {replies.mounted.map(({ id }) => (
