@@ -14,6 +14,8 @@ import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 const MESSAGES = 1_000;
 const MOUNTED_MAX = 150;
+/** About the number of rows in a list at rest. */
+const RESTYLED_MAX = 30;
 const NAME = '//form//input';
 
 /** Runs a function in the page. */
@@ -210,12 +212,11 @@ test('in Chromium the list follows its end, jumps, otherwise stays put, and is n
   await page.locator(NAME).fill('Mia');
   await page.keyboard.press('Enter');
   await page.waitForFunction(hasMarginAbove, MARGINS.idle);
-  const rows = await page.locator('.list article').count();
   const elements = await page.locator('.list *').count();
   // A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
   for (const before of ['.list-slot:first-child', '.list'])
     expect.soft(await restyledBy(page, before, insertAfter), before).toBeLessThan(elements / 3);
-  expect.soft(await restyledBy(page, '.list', stir)).toBeLessThan(rows);
+  expect.soft(await restyledBy(page, '.list', stir)).toBeLessThan(RESTYLED_MAX);
   await expectListToFollowJumpAndStay(page.evaluate.bind(page) as Run, ada);
 });
 
