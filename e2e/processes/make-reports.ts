@@ -14,6 +14,9 @@ const FOLDERS = {
   records: 'ben',
   moved: 'ada/groups/*',
   people: 'ada/groups/*',
+  threads: 'ada/groups/*',
+  amendments: 'ada/groups/*',
+  hook: 'program',
 };
 
 async function reportOn(folder: string): Promise<object> {

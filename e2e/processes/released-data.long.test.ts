@@ -32,7 +32,7 @@ import { setClockAfter } from './fixtures/frozen-mailbox.ts';
 import { ADA, agreedTexts, BEN, CLEO, numbered } from './fixtures/restore.ts';
 import { weeklyBackupsOf } from './fixtures/weekly-backups.ts';
 import { PeerProcess } from './peer-process.ts';
-import { frozenData, type Release, releasesSince } from './releases.ts';
+import { frozenData, type Release, releasesSince, toldIn } from './releases.ts';
 
 test.each(releasesSince('28ed89e6'))(
   'a backup file of %s brings back groups, file, settings and draft, and the chat goes on',
@@ -64,6 +64,40 @@ test.each(releasesSince('28ed89e6'))(
     await until(() =>
       expect(ben.texts('Choir')).toEqual(['We sing on Friday.', 'At seven.', 'I am back.']),
     );
+  },
+);
+
+test.each(releasesSince('72161344e'))(
+  'a backup file of %s brings back the tables that have no file of their own',
+  async (release) => {
+    const frozen = frozenData(release, 'threads');
+    const { failedJobs, words } = toldIn(frozen);
+    const root = temporaryFolder();
+    valueOf(await restoreBackupFile({ root, file: join(frozen, 'backup'), words }));
+    expect(completeRestore(root, SILENT)).toEqual([]);
+    const ada = await TestApp.open('Ada', { createTransport: atStoredPorts() }, root);
+    await until(() => expect(ada.user.view().failedJobs).toEqual(failedJobs));
+  },
+);
+
+test.each(releasesSince('72161344e'))(
+  'a hook of %s keeps its URL, name and topic, and its text is unchanged',
+  async (release) => {
+    const home = copyOfFolder(frozenData(release, 'hook'));
+    const { entry, path } = toldIn(home);
+    const pages = `127.0.0.1:${await freePort()}`;
+    const args = ['--json', '--data', join(home, 'program'), '--port', '0', '--pages', pages];
+    const peer = new PeerProcess({ home, args });
+    onTestFinished(async () => void (await peer.kill()));
+    await peer.event('ready');
+    const body = JSON.stringify({ text: 'Fixed' });
+    expect((await fetch(`http://${pages}${path}`, { method: 'POST', body })).status).toBe(200);
+    await peer.until('the text', () => peer.texts().includes('Fixed'));
+    const { entries } = await peer.ask({ cmd: 'history' });
+    expect(entries.filter(({ text }) => text !== null)).toMatchObject([
+      { program: 'CI', text: entry.text, topic: entry.topic },
+      { program: 'CI', text: 'Fixed', topic: entry.topic },
+    ]);
   },
 );
 

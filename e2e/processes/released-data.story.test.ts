@@ -6,6 +6,7 @@ import { scryptSync } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { storedText } from '../../main/groups/settings/testing/stored.ts';
 import { TestApp } from '../../main/user/devices/testing/apps.ts';
 import { peerIn, untilChatting, writeTo } from '../../main/user/direct/testing/chats.ts';
 import {
@@ -92,8 +93,11 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
       expect(ada.recovery.view()?.file?.opens).toEqual(ada.groupNames);
     });
     // The logs alone would bring the names back, but not this device's own key.
-    const idOf = (name: string): string =>
-      JSON.parse(readFileSync(frozen('apps', `${name}/groups/devices.json`), 'utf8')).self.id;
+    const devicesAt = (name: string): string =>
+      releasesSince('72161344e').includes(release)
+        ? storedText(copyOfFolder(frozen('apps', name)), 'devices')
+        : readFileSync(frozen('apps', `${name}/groups/devices.json`), 'utf8');
+    const idOf = (name: string): string => JSON.parse(devicesAt(name)).self.id;
     expect(ada.view.list.map(({ id }) => id)).toEqual([idOf('ada'), idOf('tablet')]);
     expect(ada.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(ada.card('Choir').isPinned).toBe(true);
@@ -257,7 +261,10 @@ test.each(releasesSince('28ed89e6'))(
 
     const entries = await peer.history.entries(1, 1_000);
     expect(entries.map(({ hash }) => Buffer.from(hash).toString('hex'))).toEqual(hashes);
-    expect(entries.map(({ body }) => body[0])).toEqual(expect.arrayContaining([40, 100, 101, 102]));
+    const move = releasesSince('72161344e').includes(release) ? 63 : 100;
+    expect(entries.map(({ body }) => body[0])).toEqual(
+      expect.arrayContaining([40, move, 101, 102]),
+    );
     expect((await peer.lists.resultOf(message))?.list).toMatchObject({
       event: { start: Date.UTC(2127, 2, 27), place: 'Island', sequence: 1 },
       options: [{ by: [replacement.replacedBy] }],

@@ -55,10 +55,11 @@ test.each(releasesSince('2a780de3d'))('a passkey of %s', async (release) => {
 
   const ada = await openPage(join(home, 'ada'));
   // 2a780de3d has not stored whether the passkey can be backed up.
-  await until(() => expect(ada.recovery.view()?.passkey?.state).toBe('unchecked'));
+  const stored = release === '2a780de3d' ? 'unchecked' : 'on';
+  await until(() => expect(ada.recovery.view()?.passkey?.state).toBe(stored));
   const another = { output: new Uint8Array(output.length), isBackupEligible: true };
   expect(await ada.request('checkPasskey', another)).toMatchObject({ ok: false });
-  expect(ada.recovery.view()?.passkey?.state).toBe('unchecked');
+  expect(ada.recovery.view()?.passkey?.state).toBe(stored);
   valueOf(await ada.request('checkPasskey', { output, isBackupEligible: true }));
   await until(() => expect(ada.recovery.view()?.passkey?.state).toBe('on'));
   valueOf(await ada.request('renameGroup', { group: ada.group(CLUB).ref, name: 'Rowers' }));

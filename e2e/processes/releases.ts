@@ -14,6 +14,7 @@ export const RELEASES = [
   'cff1efbd2',
   'd2b2d5906',
   '2a780de3d',
+  '72161344e',
 ] as const;
 
 export type Release = (typeof RELEASES)[number];

@@ -50,6 +50,7 @@ const RELEASES = [
   'cff1efbd2',
   'd2b2d5906',
   '2a780de3d',
+  '72161344e',
 ];
 
 test.each(RELEASES)('an archive of %s opens whole', async (release) => {
@@ -62,6 +63,33 @@ test.each(RELEASES)('an archive of %s opens whole', async (release) => {
   ].map(([time, author, text, hadAttachment]) => ({ time, author, text, hadAttachment }));
   expect((await read(file)).value).toEqual({ title: 'Lake weekend', source: 'WhatsApp', messages });
 });
+
+test.each(RELEASES.slice(RELEASES.indexOf('72161344e')))(
+  'an archive of %s from Slack opens whole, with its thread',
+  async (release) => {
+    const name = `testdata/${release}-slack.chat-archive.txt`;
+    const messages = [
+      ['2024-03-15 10:00', '', '@ben has joined the channel'],
+      ['2024-03-15 10:01', 'Ada Byron', '@ben is the centrifuge in #実験 free?'],
+      ['2024-03-16 10:00', 'ben', 'The centrifuge is repaired 🎉', { isReply: true }],
+      [
+        '2024-03-15 10:02',
+        'Ada Byron',
+        'R&D: the plan (https://a.example)\nrun.csv',
+        { hadAttachment: true },
+      ],
+      ['2024-03-15 10:03', 'CI', 'Build 7 failed'],
+    ].map(([time, author, text, marks]) => ({
+      time,
+      author,
+      text,
+      hadAttachment: false,
+      ...marks,
+    }));
+    const { value } = await read(readFileSync(new URL(name, import.meta.url)));
+    expect(value).toEqual({ title: '#lab', source: 'Slack', messages });
+  },
+);
 
 const good = written([first]);
 

@@ -95,6 +95,8 @@ test.each([
   ['d2b2d5906-killed', 2, PACKED],
   ['2a780de3d', 1, ['Until Friday, then.']],
   ['2a780de3d-killed', 2, PACKED],
+  ['72161344e', 1, ['Until Friday, then.']],
+  ['72161344e-killed', 2, PACKED],
 ])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
   const { names, history, waiting } = await contentsOf(name);
   const told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')) as Record<
