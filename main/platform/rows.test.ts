@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { describeRowsContract } from '../peer/platform/rows.acceptance.ts';
 import type { Row } from '../peer/platform/rows.ts';
 import { rows, ROWS_FILE } from './rows.ts';
@@ -37,6 +37,20 @@ function withMany(): { folder: string; file: string } {
 
 test.runIf(has('Linux or macOS'))('the file is private to its owner', () => {
   expect(statSync(withMany().file).mode & 0o077).toBe(0);
+});
+
+test('a commit syncs the removal of its rollback journal, or a power cut would undo it', () => {
+  const { folder } = withMany();
+  const { close } = SqliteDatabase.prototype;
+  const modes = [];
+  const spy = vi.spyOn(SqliteDatabase.prototype, 'close').mockImplementation(function () {
+    modes.push(['journal_mode', 'synchronous'].map((name) => this.pragma(name, { simple: true })));
+    return close.call(this);
+  });
+  onTestFinished(() => spy.mockRestore());
+  rows.commit(folder, [['t0', 'k0', 'new']]);
+  const EXTRA = 3;
+  expect(modes).toEqual([['delete', EXTRA]]);
 });
 
 test('a deleted or replaced text is in no file, however its row was moved before', () => {

@@ -2,15 +2,15 @@
  * `Rows` as one SQLite file. Each call has its own connection, so the file is whole and unlocked between two calls. It has a rollback
  * journal, which ends with its transaction: a WAL would keep deleted texts.
  */
-import SqliteDatabase from 'better-sqlite3';
+import type SqliteDatabase from 'better-sqlite3';
 import { closeSync, existsSync, openSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RowChange, Rows } from '../peer/platform/rows.ts';
 import { rowsInFile } from '../peer/storage/page-reader.ts';
 import { fileErrorCode } from '../util/file-error.ts';
-import { keepJournalsInMemory } from '../util/sql-journals.ts';
 import { fsyncPath } from './fs/fsync.ts';
 import { retryWhileBusySync } from './fs/retry-busy.ts';
+import { openConnection } from './sqlite/connection.ts';
 import { CENSUS_ID, censusIn, idOf, storedRowsOf, sumOf } from './sqlite/row-records.ts';
 
 export const ROWS_FILE = 'user.db';
@@ -36,10 +36,10 @@ function isAboutContent(error: unknown): boolean {
 }
 
 function withDatabase<Value>(path: string, work: (db: SqliteDatabase.Database) => Value): Value {
-  const db = new SqliteDatabase(path, { fileMustExist: true, timeout: BUSY_MS });
+  const db = openConnection(path, { fileMustExist: true, timeout: BUSY_MS });
   try {
-    db.exec('PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON');
-    keepJournalsInMemory(db);
+    // Removing the journal is the commit. Only EXTRA syncs the folder after that.
+    db.exec('PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON');
     return work(db);
   } finally {
     db.close();

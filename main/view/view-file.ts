@@ -3,7 +3,6 @@ import { sql, type SqlDatabase } from '#platform/sql';
 import { fromFormat, mapValues, toFormat } from '../../shared/util/rename-keys.ts';
 import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
-import { keepJournalsInMemory } from '../util/sql-journals.ts';
 import { ARCHIVES_LAYOUT } from './archive-index.ts';
 import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
@@ -93,9 +92,7 @@ export function openViewFile<T>(
   const db = sql.open(folder, VIEW_FILE);
   try {
     configure(db);
-    const state = prepareTables(db, origin, startsOver);
-    keepJournalsInMemory(db);
-    return begin(db, state);
+    return begin(db, prepareTables(db, origin, startsOver));
   } catch (error) {
     db.close();
     throw error;

@@ -98,6 +98,19 @@ export function describeSqlContract(sql: Sql, newFolder: () => string): void {
     fresh.close();
   });
 
+  test('keeps the journals of statements in memory, from the first statement on', () => {
+    const folder = newFolder();
+    const all = [
+      openLog(folder).db,
+      sql.open(folder, 'a.db'),
+      sql.openTemporary('memory'),
+      sql.openTemporary('disk'),
+    ];
+    const stores = all.map((db) => db.pragma('temp_store', { simple: true }));
+    for (const db of all) db.close();
+    expect(stores).toEqual([2, 2, 2, 2]);
+  });
+
   test('opens the log in WAL mode with manual checkpoints, and locks it until it is closed', () => {
     const folder = newFolder();
     const { db, wal, watch, readLegacyJournal } = openLog(folder);

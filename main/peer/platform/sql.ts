@@ -1,7 +1,7 @@
 /**
  * Synchronous SQLite, imported as `#platform/sql`. The connection and statement types are a subset of better-sqlite3's, so
  * Node needs no wrapper. SQLite must have FTS5 and the JSON functions. Failures are thrown as errors whose `code` is SQLite's
- * extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`.
+ * extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. Every connection keeps its statement journals in memory.
  */
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';

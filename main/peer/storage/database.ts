@@ -16,7 +16,6 @@ import { HEALTHY, type Recovery } from '../../../shared/recovery/recovery.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { keepJournalsInMemory } from '../../util/sql-journals.ts';
 import { WalCheckpointer } from './wal-checkpointer.ts';
 import { Eraser } from './eraser.ts';
 import { checkAtOpening, checkChain } from './integrity-check.ts';
@@ -124,7 +123,6 @@ export class LogDatabase {
       // that as corruption.
       db.pragma('wal_checkpoint(TRUNCATE)');
       migrate(db);
-      keepJournalsInMemory(db);
       const damage = checkAtOpening(db);
       const opened =
         damage === null

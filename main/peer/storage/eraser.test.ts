@@ -10,8 +10,7 @@ import { group } from './store.acceptance.ts';
 import { loadPending } from './stored-state.ts';
 import { Author, logOf, store } from './testing/conversation.ts';
 import { packOps, unpackEntries } from './write-codec.ts';
-import { has } from '../../platform/testing/needs.ts';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -73,31 +72,6 @@ test('a deleted text is erased from the log, and its tombstone proves the deleti
   const forged = erased.body.slice();
   forged[forged.length - 40] = (forged.at(-40) ?? 0) ^ 1;
   expect(signatures.areIntact(frame({ ...erased, body: forged }))).toBe(false);
-});
-
-test.runIf(has('Linux'))('erasing copies no text into a temporary file of SQLite', () => {
-  // SQLite moves the journal of a statement to a file once it has more than 64 KiB.
-  const texts = Array.from({ length: 20 }, (_, n) =>
-    ada.write(TEXT, Buffer.from(SECRET.repeat(n % 2 ? 2_499 : 90))),
-  );
-  const deletions = texts.map(({ id }) =>
-    ada.write(DELETION, encodeValue(DELETION, { message: id })),
-  );
-  store(db, { ...say, messages: texts });
-  // Such a file has no name, and is closed with its transaction.
-  const nameless = (): string[] =>
-    readdirSync('/proc/self/fd')
-      .map((fd) => `/proc/self/fd/${fd}`)
-      .filter((path) => {
-        const stats = statSync(path, { throwIfNoEntry: false });
-        return stats?.isFile() === true && stats.nlink === 0;
-      });
-  let copies: string[] = [];
-  const error = db.transaction(() => {
-    db.apply(packOps([{ kind: 'append', entries: logOf(group.id, [...texts, ...deletions]) }]));
-    copies = nameless().filter((path) => readFileSync(path).includes(SECRET));
-  });
-  expect([error, copies, filesWithSecret()]).toEqual([null, [], []]);
 });
 
 test('a pending text is erased, and does not come back when it is appended to the log', () => {

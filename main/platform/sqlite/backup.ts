@@ -3,7 +3,7 @@
  * file is a consistent snapshot while checkpoints are paused. The backup process reads the file itself: unlike SQLite's
  * backup API, this needs neither the running peer's disk space nor its permissions, and never stalls its writes.
  */
-import SqliteDatabase from 'better-sqlite3';
+import type SqliteDatabase from 'better-sqlite3';
 import {
   closeSync,
   copyFileSync,
@@ -16,6 +16,7 @@ import {
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
 import { addonError } from './addon-error.ts';
+import { openConnection } from './connection.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { corrupt } from '../../peer/storage/storage-errors.ts';
 import {
@@ -70,7 +71,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
   try {
     const damage = confirmedWalDamage(file);
     if (damage !== null) return corrupt(folder, damage);
-    db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS, fileMustExist: true });
+    db = openConnection(file, { timeout: LOCK_WAIT_MS, fileMustExist: true });
     configure(db);
     if (wal !== 'none' && lacksJournal(db, folder)) {
       // Closing deletes the WAL, the only evidence that the journal held writes. So the folder is marked as stale now.
@@ -99,7 +100,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
 /** Copies a snapshot of a database in WAL mode that has no exclusive lock, while its writer goes on. Throws on failure. */
 export function copySharedDatabase(file: string, to: string): void {
   writeFileSync(to, '', { mode: 0o600 });
-  const db = new SqliteDatabase(file, { fileMustExist: true });
+  const db = openConnection(file, { fileMustExist: true });
   try {
     db.prepare('VACUUM INTO ?').run(to);
   } catch (error) {

@@ -2,7 +2,6 @@
  * Opens the log's database file on a local disk. WAL mode with synchronous=FULL: a commit that has returned survives a power
  * cut. SQLite's exclusive file lock keeps a second process out, and the operating system releases it however this one ends.
  */
-import SqliteDatabase from 'better-sqlite3';
 import { chmodSync, closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
@@ -11,6 +10,7 @@ import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts'
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
 import { makePrivateFolder } from '../fs/private-folder.ts';
 import { addonError } from './addon-error.ts';
+import { openConnection } from './connection.ts';
 import { watchDataFiles } from './data-files.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { supportsFileLocks, noFileLocksError } from './file-locks.ts';
@@ -45,7 +45,7 @@ export function openLogDatabaseFile(
     if (damage !== null) return err(corrupt(folder, damage));
     const wal = walBefore ?? walStateOf(file);
     keepPrivate(file);
-    db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
+    db = openConnection(file, { timeout: LOCK_WAIT_MS });
     configure(db);
     return ok(logFileOf(folder, db, wal));
   } catch (error) {

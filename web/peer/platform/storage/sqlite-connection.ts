@@ -1,6 +1,7 @@
 /** `SqlDatabase` on sqlite-wasm. Values go through its C exports, since its wrappers cost more than most statements. */
 import type { Database, Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import type { SqlDatabase, SqlStatement } from '../../../../main/peer/platform/sql.ts';
+import { keepJournalsInMemory } from '../../../../main/util/sql-journals.ts';
 
 /** SQLite's functions as WebAssembly exports them: pointers are numbers. */
 type Exports = Record<
@@ -30,6 +31,7 @@ export class SqliteConnection implements SqlDatabase {
     this.c = sqlite.wasm.exports as Exports;
     this.#db = db;
     this.#onClosed = onClosed;
+    keepJournalsInMemory(this);
   }
 
   get isOpen(): boolean {
