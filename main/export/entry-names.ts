@@ -2,6 +2,9 @@
 import { portableFileName, sanitizeFileName } from '../../shared/files/names.ts';
 import { truncateToBytes } from '../../shared/markup/truncate.ts';
 
+export const PAGE_NAME = 'index.html';
+export const FILES_FOLDER = 'files';
+
 /** Windows limits a whole path to 260 characters, so the name leaves room for the folders above it. */
 const STEM_BYTES_MAX = 120;
 

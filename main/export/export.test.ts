@@ -14,6 +14,9 @@ import {
   TEXT,
 } from '../../shared/record/record-types.ts';
 import type { Row } from '../../shared/view/row.ts';
+import { zipOf as zipped } from '../../shared/archive/testing/exports.ts';
+import { zipOf } from './zip-file.ts';
+import { buffer } from 'node:stream/consumers';
 import { verifyFile } from '../cli/commands/verify.ts';
 import { createGroup } from '../peer/keys/group-id.ts';
 import { createIdentity, sha256 } from '../peer/keys/identity.ts';
@@ -98,7 +101,7 @@ async function textOf(pieces: AsyncIterable<string | Uint8Array>): Promise<strin
   return Buffer.concat(parts).toString('utf8');
 }
 
-async function verified(text: string): ReturnType<typeof verifyFile> {
+async function verified(text: string | Uint8Array): ReturnType<typeof verifyFile> {
   const file = join(folder, 'tried.json');
   writeFileSync(file, text);
   return verifyFile(file);
@@ -173,7 +176,7 @@ test('tampering is detected', async () => {
     [`${lines.slice(0, 3).join('\n')}\n{}\n`, 'What stands in the place of #3 is no entry.'],
     [text.replace('"entries"', '"note":"Ben pays.","entries"'), 'Something was put in before #1.'],
     ['{"some":"file"}', 'This is no conversation'],
-    ['', 'The file ends too early'],
+    ['', 'The file is empty'],
   ] as const;
   for (const [changed, fault] of tries) {
     const { code, output } = await verified(changed);
@@ -208,6 +211,70 @@ test('an export still verifies after an editor has reformatted it', async () => 
   writeFileSync(join(folder, 'tried.json'), Buffer.from(text, 'latin1'));
   const damaged = await verifyFile(join(folder, 'tried.json'));
   expect(damaged).toMatchObject({ code: 1, output: expect.stringContaining('not saved as UTF-8') });
+});
+
+test('a JSON export verifies inside a ZIP file, and only there does a fault count as damage', async () => {
+  const content = await textOf(jsonExportOf(sourceFor(honest)));
+  const json = { name: 'Lake/Lake.json', content };
+  const others = [
+    { name: 'Lake/settings.json', content: '{}' },
+    { name: '__MACOSX/Lake/._Lake.json', content: Uint8Array.of(0, 5, 0xff) },
+  ];
+  expect(await verified(zipped([...others, json]))).toEqual({
+    code: 0,
+    output: expect.stringMatching(
+      /^Lake\/Lake.json in this ZIP file:\nThe chain holds from #1 to #5/,
+    ),
+  });
+  const flipped = zipped([{ ...json, isStored: true }]);
+  flipped[500] ^= 1;
+  const tries = [
+    [
+      zipped([{ ...json, content: content.replace('I am.', 'I am not.') }]),
+      'What can be read at #5',
+    ],
+    [zipped([json, { ...json, name: 'Other.json' }]), 'several conversations'],
+    [zipped(others), 'has no conversation'],
+    [zipped([]), 'has no conversation'],
+    [zipped([{ ...json, flags: 1 }]), 'password'],
+    [flipped, 'ZIP file is damaged'],
+    [flipped.subarray(0, 900), 'ZIP file is damaged'],
+  ] as const;
+  for (const [zip, cause] of tries)
+    expect(await verified(zip)).toEqual({ code: 1, output: expect.stringContaining(cause) });
+});
+
+test('a file that has no signatures is named for what it is, and is not called damaged', async () => {
+  const contents = { included: new Set(), totalBytes: 0, onProgress: () => undefined };
+  const source = {
+    title: 'Lake',
+    names: new Map(),
+    rowCount: 0,
+    readRows: async () => [],
+    files: {},
+  };
+  const json = await textOf(jsonExportOf(sourceFor(honest)));
+  const page = await textOf(webPageOf(source));
+  const attached = [
+    { name: 'index.html', content: page },
+    { name: 'files/Old.json', content: json },
+  ];
+  const tries = [
+    [await buffer(zipOf(source, contents)), 'match their checksums, but'],
+    [zipped(attached), 'match their checksums, but'],
+    [page, 'This is a web page'],
+    [Buffer.from(`\ufeff${json}`, 'utf16le'), 'saved as UTF-16'],
+    [Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), 'This is no conversation'],
+    [Buffer.from('Grüße', 'latin1'), 'This is no conversation'],
+  ] as const;
+  for (const [file, cause] of tries) {
+    const { code, output } = await verified(file);
+    expect([code, output]).toEqual([1, expect.stringContaining(cause)]);
+    expect(output).not.toContain('damaged');
+  }
+  const flipped = zipped(attached.map((one) => ({ ...one, isStored: true })));
+  flipped[100] ^= 1;
+  expect((await verified(flipped)).output).toContain('ZIP file is damaged');
 });
 
 test('every format can be exported from the log alone', async () => {

@@ -13,7 +13,7 @@ import { entryFields } from './entry-fields.ts';
 import { LinkedAuthors } from './linked-authors.ts';
 import * as v from 'valibot';
 
-const FORMAT = 'lockstep-conversation';
+export const EXPORT_FORMAT = 'lockstep-conversation';
 const VERSION = 1;
 
 /** The last line. */
@@ -35,7 +35,7 @@ export async function* jsonExportOf(source: ExportSource): AsyncGenerator<string
 
 /** The first line. */
 export function exportHeaderLine(group: string): string {
-  const head = JSON.stringify({ format: FORMAT, version: VERSION, group });
+  const head = JSON.stringify({ format: EXPORT_FORMAT, version: VERSION, group });
   return `${head.slice(0, -1)},"entries":[`;
 }
 
@@ -67,7 +67,7 @@ function integer(max = Number.MAX_SAFE_INTEGER) {
 }
 
 const headSchema = v.object({
-  format: v.literal(FORMAT),
+  format: v.literal(EXPORT_FORMAT),
   version: integer(),
   group: hex(GROUP_ID_BYTES),
 });

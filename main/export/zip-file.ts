@@ -12,12 +12,9 @@ import {
 } from '../peer/files/complete-file.ts';
 import { yieldToEventLoop } from '../util/clock.ts';
 import { type ExportSource, readExportRows } from '../view/export-source.ts';
-import { EntryNames } from './entry-names.ts';
+import { EntryNames, FILES_FOLDER, PAGE_NAME } from './entry-names.ts';
 import type { PackedFile } from './file-html.ts';
 import { webPageOf } from './web-page.ts';
-
-const PAGE_NAME = 'index.html';
-const FILES_FOLDER = 'files';
 
 /** In the progress, a row of the page counts like this many bytes of a file. */
 const ROW_WEIGHT = 10_000;
