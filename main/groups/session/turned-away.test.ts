@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('people who were turned away are stored at once, and shown until they are dismissed', async () => {
+test('people who were turned away are stored at once, and shown until they join or are dismissed', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-turned-away-'));
   const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
   const [store, fakePeer] = [open(), new FakePeer()];
@@ -25,6 +25,10 @@ test('people who were turned away are stored at once, and shown until they are d
     expect(report('Ben')).toEqual(['Ben']);
     expect(open().group(group.ref).turnedAway).toMatchObject([{ name: 'Ben', state: 'new' }]);
     group.turnedAway.dismissTurnedAway({ state: 'answered' });
+    expect(report('Ben', 'Otto')).toEqual(['Otto']);
+    const members = [...fakePeer.status(0).members, { id: 8, key: 'Otto', name: 'Otto' }];
+    fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(0), members } });
+    expect(group.card().turnedAway).toBeUndefined();
     expect(report('Ben', 'Cleo')).toEqual(['Cleo']);
     group.turnedAway.dismissTurnedAway({ state: 'muted' });
     expect(report('Ben', 'Cleo', 'Dan')).toBeUndefined();

@@ -11,8 +11,13 @@ export class TurnedAwayList {
     this.#context = context;
   }
 
-  onStatus({ turnedAway = [] }: PeerStatus): void {
-    this.#update((stored) => withTurnedAway(stored, turnedAway));
+  onStatus({ members, turnedAway = [] }: PeerStatus): void {
+    const hasJoinedSince = ({ state, who }: StoredTurnedAway): boolean =>
+      state === 'new' && members.some(({ key }) => key === who);
+    this.#update((stored) => {
+      const all = withTurnedAway(stored, turnedAway);
+      return all.some(hasJoinedSince) ? all.filter((guest) => !hasJoinedSince(guest)) : all;
+    });
   }
 
   dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {

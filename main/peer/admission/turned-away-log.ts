@@ -2,8 +2,9 @@
  * Collects the joining peers that were refused because one of this user's invites was expired or used up, the mailbox was
  * full, or their app has another protocol number. They are reported in the status, and the app stores them.
  */
-import type { PeerKey } from '../../../shared/model.ts';
+import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import { type Admission, verifyHolder } from '../../../shared/record/membership.ts';
+import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import {
   isWorthAdding,
   ofLatestInvites,
@@ -21,6 +22,12 @@ export interface TurnedAwayLogDeps {
   readonly onChange: () => void;
 }
 
+/** Whether the guest is admitted, or the log has ended its request with this invite. A relay keeps such a request until it expires. */
+export function isAnswered(roster: ReadonlyRoster, invite: InviteKey, guest: PeerKey): boolean {
+  const request = roster.approvals.get(approvalKeyOf({ invite, applicant: guest }));
+  return roster.admittedDevices.has(guest) || (request?.answer ?? null) !== null;
+}
+
 export class TurnedAwayLog {
   readonly #deps: TurnedAwayLogDeps;
   #all: readonly TurnedAway[] = [];
@@ -29,15 +36,16 @@ export class TurnedAwayLog {
     this.#deps = deps;
   }
 
-  /** The peers turned away since this peer started, oldest first. */
+  /** The peers turned away since this peer started, oldest first, without those that have had an answer since. */
   get all(): readonly TurnedAway[] {
-    return this.#all;
+    return this.#all.filter(({ invite, who }) => !isAnswered(this.#deps.roster(), invite, who));
   }
 
   /** Call it for every refused admission; `name` must be authenticated by the key `admission.joiner`. */
   track(admission: Admission, name: string, protocol: number): void {
     const roster = this.#deps.roster();
     if (!this.#isOwnInvitation(roster, admission)) return;
+    if (isAnswered(roster, admission.invite.key, admission.joiner)) return;
     const problem = roster.unverifiedAdmissionProblem(admission, wallNow());
     if (problem !== null && problem !== 'used' && problem !== 'expired') return;
     const why = problem ?? this.#obstacleFor(protocol);

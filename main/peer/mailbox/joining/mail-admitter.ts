@@ -11,6 +11,7 @@ import type { Application } from '../../../../shared/application.ts';
 import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
+import { isAnswered } from '../../admission/turned-away-log.ts';
 import type { Approvals } from '../../commands/approvals.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import { lineageOf } from '../../keys/group-id.ts';
@@ -302,8 +303,8 @@ export class MailAdmitter {
   #mismatchOf({ admission, protocol }: JoinRequest): 'guest' | 'member' | null {
     const { group } = this.#deps;
     const own = group.protocol;
-    const isAdmitted = group.roster.admittedDevices.has(admission.joiner);
-    if (protocol === own || isAdmitted || !this.#openInvites.has(admission.invite.key)) return null;
+    if (protocol === own || !this.#openInvites.has(admission.invite.key)) return null;
+    if (isAnswered(group.roster, admission.invite.key, admission.joiner)) return null;
     return protocol < own ? 'guest' : 'member';
   }
 

@@ -8,10 +8,12 @@ import {
   startPeer,
   startVoter,
   until,
+  valueOf,
 } from '../../testing/peers.ts';
 import {
   earlyStore,
   finalTexts,
+  letPass,
   namesAt,
   pendingTexts,
   quit,
@@ -146,5 +148,49 @@ describe('by mail', () => {
     expect(mismatchIn(otto.events)).toBeUndefined();
     peer = await ada.startAndRead();
     await until(async () => expect(await finalTexts(peer)).toEqual(['Hello']));
+  });
+
+  test.each([
+    ['open', 0],
+    ['used up', 2],
+  ])(
+    'after an update, only unanswered requests are reported, with a link that is %s',
+    async (_, uses) => {
+      const world = await World.create();
+      const ada = world.person(9, 'Ada');
+      const [ben, cleo, ned, otto] = ['Ben', 'Cleo', 'Ned', 'Otto'].map((name, at) =>
+        world.person(at + 1, name),
+      );
+      let peer = await ada.startAndRead(OLDER);
+      const { link } = valueOf(await peer.membership.makeInvite({ until: 0, uses, asks: true }));
+      await quit(peer);
+      for (const guest of [ben, cleo, ned]) await requestToJoin(guest, link, OLDER);
+      peer = await ada.startAndRead(OLDER);
+      await until(() => expect(peer.status().applicants).toHaveLength(3));
+      const keyOf = (name) => peer.status().applicants.find((one) => one.name === name).key;
+      const [admitted, declined] = [['Ben', 'Cleo'].map(keyOf), [keyOf('Ned')]];
+      valueOf(await peer.approvals.answerApplicants({ applicants: declined, isAccepted: false }));
+      valueOf(await peer.approvals.answerApplicants({ applicants: admitted, isAccepted: true }));
+      await quit(peer);
+      // Requests are handled by their age, so Otto's is the last.
+      letPass(60_000);
+      await requestToJoin(otto, link, OLDER);
+
+      peer = await ada.startAndRead();
+      await until(() => expect(peer.status().turnedAway?.at(-1).name).toBe('Otto'));
+      expect(peer.status().turnedAway).toHaveLength(1);
+    },
+  );
+
+  test('a guest who was too old is no longer reported once he is a member', async () => {
+    const world = await World.create();
+    const ada = await world.person(2, 'Ada').startAndRead();
+    const [inviteLink, otto] = [await linkOf(ada), world.person(1, 'Otto')];
+    const old = await otto.start({ inviteLink, ...OLDER });
+    await until(() => expect(ada.status().turnedAway).toMatchObject([{ name: 'Otto' }]));
+    await old.stop();
+    await otto.start({ inviteLink });
+    await until(() => expect(namesAt(ada)).toContain('Otto'));
+    expect(ada.status().turnedAway).toBeUndefined();
   });
 });
