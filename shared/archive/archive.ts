@@ -35,7 +35,7 @@ export type ArchiveError =
   | { readonly kind: 'damaged' | 'encrypted' | 'no-chat' | 'several-chats' | 'not-archive' }
   | { readonly kind: 'several-workspaces' }
   /** `name` is that of a list of users or channels in Slack's export. */
-  | { readonly kind: 'bad-list'; readonly name: string }
+  | { readonly kind: 'bad-list' | 'long-list'; readonly name: string }
   | { readonly kind: 'bad-dates' | 'too-long' | 'bad-line'; readonly line: number };
 
 const SIGNATURE = 'Lockstep chat archive 1';
@@ -46,7 +46,14 @@ const REPLY = ' [reply]';
 /** A name or a title as an archive can hold it: one line, without tabs and bidi controls. */
 export function archivedName(name: string): string {
   const line = name.replaceAll(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g, '');
-  return truncateToLength(line.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(), NAME_LENGTH_MAX).trim();
+  const words = line.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  const short = truncateToLength(words, NAME_LENGTH_MAX).trim();
+  return detachedFrom(name.length, short);
+}
+
+/** An engine keeps a whole string in memory for as long as a slice of it lives. This copies a text that may be a small part of its source. */
+export function detachedFrom(sourceLength: number, text: string): string {
+  return sourceLength > 2 * text.length + 100 ? (JSON.parse(JSON.stringify(text)) as string) : text;
 }
 
 /** Splits a message whose text exceeds the archive's limit. */

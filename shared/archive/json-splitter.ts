@@ -16,6 +16,8 @@ export interface JsonValue {
 /** Limit on JSON nesting. Each nested list in Telegram's rich text adds four levels. */
 const DEPTH_MAX = 256;
 const VALUE_LENGTH_MAX = 4_000_000;
+/** A path holds a key for each level, so a longer key appears there as an empty one. */
+const KEY_LENGTH_MAX = 1_000;
 
 export class JsonSplitter {
   readonly #isWanted: (path: JsonPath) => boolean;
@@ -68,7 +70,8 @@ export class JsonSplitter {
       const capture = this.#capture;
       if (capture?.depth !== path.length) continue;
       const json = capture.before + chunk.slice(from, at + 1);
-      if (capture.isKey) path[path.length - 1] = json.slice(1, -1);
+      if (capture.isKey)
+        path[path.length - 1] = json.length > KEY_LENGTH_MAX ? '' : json.slice(1, -1);
       else values.push({ path: [...path], json, line: this.#line });
       this.#capture = null;
     }

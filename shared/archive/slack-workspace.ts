@@ -46,6 +46,10 @@ const DAY_FILE = /^\d{4}-\d\d-\d\d\.json$/;
 /** Leaves room for a number in a file's name, which has 64 characters of the title. */
 const TITLE_LENGTH = 54;
 
+/** Limit on what is kept of all lists: the UTF-16 units of ids and names, and `LISTED_ITEM_COST` for each item. Enough for 300,000 people. */
+const LISTED_COST_MAX = 24_000_000;
+const LISTED_ITEM_COST = 50;
+
 /** Null if the entries are not Slack's. The export may lie in any folder. */
 export async function findWorkspace(
   source: ArchiveSource,
@@ -67,7 +71,14 @@ export async function findWorkspace(
     throw new StreamAbort({ kind: 'damaged' });
 
   const file = withReadCache(source);
-  const readList = async (name: string, onItem: (item: JsonFields) => void): Promise<void> => {
+  let cost = 0;
+  /** `keep` returns the strings that it has kept of an item. */
+  const readList = async (name: string, keep: (item: JsonFields) => string[]): Promise<void> => {
+    const onItem = (item: JsonFields): void => {
+      for (const { length } of keep(item)) cost += length;
+      cost += LISTED_ITEM_COST;
+      if (cost > LISTED_COST_MAX) throw new StreamAbort({ kind: 'long-list', name });
+    };
     const entry = lists.find((one) => one.name === name && pathOf(one.folders) === root);
     if (entry !== undefined && !(await readItems(file, entry, host, onItem)))
       throw new StreamAbort({ kind: 'bad-list', name });
@@ -79,7 +90,9 @@ export async function findWorkspace(
         ...fieldsOf(user['profile']),
         name: user['real_name'] ?? user['name'],
       });
-      if (name !== '') names.set(stringOf(user['id']), name);
+      const id = stringOf(user['id']);
+      if (name !== '') names.set(id, name);
+      return [id, name];
     });
   const listed = new Map<string, Pick<SlackChannel, 'kind' | 'name'>>();
   for (const [list, listKind] of CHANNEL_LISTS)
@@ -92,6 +105,7 @@ export async function findWorkspace(
       const name = archivedName([...people].join(', ') || folder || id);
       if (kind !== 'direct') names.set(id, name);
       listed.set(folder || id, { kind, name });
+      return [id, folder, name];
     });
   return { file, names, channels: channelsOf(days, listed) };
 }
@@ -137,12 +151,12 @@ function channelsOf(
     });
 }
 
-/** Passes on each object of a file that holds a JSON array. False if the file or one of its objects is malformed. */
+/** Passes on each object of a file that holds a JSON array, with the length of its JSON. False if the file or one of its objects is malformed. */
 export async function readItems(
   file: ArchiveSource,
   entry: ZipEntry,
   host: ReaderDeps,
-  onItem: (item: JsonFields) => void,
+  onItem: (item: JsonFields, length: number) => Promise<void> | void,
 ): Promise<boolean> {
   const splitter = new JsonSplitter((path) => path.length === 1);
   let [start, isWhole] = ['', true];
@@ -153,7 +167,7 @@ export async function readItems(
     for (const { json } of values) {
       const item = parsed(json);
       if (item === null) isWhole = false;
-      else onItem(item);
+      else await onItem(item, json.length);
     }
   }
   // Exporters that are written in Go have `null` for an empty list.

@@ -6,6 +6,7 @@ import {
   ARCHIVE_MESSAGES_MAX,
   type ArchivedMessage,
   archiveHead,
+  detachedFrom,
   linesOfArchived,
   splitToLimit,
 } from './archive.ts';
@@ -33,6 +34,10 @@ export interface ReadChannel<Piece> {
 
 /** UTF-16 units of the newest threads, which are held back for their replies. A reply to an older one stays at its own time. */
 const HELD_LENGTH_MAX = 8_000_000;
+const HELD_MESSAGES_MAX = 100_000;
+/** A day's messages are sorted by time in batches of this many UTF-16 units of their texts, or this many messages. */
+const BATCH_LENGTH_MAX = 8_000_000;
+const BATCH_MESSAGES_MAX = 50_000;
 const STRAY_REPLY = '↳ ';
 const PIECE_LENGTH = 100_000;
 /** More than any head takes. */
@@ -47,26 +52,35 @@ export async function readChannel<Piece>(
   const writer = new ArchiveWriter(store);
   const threads = new HeldThreads((messages) => writer.add(messages));
   const damaged: string[] = [];
+  const batch: DatedMessage[] = [];
+  let batchLength = 0;
+  const endBatch = async (): Promise<void> => {
+    const sorted = batch.splice(0).sort((a, b) => a.seconds - b.seconds);
+    batchLength = 0;
+    for (const [at, dated] of sorted.entries()) {
+      threads.add(dated);
+      if (at % 500 === 499) await host.pause();
+    }
+  };
   for (const day of channel.days) {
-    const ofDay: DatedMessage[] = [];
     let hasUndated = false;
-    const onItem = (item: JsonFields): void => {
+    const onItem = async (item: JsonFields, length: number): Promise<void> => {
       const content = contentOfSlackMessage(item, names);
       if (content === null) return;
       const seconds = Number(stringOf(item['ts']));
       const time = seconds > 0 && seconds < 1e10 ? localTimeOf(seconds * 1000) : '';
       const thread = Number(stringOf(item['thread_ts'])) || seconds;
-      if (isLocalTime(time)) ofDay.push({ seconds, thread, message: { time, ...content } });
-      else hasUndated = true;
+      if (!isLocalTime(time)) return void (hasUndated = true);
+      const text = detachedFrom(length, content.text);
+      batch.push({ seconds, thread, message: { ...content, time, text } });
+      batchLength += text.length;
+      if (batchLength > BATCH_LENGTH_MAX || batch.length >= BATCH_MESSAGES_MAX) await endBatch();
     };
     const isWhole = await readItems(file, day, host, onItem).catch(
       (error: unknown) => archiveErrorOf(error).ok,
     );
     if (!isWhole || hasUndated) damaged.push(day.name);
-    for (const [at, dated] of ofDay.sort((a, b) => a.seconds - b.seconds).entries()) {
-      threads.add(dated);
-      if (at % 500 === 499) await host.pause();
-    }
+    await endBatch();
     onDay?.();
   }
   while (threads.releaseOldest()) await host.pause();
@@ -88,6 +102,7 @@ class HeldThreads {
   /** Stays at the oldest entry. A new iterator would have to skip all that were deleted. */
   #oldest: Iterator<[number, string[]], undefined> | null = null;
   #length = 0;
+  #messages = 0;
 
   constructor(onRelease: (messages: readonly string[]) => void) {
     this.#onRelease = onRelease;
@@ -104,7 +119,9 @@ class HeldThreads {
       held.push(lines);
       this.#length += lines.length;
     }
-    while (this.#length > HELD_LENGTH_MAX) this.releaseOldest();
+    this.#messages += parts.length;
+    while (this.#length > HELD_LENGTH_MAX || this.#messages > HELD_MESSAGES_MAX)
+      this.releaseOldest();
   }
 
   /** False if no thread is left. */
@@ -115,6 +132,7 @@ class HeldThreads {
     const [first, messages] = value;
     this.#byFirst.delete(first);
     for (const lines of messages) this.#length -= lines.length;
+    this.#messages -= messages.length;
     this.#onRelease(messages);
     return true;
   }

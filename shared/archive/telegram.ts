@@ -6,6 +6,7 @@ import {
   archivedName,
   ARCHIVE_BYTES_MAX,
   ARCHIVE_MESSAGES_MAX,
+  detachedFrom,
   splitToLimit,
 } from './archive.ts';
 import type { ReadExport } from './imported-chat.ts';
@@ -51,7 +52,10 @@ export async function readTelegram(
       }
       const message = telegramMessage(value);
       if (message === null) skipped.push(line);
-      else messages.push(...splitToLimit(message));
+      else
+        messages.push(
+          ...splitToLimit({ ...message, text: detachedFrom(json.length, message.text) }),
+        );
       if (message !== null && isPartial(value)) partial.push(line);
       length += message?.text.length ?? 0;
       if (messages.length + skipped.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
@@ -76,7 +80,7 @@ export async function readTelegram(
 /** The chat whose name or message is at this path; null for any other value. */
 function chatIdOf(path: JsonPath): string | null {
   const isInList = (path[0] === 'chats' || path[0] === 'left_chats') && path[1] === 'list';
-  const depth = isInList ? 3 : 0;
+  const depth = isInList && typeof path[2] === 'number' ? 3 : 0;
   const isName = path.length === depth + 1 && path[depth] === 'name';
   const isMessage = path.length === depth + 2 && path[depth] === 'messages';
   return isName || isMessage ? path.slice(0, depth).join('.') : null;

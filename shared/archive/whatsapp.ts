@@ -66,20 +66,28 @@ export async function readWhatsApp(
   const preamble: number[] = [];
   let line = 0;
   let followsCrlf = true;
+  // Appending line by line would keep an object for each of up to 64 million lines.
+  const continuationLines: string[] = [];
+  const appendContinuation = (): void => {
+    const last = blocks.at(-1);
+    if (last !== undefined && continuationLines.length > 0)
+      last.text += `\n${continuationLines.splice(0).join('\n')}`;
+  };
   for await (const batch of batches) {
     for (const rawLine of batch) {
       const text = rawLine.replace(/\r+$/, '');
       line += 1;
       const [timestamp, rest = ''] = splitTimestamp(text) ?? [];
-      const last = blocks.at(-1);
-      if (timestamp !== undefined)
+      if (timestamp !== undefined) {
+        appendContinuation();
         blocks.push({ line, timestamp, restAt: text.length - rest.length, followsCrlf, text });
-      else if (last !== undefined) last.text += `\n${text}`;
+      } else if (blocks.length > 0) continuationLines.push(text);
       else if (line > PREAMBLE_LINES_MAX) return err({ kind: 'unknown-format' });
       else if (text.trim() !== '') preamble.push(line);
       if (blocks.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
       followsCrlf = text !== rawLine;
     }
+    appendContinuation();
   }
   if (blocks.length === 0) return err({ kind: preamble.length === 0 ? 'empty' : 'unknown-format' });
   const results = [];
@@ -153,7 +161,9 @@ async function messagesOf(
       continue;
     }
     if (last === undefined) {
-      for (const at of text.split('\n').keys()) skipped.push(line + at);
+      for (const at of text.split('\n', ARCHIVE_MESSAGES_MAX + 1).keys()) skipped.push(line + at);
+      if (skipped.length > ARCHIVE_MESSAGES_MAX)
+        return err<ArchiveError>({ kind: 'bad-dates', line: firstMisfit || line });
     } else {
       keptAsText.push(line);
       last.rest += `\n${text}`;

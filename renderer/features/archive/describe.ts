@@ -41,7 +41,7 @@ export function countAttachments({ messages }: Archive): number {
 export function describeRefusal(error: ArchiveError): string {
   const { refusals } = t.archive;
   if ('line' in error) return refusals[error.kind](error.line);
-  if (error.kind === 'bad-list') return refusals[error.kind](error.name);
+  if ('name' in error) return refusals[error.kind](error.name);
   if (error.kind === 'too-many') return refusals[error.kind](ARCHIVE_MESSAGES_MAX);
   if (error.kind !== 'too-large') return refusals[error.kind];
   return refusals[error.kind](t.files.size(ARCHIVE_BYTES_MAX), t.files.size(JSON_BYTES_MAX));

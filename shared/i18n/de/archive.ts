@@ -63,6 +63,8 @@ export const archive = {
       'several-workspaces':
         'In dieser ZIP-Datei sind mehrere Exporte aus Slack. Packe einen davon allein ein.',
       'bad-list': (name: string) => `${name} in diesem Export ist beschädigt.`,
+      'long-list': (name: string) =>
+        `${name} in diesem Export nennt mehr Leute oder Kanäle, als Lockstep lesen kann.`,
       'not-archive':
         'Diese Datei heißt wie ein alter Chat, aber diese Version von Lockstep kann sie nicht als Chat zeigen.',
       'too-large': (text: string, json: string) =>

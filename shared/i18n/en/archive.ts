@@ -66,6 +66,8 @@ export const archive = {
       'several-workspaces':
         'There are several Slack exports in this ZIP file. Pack one of them alone.',
       'bad-list': (name: string) => `${name} in this export is damaged.`,
+      'long-list': (name: string) =>
+        `${name} in this export lists more people or channels than Lockstep can read.`,
       'not-archive':
         'This file has the name of an old chat, but this version of Lockstep can’t show it as one.',
       'too-large': (text: string, json: string) =>
