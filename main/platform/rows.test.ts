@@ -41,7 +41,7 @@ test.runIf(has('Linux or macOS'))('the file is private to its owner', () => {
 
 test('a commit syncs the removal of its rollback journal, or a power cut would undo it', () => {
   const { folder } = withMany();
-  const { close } = SqliteDatabase.prototype;
+  const close = Reflect.get(SqliteDatabase.prototype, 'close');
   const modes = [];
   const spy = vi.spyOn(SqliteDatabase.prototype, 'close').mockImplementation(function () {
     modes.push(['journal_mode', 'synchronous'].map((name) => this.pragma(name, { simple: true })));

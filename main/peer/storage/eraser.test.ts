@@ -9,7 +9,7 @@ import { LogDatabase } from './database.ts';
 import { group } from './store.acceptance.ts';
 import { loadPending } from './stored-state.ts';
 import { Author, logOf, store } from './testing/conversation.ts';
-import { packOps, unpackEntries } from './write-codec.ts';
+import { unpackEntries } from './write-codec.ts';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
