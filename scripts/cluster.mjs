@@ -39,7 +39,7 @@ const listenMs = 20_000;
 runScript(async () => {
   const { count, folder, lab, mailbox } = readClusterOptions();
   const windows = hasDisplay();
-  await setUp({ electron: windows, withoutTools: true, meanwhile: buildIfStale });
+  await setUp({ electron: windows, meanwhile: buildIfStale });
   if (lab) return openLab(folder);
   const relays = mailbox ? await startServers('relay', folder) : [];
   const fileServers = mailbox ? await startServers('file-server', folder) : [];

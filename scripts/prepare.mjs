@@ -5,7 +5,7 @@
 import { buildIfStale } from './build.mjs';
 import { makeServerFolder } from './lib/pack-server.mjs';
 import { UserError, runScript } from './lib/terminal.mjs';
-import { installForServer, serverCanBeBuilt } from './set-up/dependencies.mjs';
+import { dependenciesArePresent, installDependencies } from './set-up/dependencies.mjs';
 
 runScript(async () => {
   const { _PACOTE_NO_PREPARE_: clone, npm_package_resolved: resolved } = process.env;
@@ -17,8 +17,8 @@ runScript(async () => {
         'Add --install-links, then it works.',
     );
   }
-  if (!serverCanBeBuilt()) await installForServer();
+  // With --global, npm installs none of the clone's packages before it runs this hook.
+  if (!dependenciesArePresent()) await installDependencies();
   await buildIfStale(['server']);
-  // Omit the browser peer: building it needs the renderer's packages, which this installation leaves out.
   makeServerFolder({ hasPage: false });
 });

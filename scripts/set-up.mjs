@@ -10,11 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { withLock } from './lib/lock.mjs';
 import { nodePackage } from './lib/paths.mjs';
 import { UserError, runScript, say } from './lib/terminal.mjs';
-import {
-  dependenciesArePresent,
-  installDependencies,
-  installForApp,
-} from './set-up/dependencies.mjs';
+import { dependenciesArePresent, installDependencies } from './set-up/dependencies.mjs';
 import {
   findElectron,
   installOfficialElectron,
@@ -45,7 +41,6 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
 
 /**
  * @typedef {object} Wanted
- * @property {boolean} [withoutTools] only the npm packages of which the app is made
  * @property {boolean} [electron] an Electron and the libraries it links to
  * @property {boolean} [displayServer] Xvfb, where there is no display
  * @property {boolean} [sleep] the packages that tests need to simulate system sleep, if they can be installed
@@ -90,7 +85,7 @@ function requireNode() {
 
 /** @param {Wanted} wanted */
 async function isReady(wanted) {
-  if (!dependenciesArePresent(wanted.withoutTools)) return false;
+  if (!dependenciesArePresent()) return false;
   const runtime = wanted.electron ? findElectron() : null;
   if (wanted.electron && !runtime) return false;
   if (runtime && signatureIsMissing(runtime)) return false;
@@ -117,8 +112,7 @@ async function missingAddon(wanted, hasStandIn) {
  * @param {Wanted} wanted
  */
 async function install(wanted) {
-  if (!dependenciesArePresent(wanted.withoutTools))
-    await (wanted.withoutTools ? installForApp() : installDependencies());
+  if (!dependenciesArePresent()) await installDependencies();
   const found = wanted.electron ? findElectron() : null;
   const needsStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
   const addon = await missingAddon(wanted, needsStandIn || found?.kind === 'stand-in');

@@ -14,7 +14,7 @@ runScript(async () => {
   const args = process.argv.slice(2);
   const windows = hasDisplay();
   const first = programs.filter((target) => !windows || target !== 'web');
-  await setUp({ electron: windows, withoutTools: true, meanwhile: () => buildIfStale(first) });
+  await setUp({ electron: windows, meanwhile: () => buildIfStale(first) });
   if (!windows) {
     say('There is no display here, so this is the terminal peer (/help says what it can do).');
     return becomePeer(peerArguments(args));

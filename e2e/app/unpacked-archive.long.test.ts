@@ -8,9 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findInPath, nodeModules, root } from '../../scripts/lib/paths.mjs';
-import { toolPackages } from '../../scripts/set-up/dependencies.mjs';
 import { requireElectron } from '../../scripts/set-up/electron-runtime.mjs';
-import { packagesIn } from '../bundled-packages.ts';
 import { repositoryFiles } from '../repository-files.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { has, needs } from '../../main/platform/testing/needs.ts';
@@ -39,12 +37,6 @@ const WINDOW_TEST = `
     await expect.poll(() => app.messages('final')).toEqual(['Hello']);
   });
   test.runIf(has('root on Linux'))('skipped', () => {});`;
-
-test('`npm start` leaves out no package of which the app is made', () => {
-  const bundled = ['main', 'renderer'].flatMap(packagesIn);
-  expect(bundled).toContain('react');
-  expect(bundled.filter((name) => toolPackages.includes(name))).toEqual([]);
-});
 
 describe.runIf(has('root, ip and network namespaces'))('in an unpacked archive', () => {
   let home: string;

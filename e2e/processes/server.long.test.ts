@@ -17,7 +17,6 @@ import { needs } from '../../main/platform/testing/needs.ts';
 import { packagesIn } from '../bundled-packages.ts';
 import { freePort } from '../free-port.ts';
 import { projectNode } from '../../scripts/lib/paths.mjs';
-import { packagesOfServer } from '../../scripts/set-up/dependencies.mjs';
 import { installServer } from './installed-server.ts';
 import { PeerProcess } from './peer-process.ts';
 import { findWine, runInWine, windowsPath } from './wine.ts';
@@ -185,7 +184,7 @@ describe('where Node is too old for the database', () => {
   });
 });
 
-test('installing from a git URL provides the command, and needs no further packages', () => {
+test('installing from a git URL provides the command', () => {
   const node = join(root, 'node_modules', '.bin', 'node');
   // npm runs this step on a clone, and then takes the files that package.json lists.
   const env = { ...process.env, npm_package_resolved: root };
@@ -193,15 +192,9 @@ test('installing from a git URL provides the command, and needs no further packa
   const description = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     readonly bin: { readonly lockstep: string };
     readonly files: readonly [string];
-    readonly devDependencies: object;
   };
   const { bin, files } = description;
   expect(bin.lockstep).toMatch(new RegExp(`^${files[0]}/`));
   const help = spawnSync(node, [join(root, bin.lockstep), '--help'], { encoding: 'utf8' });
   expect(help.stdout).toContain('Usage: lockstep');
-
-  const bundled = packagesIn('server');
-  const used = Object.keys(description.devDependencies).filter((name) => bundled.includes(name));
-  expect(used).not.toEqual([]);
-  expect(packagesOfServer).toEqual(expect.arrayContaining(used));
 });
