@@ -109,7 +109,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
       charset: 'ascii',
       entryFileNames: '[name].js',
       chunkFileNames: 'chunk-[name]-[hash].js',
-      codeSplitting: splitByPrograms(roots),
+      codeSplitting: splitByPrograms(roots, input),
     },
   });
 }

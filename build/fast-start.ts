@@ -18,13 +18,13 @@ interface Program {
 /**
  * Options for Rolldown's `codeSplitting` that let each program start from a handful of files. By default each dynamic import
  * splits the modules that it shares with the program into a chunk of their own, and there are fifty. `roots` maps each program's
- * name to its entry module.
+ * name to its entry module. `launchers` maps it to the module that imports that one dynamically, and may import others instead.
  */
-export function splitByPrograms(roots: Readonly<Record<string, string>>) {
+export function splitByPrograms(roots: Readonly<Record<string, string>>, launchers = roots) {
   const groups = [
     // The launchers start the worker threads before they load anything large.
     { name: 'worker-thread', test: /[\\/]worker-thread\.ts$/ },
-    { name: chunkByPrograms(roots), debugName: 'programs' },
+    { name: chunkByPrograms(roots, launchers), debugName: 'programs' },
   ];
   return { groups, includeDependenciesRecursively: false };
 }
@@ -35,6 +35,7 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
  */
 function chunkByPrograms(
   roots: Readonly<Record<string, string>>,
+  launchers: Readonly<Record<string, string>>,
 ): (id: string, graph: ModuleGraph) => string | null {
   // Vite's module ids have slashes on Windows too.
   const starts = new Set(Object.values(roots).map(normalizePath));
@@ -43,7 +44,7 @@ function chunkByPrograms(
     programs ??= Object.entries(roots).map(([name, root]) => ({
       name,
       atStart: importsOf(normalizePath(root), graph, 'static'),
-      ever: importsOf(normalizePath(root), graph, 'all'),
+      ever: importsOf(normalizePath(launchers[name] ?? root), graph, 'all'),
     }));
     const names = programs.flatMap(({ atStart, name }) => (atStart.has(id) ? [name] : []));
     if (names.length === 0 || starts.has(id)) return null;
