@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { trackUserActivation } from '../security/user-activation.ts';
 import { CallPermissions } from './call-permissions.ts';
 
-const system = vi.hoisted(() => ({ confirms: false, asked: [] as string[] }));
+const system = vi.hoisted(() => ({ confirms: false, asked: [] as string[], listsWindows: true }));
 
 vi.mock('electron', () => {
   const thumbnail = { isEmpty: () => false, toDataURL: () => 'data:image/png;base64,' };
@@ -12,8 +12,12 @@ vi.mock('electron', () => {
     name: id,
     thumbnail,
   }));
+  const getSources = async ({ types }) =>
+    types.includes('window') && !system.listsWindows
+      ? []
+      : sources.filter(({ id }) => types.includes(id.split(':')[0]));
   return {
-    desktopCapturer: { getSources: () => Promise.resolve(sources) },
+    desktopCapturer: { getSources },
     dialog: { showMessageBox: () => Promise.resolve({ response: Number(system.confirms) }) },
     systemPreferences: {
       askForMediaAccess: (device: string) => Promise.resolve(system.asked.push(device) > 0),
@@ -23,7 +27,7 @@ vi.mock('electron', () => {
 
 beforeEach(() => {
   vi.useFakeTimers();
-  Object.assign(system, { confirms: false, asked: [] });
+  Object.assign(system, { confirms: false, asked: [], listsWindows: true });
 });
 afterEach(() => {
   vi.useRealTimers();
@@ -103,6 +107,20 @@ describe.for([
     click();
     expect([await list(), await request(...asked), system.asked]).toEqual([undefined, true, []]);
   });
+});
+
+test('the screens are offered even if listing them with the windows yields nothing', async () => {
+  system.listsWindows = false;
+  const { click, list } = open('darwin', '14.7.1');
+  click();
+  expect(await list()).toEqual(['screen:0:0']);
+});
+
+test('on Linux, where the system may ask, a cancelled question is not repeated', async () => {
+  system.listsWindows = false;
+  const { click, list } = open('linux');
+  click();
+  expect(await list()).toEqual([]);
 });
 
 test('the previews and the pick each take a click or a confirmation, and omit the call’s window', async () => {

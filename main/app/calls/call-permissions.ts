@@ -4,6 +4,7 @@ import {
   type DesktopCapturerSource,
   type MediaAccessPermissionRequest,
   type Session,
+  type SourcesOptions,
   systemPreferences,
   type WebContents,
 } from 'electron';
@@ -66,9 +67,11 @@ export class CallPermissions {
     if (this.#hasSystemPicker) return null;
     this.reset();
     if (!(await isWanted(page, callTexts().asking.screen))) return [];
-    const sources = await desktopCapturer
-      .getSources({ types: ['screen', 'window'], thumbnailSize: PREVIEW_SIZE })
-      .catch(() => []);
+    // Electron 45 stops listing after 3 s, and on macOS it may have nothing by then if the windows are asked for too.
+    const all = await sourcesOf(['screen', 'window']);
+    // On Wayland an empty list means that the user has cancelled the system's question, which a second call would repeat.
+    const asksAgain = all.length === 0 && this.#platform !== 'linux';
+    const sources = asksAgain ? await sourcesOf(['screen']) : all;
     // The part after the second colon differs between the two APIs.
     const handleOf = (id: string): string => id.split(':', 2).join();
     this.#listed = sources.filter(({ id }) => handleOf(id) !== handleOf(ownId));
@@ -122,6 +125,10 @@ export class CallPermissions {
     }, HANDOVER_MS);
     return true;
   }
+}
+
+function sourcesOf(types: SourcesOptions['types']): Promise<readonly DesktopCapturerSource[]> {
+  return desktopCapturer.getSources({ types, thumbnailSize: PREVIEW_SIZE }).catch(() => []);
 }
 
 async function isWanted(
