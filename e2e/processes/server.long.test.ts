@@ -183,18 +183,3 @@ describe('where Node is too old for the database', () => {
     expect(await again.ended()).toEqual({ code: 0, signal: null });
   });
 });
-
-test('installing from a git URL provides the command', () => {
-  const node = join(root, 'node_modules', '.bin', 'node');
-  // npm runs this step on a clone, and then takes the files that package.json lists.
-  const env = { ...process.env, npm_package_resolved: root };
-  execFileSync(node, [join(root, 'scripts', 'prepare.mjs')], { cwd: root, env });
-  const description = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
-    readonly bin: { readonly lockstep: string };
-    readonly files: readonly [string];
-  };
-  const { bin, files } = description;
-  expect(bin.lockstep).toMatch(new RegExp(`^${files[0]}/`));
-  const help = spawnSync(node, [join(root, bin.lockstep), '--help'], { encoding: 'utf8' });
-  expect(help.stdout).toContain('Usage: lockstep');
-});

@@ -17,6 +17,7 @@ import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { nodePackage, root } from '../lib/paths.mjs';
 import { capture } from '../lib/processes.mjs';
+import { fetchNpm, NEWEST_NPM, OLDEST_NPM } from './testing/fetch-npm.ts';
 
 /** The project's only dependency, since set-up insists on it. */
 const NAME = basename(nodePackage ?? 'node');
@@ -70,6 +71,7 @@ async function openProject(npm: string) {
   return {
     npmrc,
     run,
+    readLock: () => readFileSync(join(cwd, 'package-lock.json'), 'utf8'),
     /** Publishes this version, and locks it without a download address. */
     pull(version: string): void {
       const dependencies = { [NAME]: version };
@@ -91,14 +93,11 @@ async function openProject(npm: string) {
   };
 }
 
-describe.each(['10.9.11', '11.19.1', '12.2.3'])('with npm %s', (version) => {
-  const cwd = join(folder, version);
-  const npm = join(cwd, 'package', 'bin', 'npm-cli.js');
+describe.each([OLDEST_NPM, '11.19.1', NEWEST_NPM])('with npm %s', (version) => {
+  let npm: string;
 
   beforeAll(() => {
-    mkdirSync(cwd);
-    execFileSync('npm', ['pack', '--silent', `npm@${version}`], { cwd });
-    execFileSync('tar', ['-xzf', `npm-${version}.tgz`], { cwd });
+    npm = fetchNpm(version, join(folder, version));
   });
 
   test('a pull may bring a version that was published after the last start', async () => {
@@ -107,7 +106,17 @@ describe.each(['10.9.11', '11.19.1', '12.2.3'])('with npm %s', (version) => {
     expect(await project.start()).toBe('1.0.0');
     project.pull('1.0.1');
     appendFileSync(project.npmrc, 'prefer-offline=true\n');
+    const lock = project.readLock();
     expect(await project.start()).toBe('1.0.1');
+    expect(project.readLock()).toBe(lock);
+  });
+
+  test('a failure shows npm’s reason, and guesses no other', async () => {
+    const project = await openProject(npm);
+    project.pull('1.0.0');
+    await project.run('pkg', 'set', `dependencies.${NAME}=2.0.0`);
+    const { output } = await project.run('start');
+    expect(output).toMatch(/npm error[^]*npm ci failed; its reason is above\.$/m);
   });
 
   test('a user who refuses new packages is told so, and the advice works', async () => {
@@ -116,7 +125,6 @@ describe.each(['10.9.11', '11.19.1', '12.2.3'])('with npm %s', (version) => {
     appendFileSync(project.npmrc, isOld ? 'before=2020-01-01\n' : 'min-release-age=7\n');
     project.pull('1.0.0');
     const { output } = await project.run('start');
-    expect(output).not.toContain('check the network');
     const [advice] = (isOld ? /ci .*--before=.*/ : /ci .*--min-release-age=.*/).exec(output);
     expect(await project.run(...advice.split(' '))).toMatchObject({ code: 0 });
     expect(await project.start()).toBe('1.0.0');
