@@ -15,20 +15,23 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest } from './lib/files.mjs';
-import { findInPath, isOnProjectNode, projectNode, root } from './lib/paths.mjs';
+import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
 import { packServer } from './lib/pack-server.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { siteAddress } from './lib/site-address.mjs';
+import { packTarball } from './lib/tarball.mjs';
 import { notesOf } from './lib/release-notes.mjs';
 import { runScript, say, step } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { setUp } from './set-up.mjs';
 import { requireElectron } from './set-up/electron-runtime.mjs';
-import { installSystemPackages } from './set-up/system-libraries.mjs';
+
+/** @typedef {import('electron-builder').AfterPackContext} PackContext */
 
 const unpackedOnly = process.argv.includes('--dir');
 const withInstallers = process.argv.includes('--installers');
-const archiveType = process.platform === 'linux' ? 'tar.gz' : 'zip';
+/** For a tar.gz, electron-builder would download 7-Zip. */
+const usesOwnTar = process.platform === 'linux' && !unpackedOnly && !withInstallers;
 
 runScript(async () => {
   if (process.argv.includes('--server')) {
@@ -42,8 +45,6 @@ runScript(async () => {
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale();
   const runtime = requireElectron();
-  const sevenZip = process.platform === 'linux' && !unpackedOnly ? await findSevenZip() : null;
-  if (sevenZip) process.env['ELECTRON_BUILDER_7ZIP_PATH'] ??= sevenZip;
   process.env['ELECTRON_BUILDER_COMPRESSION_LEVEL'] ??= runtime.kind === 'stand-in' ? '1' : '9';
   const files = await step('Packaging', () => pack(runtime));
   for (const file of files) say(file);
@@ -56,24 +57,24 @@ runScript(async () => {
   return 0;
 });
 
-/** Finds a local 7-Zip; electron-builder would otherwise download one. */
-async function findSevenZip() {
-  if (!findInPath('7za')) await installSystemPackages('pack a tar.gz', [['p7zip-full']]);
-  return findInPath('7za');
-}
-
-/** @param {import('./set-up/electron-runtime.mjs').ElectronRuntime} runtime */
+/**
+ * Returns the paths of the unpacked program and of the packages.
+ * @param {import('./set-up/electron-runtime.mjs').ElectronRuntime} runtime
+ */
 async function pack(runtime) {
   const { build } = await import('electron-builder');
   const site = siteAddress();
   const addon = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node/*';
-  return build({
+  /** @type {PackContext[]} */
+  const unpacked = [];
+  const files = await build({
     publish: 'never',
     projectDir: root,
     config: {
       extends: join(root, 'electron-builder.yml'),
       electronDist: runtime.dist,
       electronVersion: runtime.version,
+      afterExtract: (context) => void unpacked.push(context),
       ...releaseConfig(),
       ...(site !== null && { extraMetadata: { site } }),
       ...(runtime.kind === 'stand-in' && {
@@ -82,10 +83,22 @@ async function pack(runtime) {
         artifactName: 'NOT-FOR-RELEASE-${productName}-${version}-${os}-${arch}.${ext}',
       }),
     },
-    ...(unpackedOnly
+    ...(unpackedOnly || usesOwnTar
       ? { dir: true }
-      : { [platformOption()]: withInstallers ? [] : ['dir', archiveType] }),
+      : { [platformOption()]: withInstallers ? [] : ['dir', 'zip'] }),
   });
+  for (const { appOutDir, arch, outDir, packager } of usesOwnTar ? unpacked : []) {
+    const name = packager.expandArtifactNamePattern(null, 'tar.gz', arch, undefined, false);
+    files.push(await packTarball(appOutDir, join(outDir, name)));
+  }
+  return [...unpacked.map(programIn), ...files];
+}
+
+/** The file that a person would double-click. @param {PackContext} context */
+function programIn({ appOutDir, packager }) {
+  if ('executableName' in packager) return join(appOutDir, String(packager.executableName));
+  const extension = process.platform === 'darwin' ? 'app' : 'exe';
+  return join(appOutDir, `${packager.appInfo.productFilename}.${extension}`);
 }
 
 /** The update feed, and this version's metadata in it. */

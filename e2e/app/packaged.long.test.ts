@@ -156,6 +156,7 @@ async function packIfStale(): Promise<void> {
     limitMs: packLimitMs,
   });
   expect(packed.code, packed.output).toBe(0);
+  expect(packed.output).toContain(executable());
   writeFileSync(stamp, wanted);
 }
 
