@@ -1,4 +1,5 @@
 /** Starts with wrong options, unusable seeds, taken ids, and damaged or copied data: the peer exits with a specific error, or carries on. */
+import { once } from 'node:events';
 import {
   closeSync,
   cpSync,
@@ -13,7 +14,8 @@ import {
 } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { DEFAULT_PORT } from '../../shared/invites/join-text.ts';
 import { freePort } from '../free-port.ts';
 import {
   home,
@@ -90,6 +92,46 @@ describe('options', () => {
     expect(group).toBe((await first.event('ready')).group);
     const third = startOn(elsewhere, ...args, '3', '--seed', `[::1]:${port}`);
     await third.statusWhere('all are members', ({ voters }) => voters.length === 3);
+  });
+});
+
+describe('a port that is taken', () => {
+  /** Takes this port on loopback until the test ends, unless another program has it already. */
+  async function occupy(port: number): Promise<void> {
+    const server = createServer((socket) => socket.destroy());
+    await new Promise((resolve) => server.on('error', resolve).listen(port, '127.0.0.1', resolve));
+    onTestFinished(() => void server.close());
+  }
+
+  async function portOfRun(...args: string[]): Promise<number> {
+    const peer = start('--json', '--id', '1', ...args);
+    const { port } = await peer.event('ready');
+    await peer.quit();
+    return port;
+  }
+
+  test('ends a peer that names it; any other takes a free one, which a new folder keeps', async () => {
+    await occupy(DEFAULT_PORT);
+    await endsWith(start('--json', '--id', '1', '--port', String(DEFAULT_PORT)), 'PORT_IN_USE');
+    const port = await portOfRun();
+    expect(port).not.toBe(DEFAULT_PORT);
+    expect(await portOfRun()).toBe(port);
+  });
+
+  test('stays the folder’s port, since a firewall may be open for it alone', async () => {
+    const [server, port] = [createServer(), await freePort()];
+    await portOfRun('--port', String(port));
+    await once(server.listen(port, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    expect(await portOfRun()).not.toBe(port);
+    await once(server.close(), 'close');
+    expect(await portOfRun()).toBe(port);
+  });
+
+  test('is not the peer’s own address, so a seed there founds no group', async () => {
+    await occupy(DEFAULT_PORT);
+    const peer = start('--json', '--id', '2', '--seed', `127.0.0.1:${DEFAULT_PORT}`);
+    expect((await peer.event('error')).code).toBe('UNREACHABLE');
   });
 });
 

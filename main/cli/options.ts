@@ -89,7 +89,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --id N               this peer's number, unique in the group; the highest leads.
                        Needed at the first start of a data folder
   --host H             interface to listen on (127.0.0.1); 0.0.0.0 or [::] for all
-  --port P             port to listen on (6001); 0 picks a free one, which is kept
+  --port P             port to listen on (6001, or a free one); 0 picks a free one, which is kept
   --anywhere           people behind routers can join, through a public network whose
                        nodes see this computer's address; --no-anywhere ends that
   --nearby             members in the same network find each other also when their

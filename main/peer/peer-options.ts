@@ -52,7 +52,10 @@ export interface PeerOptions {
   readonly newFolder?: { readonly id: PeerId; readonly name: string };
   /** Interface to listen on; null: the folder's, or 127.0.0.1. */
   readonly host: string | null;
-  /** The port to listen on. 0: the folder's stored port, or else a free port, which is then stored. Null: the stored port, or 6001. */
+  /**
+   * The port to listen on. 0: the folder's stored port, or else a free port, which is then stored. Null: the stored port, or 6001; if that
+   * is taken, a free port, which is stored only in a folder that has none.
+   */
   readonly port: number | null;
   /**
    * Whether to use HyperDHT for NAT traversal to peers in other networks. The choice is stored. Null: as stored or, if the user has never

@@ -46,12 +46,14 @@ export class Startup {
     const { checkedOptions, applier, files, group, lifecycle, metadata, network, options, store } =
       this.#deps;
     const { durable } = store.stored;
+    // A firewall may be open for the stored port alone, so a substitute for it lasts for this run only.
+    const keepsPort = options.port === null && (store.stored.metadata?.port ?? NO_PORT) !== NO_PORT;
     // The identity is persisted before any peer sees it, since an id is bound to it for good. The address is persisted only
     // once listening has succeeded, or a mistyped one would break later starts.
     if (store.stored.metadata === null) {
       await store.saveMetadata({ ...metadata.current, host: DEFAULT_HOST, port: NO_PORT });
     }
-    const isFounder = this.#isFounder();
+    const isFounder = await this.#isFounder();
     if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
@@ -68,7 +70,10 @@ export class Startup {
     const listening = await network.listen();
     if (!listening.ok) return listening;
     if (isReadOnly) await network.close();
-    await metadata.update({ port: must(network.listening, 'the peer is listening').port });
+    const { port } = keepsPort
+      ? metadata.current
+      : must(network.listening, 'the peer is listening');
+    await metadata.update({ port });
     await (isReadOnly ? this.#deps.mailbox.close() : this.#deps.mailbox.open());
     await this.#deps.stance.open();
     // Files load in the background: there may be thousands, and no message depends on them.
@@ -117,10 +122,14 @@ export class Startup {
   }
 
   /** True in a fresh folder without an invite, a code, or a seed to join through (see `PeerOptions.areSeedsTyped`). */
-  #isFounder(): boolean {
+  async #isFounder(): Promise<boolean> {
     const { checkedOptions, group, metadata, options } = this.#deps;
     const { code, parsedLink, seeds } = checkedOptions;
     if (group.knownGroup !== null || parsedLink !== null || code !== null) return false;
+    const { host, port } = metadata.current;
+    // If the default port is taken, this peer will listen elsewhere, so a seed at that port is another peer.
+    const mayMove = seeds.length > 0 && options.port === null;
+    if (mayMove && (await platformNetwork.nextFreePort(host, port)) !== port) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
       if (!parsed.ok) return false;

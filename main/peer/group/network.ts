@@ -168,11 +168,11 @@ export class PeerNetwork {
     this.#connections?.sendEphemeral(frame, to);
   }
 
-  /** Starts listening. If the options ask for port 0 and the data folder's stored port is taken, falls back to a free port. */
+  /** Starts listening. Unless the options name a port, falls back to a free one if the stored or default port is taken. */
   async listen(): Promise<Result<null, PeerError>> {
     const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
-    const mayFallBack = this.#deps.options.port === 0 && port !== 0;
+    const mayFallBack = (this.#deps.options.port ?? 0) === 0 && port !== 0;
     if (listening.ok || !mayFallBack) return listening;
     // A folder from a browser's backup may have its placeholder, the privileged port 1.
     return listening.error.code === 'PORT_IN_USE' || port === 1 ? this.#listenOn(0) : listening;
