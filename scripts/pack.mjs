@@ -14,12 +14,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { packTarball } from '../build/tarball.mjs';
 import { readManifest } from './lib/files.mjs';
 import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
 import { packServer } from './lib/pack-server.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { siteAddress } from './lib/site-address.mjs';
-import { packTarball } from './lib/tarball.mjs';
 import { notesOf } from './lib/release-notes.mjs';
 import { runScript, say, step } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';

@@ -1,7 +1,7 @@
 /** Makes the portable archive for Linux with the system's own tar. */
 import { basename } from 'node:path';
-import { capture, tail } from './processes.mjs';
-import { UserError } from './terminal.mjs';
+import { capture, tail } from '../scripts/lib/processes.mjs';
+import { UserError } from '../scripts/lib/terminal.mjs';
 
 /**
  * Packs a folder's contents under the archive's own name, without their owner. Returns `file`.

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { has } from '../../main/platform/testing/needs.ts';
-import { packTarball } from './tarball.mjs';
+import { has } from '../main/platform/testing/needs.ts';
+import { packTarball } from '../build/tarball.mjs';
 
 test.runIf(has('Linux'))('the archive unpacks into one folder, and its program runs', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'lockstep tarball-'));
