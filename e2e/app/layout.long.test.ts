@@ -173,6 +173,18 @@ test('in a narrow window the topics take one row, with the open one, and no coun
   await expect.poll(() => tabs.count()).toBeGreaterThan(before.length);
 });
 
+test.each(['en', 'de'])('in a wide window the header has two lines, in %s', async (language) => {
+  for (const scene of ['calm', 'club', 'electing', 'no-quorum']) {
+    await showAt(scene, WIDE, language);
+    const header = page.getByRole('banner');
+    await header.locator('.header-role:not(:empty)').waitFor();
+    const [members, role] = await Promise.all(
+      ['.header-here', '.header-role'].map((part) => header.locator(part).boundingBox()),
+    );
+    expect.soft(role.y, scene).toBeLessThan(members.y + members.height / 2);
+  }
+});
+
 test('the start form stands still while its people arrive', async () => {
   const chunk = Promise.withResolvers<void>();
   await page.goto('about:blank');
