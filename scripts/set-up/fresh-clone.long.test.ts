@@ -109,7 +109,7 @@ describe.runIf(has('Linux')).each([OLDEST_NPM, NEWEST_NPM])('with npm %s', (vers
       const settings = '-c user.name=Test -c user.email=test@example.org -c commit.gpgSign=false';
       await run(`git init --quiet; git add .; git ${settings} commit --quiet --message=Test`, cwd);
       const command = commandInManual(/git\+https:/);
-      expect(await installAndStart(command, `git+${pathToFileURL(cwd)}`)).toContain(LISTENS);
+      expect(await installAndStart(command, `git+${pathToFileURL(cwd).href}`)).toContain(LISTENS);
     },
   );
 });
