@@ -30,7 +30,7 @@ export const PAGES = [
 export async function packServer() {
   const release = join(root, 'release');
   const folder = makeServerFolder({ hasPage: true });
-  const args = ['pack', '--silent', '--pack-destination', release];
+  const args = ['pack', '--loglevel=error', '--pack-destination', release];
   const { code, output, stdout } = await runNpm(args, { cwd: folder });
   if (code !== 0) throw new UserError(`${output.trimEnd()}\n\nnpm could not make the package.`);
   return join(release, stdout.trim());

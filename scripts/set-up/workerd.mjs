@@ -45,9 +45,7 @@ export async function installWorkerd() {
     });
     const fetched = join(work, 'node_modules', '@cloudflare', `workerd-${machine}`, 'bin', program);
     if (code !== 0 || !existsSync(fetched)) {
-      throw new UserError(
-        `${tail(output)}\n\nnpm could not install workerd. Check the network, then run this again.`,
-      );
+      throw new UserError(`${tail(output)}\n\nnpm could not install workerd; its reason is above.`);
     }
     await rename(fetched, join(folder, program));
   });

@@ -64,7 +64,7 @@ async function removeLeftovers() {
 
 /** @param {string} work */
 async function fetchArchive(work) {
-  const fetched = await runNpm(['pack', packageName, '--silent'], { cwd: work });
+  const fetched = await runNpm(['pack', packageName, '--loglevel=error'], { cwd: work });
   const tarball = fetched.stdout.trim().split('\n').at(-1) ?? '';
   if (fetched.code !== 0 || !tarball.endsWith('.tgz')) {
     throw new UserError(
