@@ -505,6 +505,7 @@ export const REJECTION_REASONS = [
   'fork-refused',
   'still-joining',
   'not-listening',
+  'members-unconfirmed',
   'read-failed',
   'write-failed',
   'file-incomplete',

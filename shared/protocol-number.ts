@@ -5,7 +5,7 @@
  */
 import { isCurrentMember, type MemberDevice } from './model.ts';
 
-export const PROTOCOL = 6;
+export const PROTOCOL = 7;
 
 /** The protocol of a stored letter, join request or announcement that names none. */
 export const UNNAMED_PROTOCOL = 4;

@@ -11,6 +11,7 @@ export const TERMINAL_COMMANDS = [
   '/code',
   '/come-along',
   '/compare',
+  '/confirm',
   '/decline',
   '/delete',
   '/description',

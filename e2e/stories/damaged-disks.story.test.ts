@@ -96,6 +96,8 @@ test.each(sampleOf(rounds, 8))(
     await sleep(30_000);
     await group.start(late);
     await sleep(60_000);
+    const wasAsked = group.peer(ADA).status.unconfirmed !== undefined;
+    await group.confirmMembers(ADA);
     letPass(DAY_MS);
     await until(() => {
       for (const { peer } of group.running) expect(peer.status().healing).not.toBe('fetching');
@@ -110,6 +112,7 @@ test.each(sampleOf(rounds, 8))(
       expect(lost.filter(({ kind, body }) => kind === 'message' && isWholeSomewhere(body))).toEqual(
         [],
       );
+      if (wasAsked) expect(lost).not.toEqual([]);
       const kept = (log) => log.filter(({ seq }) => !lost.some((entry) => entry.seq === seq));
       expect(kept(healed)).toEqual(kept(entries));
       expect(run.peer.status().holes?.flatMap(([from, to]) => to - from + 1) ?? []).toSatisfy(

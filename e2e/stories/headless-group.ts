@@ -10,6 +10,7 @@ import { NO_ANSWER, type Transport } from '../../main/peer/network/transport.ts'
 import { NO_INVITES, temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { createLogger } from '../../main/platform/logger.ts';
 import { network } from '../../main/platform/network.ts';
+import { sleep } from '../../main/util/clock.ts';
 import { HeadlessPeer } from '../../main/cli/headless-peer.ts';
 import { JsonInterface } from '../../main/cli/json/json-interface.ts';
 import { mailboxOptionsOf } from '../../main/cli/mailbox-options.ts';
@@ -243,6 +244,21 @@ export class HeadlessGroup {
     const message = messages.at(-1);
     await Promise.all(this.running.map((run) => run.event('final', { message })));
     return message;
+  }
+
+  /** After damage, this admin confirms the members if she is asked to, and the other users take her word. */
+  async confirmMembers(id: number, corrections: object = {}): Promise<void> {
+    const { key: admin, unconfirmed } = this.peer(id).status;
+    if (unconfirmed !== undefined) {
+      const answer = await this.peer(id).ask({ cmd: 'confirm-members', ...corrections });
+      expect(answer).toMatchObject({ event: 'confirmed' });
+    }
+    await sleep(30_000);
+    for (const run of this.running) {
+      if (run.status.unconfirmed?.confirmedBy.includes(admin))
+        await run.ask({ cmd: 'accept-members', admin });
+    }
+    await sleep(30_000);
   }
 
   /** The final texts, once the group has settled. */

@@ -98,6 +98,7 @@ export function reasonText(reason: RejectionReason): string {
     'info-restricted': t.groupInfo.adminsOnly,
     'too-many-pins': t.pins.tooMany(PINS_MAX),
     'still-joining': t.errors.stillJoining,
+    'members-unconfirmed': t.fork.unconfirmed.refused,
     'not-listening': t.errors.notListening,
     'needed-for-quorum': t.errors.isNeeded,
     'write-failed': `${t.unsaved.refused} ${t.unsaved.remedies.other}`,

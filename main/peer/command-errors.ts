@@ -25,6 +25,11 @@ export function badCommand(reason: RejectionReason, message: string): Rejected {
   return err({ code: 'BAD_COMMAND', reason, message, fatal: false });
 }
 
+export const MEMBERS_UNCONFIRMED = badCommand(
+  'members-unconfirmed',
+  'the history here was damaged: wait until a member has given it back, or an admin has confirmed the members',
+);
+
 export function onlyAdminsCan(action: string): SendOutcome {
   return badCommand('not-admin', `only admins can ${action}`);
 }

@@ -3,7 +3,6 @@ import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import { windowNamesOf } from '../../shared/names.ts';
 import { devicesOf } from '../../shared/persons.ts';
-import { mayLackRecords } from '../../shared/status/peer.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { CallService } from './calls/call-service.ts';
 import type { JobFailure } from './jobs/job-failures.ts';
@@ -69,7 +68,7 @@ export function mayLackRecordsFor(manager: GroupManager, job: Job): boolean {
     ...('group' in job ? manager.membershipsIn(job.group) : []),
     ...('ref' in job ? [manager.get(job.ref)] : []),
   ];
-  return sessions.some((session) => session?.lastStatus && mayLackRecords(session.lastStatus));
+  return sessions.some((session) => session?.lastStatus?.mayLackRecords === true);
 }
 
 function nameIn(manager: GroupManager, origin: string, person: PersonKey): string | undefined {

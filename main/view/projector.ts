@@ -5,7 +5,7 @@
  */
 import { runtime } from '#platform/runtime';
 import type { PeerError, Seq, TopicId } from '../../shared/model.ts';
-import { rangesWithout } from '../../shared/holes/holes.ts';
+import { rangesWithout } from '../../shared/util/seq-ranges.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import { patchBetween } from '../../shared/util/patch.ts';
 import type { Deletion } from '../../shared/view/changes.ts';

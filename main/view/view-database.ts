@@ -74,7 +74,7 @@ import {
 import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import { listAt, pickedListsOf } from '../../shared/view/series.ts';
-import type { SeqRange } from '../../shared/holes/holes.ts';
+import type { SeqRange } from '../../shared/util/seq-ranges.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;

@@ -27,7 +27,7 @@ import type { RowFilter, RowIndex, ProtocolSummary, Row } from '../../shared/vie
 import type { ParsedSearch } from '../../shared/view/search-text.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
-import type { SeqRange } from '../../shared/holes/holes.ts';
+import type { SeqRange } from '../../shared/util/seq-ranges.ts';
 import type { ArchiveList, ArchiveSlice, SliceOutcome } from './archive-index.ts';
 
 /** The log that a view projects. */

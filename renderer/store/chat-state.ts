@@ -55,6 +55,7 @@ interface ShownList {
 export type DialogState =
   | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' | 'status' }
   | { readonly kind: 'settings'; readonly page?: SettingsPage }
+  | { readonly kind: 'confirm-members' }
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'reach' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }

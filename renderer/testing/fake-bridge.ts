@@ -185,6 +185,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       return ok(made);
     },
     answerApplicants: () => ok(null),
+    confirmMembers: () => ok(null),
+    acceptMembers: () => ok(null),
     revokeInvite: ({ inviteKey }) => {
       answers.invites = answers.invites.filter(({ key }) => key !== inviteKey);
       return ok('revocation');

@@ -3,6 +3,7 @@ import type { AppView } from '../../shared/ipc/contract.ts';
 import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { ListedRight, UnconfirmedMembers } from '../../shared/unconfirmed-members.ts';
 import { appView, groupCard, keyOf, member, status } from './samples.ts';
 
 export function appWithPeople(people: Partial<PeopleView> = {}): AppView {
@@ -23,6 +24,26 @@ export function statusWithAdmin(admin: number, newest: Partial<MemberDevice> = {
     ...(id === 4 && newest),
   }));
   return status({ members });
+}
+
+/** Ann, an admin, is asked to confirm the members after damage to her device. */
+export function unconfirmedStatus(part: Partial<UnconfirmedMembers> = {}): PeerStatus {
+  const invite = { until: 0, uses: 50, used: 3, madeAt: Date.UTC(2025, 4, 3, 9, 30) };
+  const rights: readonly ListedRight[] = [
+    ...[2, 3, 4].map(
+      (id) => ({ correction: 'remove', key: keyOf(id), person: keyOf(id) }) as const,
+    ),
+    { correction: 'dismiss', key: keyOf(2), person: keyOf(2) },
+    { correction: 'revoke', key: keyOf(8), person: keyOf(2), invite },
+    {
+      correction: 'revoke',
+      key: keyOf(9),
+      person: keyOf(1),
+      invite: { ...invite, device: 'recovery' },
+    },
+  ];
+  const unconfirmed = { devices: [keyOf(1)], mayConfirm: true, rights, confirmedBy: [], ...part };
+  return { ...statusWithAdmin(1), healing: 'fetching', unconfirmed };
 }
 
 export function contact(id: number, part: Partial<ContactView> = {}): ContactView {

@@ -15,7 +15,14 @@ import { ok } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
-import { appWithPeople, contact, contacts, standings, statusWithAdmin } from './people-samples.ts';
+import {
+  appWithPeople,
+  contact,
+  contacts,
+  standings,
+  statusWithAdmin,
+  unconfirmedStatus,
+} from './people-samples.ts';
 import {
   appView,
   club,
@@ -453,6 +460,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'only-admin': () =>
     over({ kind: 'only-admin', who: keyOf(2) }, talk(14, { status: statusWithAdmin(2) })),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
+  'confirm-members': () =>
+    over({ kind: 'confirm-members' }, talk(14, { status: unconfirmedStatus() })),
   'always-on': () => over({ kind: 'always-on' }),
   settings: () => over({ kind: 'settings' }),
   'settings-general': () => over({ kind: 'settings', page: 'general' }),
@@ -853,6 +862,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     };
   },
   lost: () => talk(1234, { status: status(alone) }),
+  unconfirmed: () => talk(1234, { status: unconfirmedStatus() }),
   'gone-on': () =>
     talk(1234, { status: status(alone), phase: { ...openPhase(), forkedBy: keyOf(2) } }),
   removed: () => {

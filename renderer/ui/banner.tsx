@@ -22,6 +22,7 @@ const PRIORITY = [
   'failed-jobs',
   'stopped',
   'forked',
+  'unconfirmed',
   'conflict',
   // Questions and news.
   'applicants',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { hashesDiffer } from '../protocol/hole-hash.ts';
-import { acrossHoles, fillingsIn, holeAt, rangesWithout, wholeAmong } from './holes.ts';
+import { acrossHoles, fillingsIn, holeAt, wholeAmong } from './holes.ts';
+import { rangesWithout } from '../util/seq-ranges.ts';
 
 const epoch = { number: 1, leader: 1 };
 

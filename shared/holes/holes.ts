@@ -16,9 +16,7 @@ import {
 import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { HOLE } from '../record/record-types.ts';
 import { HEADER_BYTES, recordId, SALT_BYTES } from '../record/record.ts';
-
-/** Both ends are included. */
-export type SeqRange = readonly [from: Seq, to: Seq];
+import { rangesWithout, type SeqRange } from '../util/seq-ranges.ts';
 
 const NOBODY = '0'.repeat(2 * KEY_BYTES);
 
@@ -56,29 +54,6 @@ export function acrossHoles(chainHash: ChainHash): ChainHash {
     const given = isHoleHash(previous) ? (entry as Partial<Entry>).hash : undefined;
     return given === undefined || isHoleHash(given) ? chainHash(previous, entry, into) : given;
   };
-}
-
-/** Adds a seq that is higher than all others. */
-export function withSeq(ranges: readonly SeqRange[], seq: Seq): readonly SeqRange[] {
-  const last = ranges.at(-1);
-  return last?.[1] === seq - 1 ? [...ranges.slice(0, -1), [last[0], seq]] : [...ranges, [seq, seq]];
-}
-
-/** The parts of `ranges` that are not in `others`, which must ascend. */
-export function rangesWithout(
-  ranges: readonly SeqRange[],
-  others: readonly SeqRange[],
-): readonly SeqRange[] {
-  return ranges.flatMap(([first, last]) => {
-    const left: SeqRange[] = [];
-    let from = first;
-    for (const [start, end] of others) {
-      if (start > last || end < from) continue;
-      if (start > from) left.push([from, start - 1]);
-      from = end + 1;
-    }
-    return from > last ? left : [...left, [from, last] as const];
-  });
 }
 
 /** The parts of `wanted` that a log has whole. */

@@ -617,13 +617,27 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: groupRequest('awaited', { isAllowed: v.boolean() }, orError<MessageId>),
 };
 
+const keys = v.pipe(v.array(key), v.maxLength(10_000), v.readonly());
+
+/** For `PeerStatus.unconfirmed`; handled by main/peer/commands/confirmation-commands.ts. */
+export const CONFIRMATION_REQUESTS = {
+  /** Says that the members and invites are right, apart from these corrections. */
+  confirmMembers: groupRequest(
+    'awaited',
+    { remove: keys, dismiss: keys, retire: keys, revoke: keys },
+    orError<null>,
+  ),
+  /** Takes the word of an admin's device that has confirmed them. */
+  acceptMembers: groupRequest('awaited', { admin: key }, orError<null>),
+};
+
 /** Handled by `Peer.approvals`. */
 export const APPROVAL_REQUESTS = {
   /** Admits or declines some of `GroupCard.applicants`. */
   answerApplicants: groupRequest(
     'journalled',
     {
-      applicants: v.pipe(v.array(key), v.maxLength(10_000), v.readonly()),
+      applicants: keys,
       isAccepted: v.boolean(),
     },
     orError<null>,
@@ -1002,6 +1016,7 @@ export const REQUESTS = {
   ...TOPIC_REQUESTS,
   ...GROUP_INFO_REQUESTS,
   ...MEMBERSHIP_REQUESTS,
+  ...CONFIRMATION_REQUESTS,
   ...APPROVAL_REQUESTS,
   ...INVITE_REQUESTS,
   ...SAFETY_NUMBER_REQUESTS,

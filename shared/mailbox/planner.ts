@@ -50,6 +50,8 @@ export interface PlannerInput {
   /** See `StorageReceipt.readTo`. */
   readonly readTo: Seq;
   readonly hasQuorum: boolean;
+  /** A recipient may be no member any more, so this peer posts receipts only. */
+  readonly isWithholding?: boolean;
   /** This peer has the history that a welcome needs. */
   readonly canWelcome: boolean;
   /** This peer posts on behalf of the peers connected to it. */
@@ -116,6 +118,8 @@ export class Planner {
   }
 
   *decide(): Planning<PlannerDecision> {
+    if (this.#situation.isWithholding === true)
+      return this.#receipt() ?? { kind: 'wait', until: this.#wakeAt };
     const job =
       (yield* this.#news()) ??
       this.#welcome() ??

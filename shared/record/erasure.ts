@@ -24,10 +24,12 @@ import {
   chainedPart,
   decodeRecord,
   deletedIdIn,
+  digestOf,
   ERASED,
   isAddition,
   isControlRecord,
   isErased,
+  recordId,
   recordTypeOf,
   valueIn,
 } from './record.ts';
@@ -110,6 +112,17 @@ export function addedToIn(body: Uint8Array): MessageId | null {
 export function deletingAdminIn(body: Uint8Array): PeerKey | null {
   const at = isErased(body) ? chainedLength(body) : null;
   return at === null ? null : (adminDeletionIn(body.subarray(at + HEAD_BYTES))?.by ?? null);
+}
+
+/** Like {@link deletionIn}, as the message that its author has sent in the group with this origin. */
+export function sentDeletionIn(
+  sha256: Sha256,
+  origin: Uint8Array,
+  tombstone: Message,
+): Message | null {
+  const deletion = deletionIn(tombstone);
+  const digest = deletion && digestOf(sha256, { ...deletion, origin }, deletion.body);
+  return deletion && digest && { ...deletion, id: recordId(deletion.sentAt, digest) };
 }
 
 /** The deletion embedded in an erased message; null if there is none that targets this message. */

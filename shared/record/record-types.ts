@@ -93,6 +93,12 @@ export function hasTrait(type: number | undefined, trait: Trait): boolean {
   return declarationOf(type)?.traits?.includes(trait) === true;
 }
 
+/** Whether a record of this type decides who belongs to the group, or needs an admin. */
+export function isDecision(type: number): boolean {
+  const needsRight = permissionOf(type) === 'admin' || permissionOf(type) === 'admin-or-direct';
+  return needsRight || hasTrait(type, 'membership') || type === BROWSER_POLICY;
+}
+
 function layoutOf<Value>(type: RecordType<Value>): Layout<Value> {
   return must(declarationOf(type), 'the record type is declared').layout as Layout<Value>;
 }

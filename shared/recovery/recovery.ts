@@ -13,6 +13,7 @@ import { isQuorumOfEach } from '../quorum-view.ts';
 import { STALLED_AFTER_MS } from '../succession.ts';
 import { assertNever } from '../util/assert.ts';
 import { DAY_MS } from '../util/durations.ts';
+import { rangesCovering, type SeqRange } from '../util/seq-ranges.ts';
 
 /**
  * Why this log may lack entries that are final elsewhere, from the weakest reason to the strongest:
@@ -74,6 +75,10 @@ export interface Damage {
   readonly commit?: Seq;
   /** Messages that are lost here and have left no hole: unsent ones, and those at the end of the log. */
   readonly lost?: readonly MessageId[];
+  /** The lost records that may have taken a right away: entries, and this device's records that were not final. */
+  readonly suspects?: { readonly entries: readonly SeqRange[]; readonly own: readonly MessageId[] };
+  /** The lost entries that were tombstones. A member that has missed their deletion must not fill them with the text. */
+  readonly erased?: readonly Seq[];
 }
 
 export interface Recovery {
@@ -90,6 +95,8 @@ export interface Recovery {
    */
   readonly oldCopy?: 'vouched' | 'in-new-fork';
   readonly damage?: Damage;
+  /** This user has confirmed the members although these entries are lost. */
+  readonly confirmed?: readonly SeqRange[];
 }
 
 export const HEALTHY: Recovery = {
@@ -129,8 +136,11 @@ export type RecoveryEvent =
   /** The log has a departure of this device, which this folder has not written. */
   | { readonly kind: 'left' }
   /** See {@link Damage}. */
-  | ({ readonly kind: 'damaged'; readonly now: number } & Pick<Damage, 'commit' | 'lost'>)
+  | ({ readonly kind: 'damaged'; readonly now: number } & Omit<Damage, 'isOpen' | 'times'>)
   | { readonly kind: 'healed' }
+  /** The suspect records have come back, or an admin's confirmation has replaced them. */
+  | { readonly kind: 'rights-known' }
+  | { readonly kind: 'confirmed'; readonly ranges: readonly SeqRange[] }
   /** The log was rewritten, while no peer ran: for an own fork, for another member's, or for a repair. */
   | { readonly kind: 'forked' }
   | Following
@@ -234,18 +244,21 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return onAgreed(state, event);
     case 'left':
       return state.hasLeft ? state : { ...state, hasLeft: true };
-    case 'damaged': {
-      const times = [...(state.damage?.times ?? []), event.now].slice(-HEALINGS_PER_DAY);
-      const { commit = 0, lost: lostNow = [] } = event;
-      const open = state.damage?.isOpen === true ? state.damage : undefined;
-      const lost = [...new Set([...(open?.lost ?? []), ...lostNow])].slice(0, LOST_MAX);
-      const earliest = Math.min(commit, open?.commit ?? commit);
-      return { ...state, damage: { times, isOpen: true, commit: earliest, lost } };
+    case 'damaged':
+      return { ...state, damage: damageAfter(state.damage, event) };
+    case 'healed': {
+      if (state.damage?.isOpen !== true) return state;
+      const { erased = [], times } = state.damage;
+      return { ...state, damage: { times, isOpen: false, ...(erased.length > 0 && { erased }) } };
     }
-    case 'healed':
-      return state.damage?.isOpen === true
-        ? { ...state, damage: { times: state.damage.times, isOpen: false } }
-        : state;
+    case 'rights-known': {
+      const { damage } = state;
+      const isKnown = damage?.suspects?.entries.length === 0 && damage.suspects.own.length === 0;
+      if (damage?.isOpen !== true || isKnown) return state;
+      return { ...state, damage: { ...damage, suspects: { entries: [], own: [] } } };
+    }
+    case 'confirmed':
+      return { ...state, confirmed: rangesCovering([...(state.confirmed ?? []), ...event.ranges]) };
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
@@ -273,6 +286,28 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     default:
       return assertNever(event, 'recovery event');
   }
+}
+
+function damageAfter(
+  before: Damage | undefined,
+  event: Extract<RecoveryEvent, { kind: 'damaged' }>,
+): Damage {
+  const { commit = 0, erased = [], lost = [], now, suspects } = event;
+  const open = before?.isOpen === true ? before : undefined;
+  const union = <Item>(a: readonly Item[] = [], b: readonly Item[] = []): readonly Item[] => [
+    ...new Set([...a, ...b]),
+  ];
+  return {
+    times: [...(before?.times ?? []), now].slice(-HEALINGS_PER_DAY),
+    isOpen: true,
+    commit: Math.min(commit, open?.commit ?? commit),
+    lost: union(open?.lost, lost).slice(0, LOST_MAX),
+    suspects: {
+      entries: rangesCovering(union(open?.suspects?.entries, suspects?.entries)),
+      own: union(open?.suspects?.own, suspects?.own),
+    },
+    erased: union(before?.erased, erased),
+  };
 }
 
 /** An older version stored only `unmet`. */

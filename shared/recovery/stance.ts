@@ -55,6 +55,8 @@ export interface Situation {
   readonly isAuthorised: (device: PeerKey) => boolean;
   /** Whether a device whose final log ends at `commit` may still fill a hole of this log. Absent if the log has none. */
   readonly mayFillHole?: ((device: PeerKey, commit: Seq) => boolean) | undefined;
+  /** A lost record may have taken a right away, and neither a member nor an admin has settled that yet. */
+  readonly areRightsUnknown?: boolean;
   /** A record written since the doubt arose is final, so a quorum has vouched for this log. */
   readonly isChallengeFinal: boolean;
   /** The best first. */
@@ -104,8 +106,9 @@ export function stanceOf(situation: Situation): Stance {
   const { forks, hasHandedOver, mail, now, recovery, status, attesters } = situation;
   const { doubt, hasLeft } = recovery;
   const awaited = doubt === null ? [] : awaitedIn(situation, doubt);
+  const { areRightsUnknown = false } = situation;
   const outcome = doubt === null ? 'moot' : outcomeOf(situation, doubt, awaited);
-  const isInDoubt = outcome === 'open';
+  const isInDoubt = areRightsUnknown || outcome === 'open';
   const followed = forks.find((fork) => reactionTo(situation, fork) === 'follow');
   const holds = [
     hasLeft && 'left',
@@ -117,8 +120,9 @@ export function stanceOf(situation: Situation): Stance {
   ] as const;
   return {
     hold: holds.find((reason) => reason !== false) ?? null,
-    abstains: (isInDoubt && doubt?.kind === 'restored') || hasVoteOfOriginal(situation),
-    doubt: outcome,
+    abstains:
+      areRightsUnknown || (isInDoubt && doubt?.kind === 'restored') || hasVoteOfOriginal(situation),
+    doubt: isInDoubt ? 'open' : outcome,
     awaited: isInDoubt ? awaited : [],
     challenges:
       isInDoubt && mail === 'read' && doubt?.challenge === null && needsChallenge(doubt.kind),

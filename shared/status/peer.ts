@@ -1,5 +1,6 @@
 /** What a peer reports about its group, and about each file. */
 import type { PeerId, PeerKey, PersonKey, ReplicaStatus, Seq, TopicView } from '../model.ts';
+import type { UnconfirmedMembers } from '../unconfirmed-members.ts';
 import type { Applicant, OwnApproval } from './applicants.ts';
 import type { GroupInfoView } from './group-info.ts';
 import type { FileServerState, MailboxStatus } from './mailbox.ts';
@@ -86,6 +87,10 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly hasLostMessages?: true;
   /** The final entries that damage has cost this log or its source, and that no member has given back yet. Absent if there are none. */
   readonly holes?: readonly (readonly [from: Seq, to: Seq])[];
+  /** The log may lack records that it has had, so nothing may be concluded from a record's absence. */
+  readonly mayLackRecords?: true;
+  /** Absent unless a device waits for a confirmation of the members, and this user is concerned. */
+  readonly unconfirmed?: UnconfirmedMembers;
   /** Absent if the group has typed ids. */
   readonly succession?: SuccessionStatus;
   /** The group's name; empty until a member sets one. */
@@ -149,16 +154,4 @@ export interface FileState {
   readonly repairs: number;
   /** Absent unless the group has file servers. */
   readonly mail?: FileServerState;
-}
-
-/** Whether the log may lack records that it has had. Nothing may be concluded from a record's absence then. */
-export function mayLackRecords({
-  healing,
-  holes,
-  isRepaired,
-  progress,
-  stale,
-}: PeerStatus): boolean {
-  const isRefilling = isRepaired === true && progress !== null;
-  return stale === true || healing === 'fetching' || holes !== undefined || isRefilling;
 }

@@ -24,7 +24,8 @@ import {
 import { isThreadOnly, needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Rulings, isRetiredAt, personAt, writerRightsAt } from '../record/roster/rulings.ts';
-import { isHole, type SeqRange, withSeq } from '../holes/holes.ts';
+import { isHole } from '../holes/holes.ts';
+import { type SeqRange, withSeq } from '../util/seq-ranges.ts';
 import { barredTopicsOf } from '../topic-rights.ts';
 import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';

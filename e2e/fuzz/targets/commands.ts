@@ -118,6 +118,7 @@ function fakePeer(shown: JsonInterface): Peer {
       renameGroup: act,
     },
     approvals: { answerApplicants: () => Promise.resolve(ok(null)) },
+    confirmation: { confirmMembers: async () => ok(null), acceptMembers: async () => ok(null) },
     rulingsFrom: () => NO_RULINGS,
     history: {
       find: () => Promise.resolve({ author }),

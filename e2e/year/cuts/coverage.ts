@@ -67,6 +67,8 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   setProfilePicture: cutBy('profile-picture'),
   setAdmin: cutBy('make-admin'),
   allowBrowsers: cutBy('forbid-browsers'),
+  confirmMembers: exempt('the question stays until the corrections and the answer are stored'),
+  acceptMembers: exempt('the question stays until the answer is stored'),
   removeMember: cutBy('remove'),
   removePeople: cutBy('remove-everywhere'),
   lockOut: cutBy('lock-out'),

@@ -13,6 +13,7 @@ import { parseInvite } from '../../peer/keys/invite.ts';
 import { clubUrlOf } from '../invite-url.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, report, type SlashCommandTable, usageError } from './command.ts';
+import { confirmCommand } from './confirm-command.ts';
 import { namesAtTerminal, printable, seedAddresses } from './status-lines.ts';
 
 /** Defaults of `/invite`: one use, valid for a day. */
@@ -27,6 +28,7 @@ export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which 
   /compare           a code of the whole group; compare it to be sure of everybody's keys
   /remove NAME       removes a member, if you are an admin, and ends all open invites
   /admin NAME        makes a member an admin; /unadmin takes that back
+  /confirm           after a damaged disk: shows who belongs, and how to confirm that
 `;
 
 export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
@@ -52,6 +54,7 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
     const revoked = membership.revokeInvite({ inviteKey: chosen.key });
     return report(revoked, 'that invite lets nobody in any more');
   },
+  '/confirm': confirmCommand,
   '/remove': changeMember,
   '/admin': changeMember,
   '/unadmin': changeMember,

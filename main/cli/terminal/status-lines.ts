@@ -19,9 +19,23 @@ export function statusLines(status: PeerStatus): readonly string[] {
     `final up to ${commit}, ${pendingCount} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
     ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, labelOf)]),
     ...updateLines(status, labelOf),
+    ...unconfirmedLines(status),
     ...(status.diverged
       ? ['this peer has stopped: its history differs; /use-group-order repairs it']
       : []),
+  ];
+}
+
+/** Empty unless a device waits for a confirmation of the members. */
+export function unconfirmedLines({ members, unconfirmed }: PeerStatus): readonly string[] {
+  const ids = members.flatMap(({ id, key }) => (unconfirmed?.devices.includes(key) ? id : []));
+  if (unconfirmed === undefined) return [];
+  const next =
+    unconfirmed.confirmedBy.length > 0
+      ? 'an admin has confirmed the members, see'
+      : 'if no member gives it back, see';
+  return [
+    `peer ${ids.join(', ')} exchanges no messages, because its damaged history may lack a removal; ${next} /confirm`,
   ];
 }
 

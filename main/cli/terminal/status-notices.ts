@@ -3,7 +3,7 @@ import { isCurrentMember, isLive, type PersonKey } from '../../../shared/model.t
 import { personKeyOf, personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { TerminalNames } from './member-names.ts';
-import { addressLines } from './status-lines.ts';
+import { addressLines, unconfirmedLines } from './status-lines.ts';
 
 /** Every election passes through states without a leader or a quorum. They are printed only if they last this long. */
 const ELECTION_MS = 2_000;
@@ -29,6 +29,7 @@ export class StatusNotices {
   readonly #isOnline = new Map<PersonKey, boolean>();
   /** The last printed line about this peer's address; null while the address is not followed. */
   #addressLine: string | null = null;
+  #unconfirmedLine: string | undefined;
 
   constructor(print: (line: string) => void, names: TerminalNames) {
     this.#print = print;
@@ -44,6 +45,10 @@ export class StatusNotices {
     this.#trackAddress(status);
     this.#trackPresence(status);
     this.#trackLeader(status);
+    const [unconfirmed] = unconfirmedLines(status);
+    if (unconfirmed !== undefined && unconfirmed !== this.#unconfirmedLine)
+      this.#print(`-- ${unconfirmed}`);
+    this.#unconfirmedLine = unconfirmed;
   }
 
   #trackAddress(status: PeerStatus): void {

@@ -25,7 +25,6 @@ import type { GroupSession } from '../session/group-session.ts';
 import { draftKey } from '../settings/draft-keys.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
-import { mayLackRecords } from '../../../shared/status/peer.ts';
 
 export interface DraftListener {
   readonly onDraftChanged?: () => void;
@@ -201,7 +200,7 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     await dropDeletedEdits(settingsStore, manager.get(ref));
     const { lastStatus = null, openGroup = null } = manager.get(ref) ?? {};
     const showsAllTopics = openGroup !== null && openGroup.conversation.shown.topic === undefined;
-    if (showsAllTopics && lastStatus !== null && !mayLackRecords(lastStatus))
+    if (showsAllTopics && lastStatus !== null && lastStatus.mayLackRecords !== true)
       this.#moveOrphanedDrafts(ref, lastStatus.topics);
   }
 

@@ -95,6 +95,7 @@ export class FakePeer {
       ...fakeListsAndTopics(() => this.outcome),
       outbox: { once: (_tap, command) => command() },
       approvals: NO_APPLICANTS,
+      confirmation: { confirmMembers: async () => ok(null), acceptMembers: async () => ok(null) },
       membership: fakeMembership(() => this.invite),
       history: {
         find: () => Promise.resolve(null),

@@ -32,6 +32,8 @@ function admissionControlIn(now: Situation, deps = {}): AdmissionControl & { ros
   });
   const control = new AdmissionControl(testGroup, {
     roster,
+    areRightsUnknown: () => false,
+    mayHideRevokedInvite: () => false,
     commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
     isCatchingUp: () => now.isCatchingUp,

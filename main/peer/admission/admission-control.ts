@@ -86,6 +86,9 @@ export interface AdmissionDeps {
   readonly onApplication: (received: ReceivedApplication) => Promise<ApprovalVerdict>;
   readonly roster: ReadonlyRoster;
   readonly protocol: number;
+  /** See `MissingRecords`. */
+  readonly areRightsUnknown: () => boolean;
+  readonly mayHideRevokedInvite: () => boolean;
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
   readonly leads: () => boolean;
@@ -105,6 +108,8 @@ export interface AdmissionDeps {
 
 export class AdmissionControl {
   readonly joinCodes = new JoinCodeIssuer();
+  /** The invites without a record that this peer has made since its start, in answer to requests. */
+  readonly requestedInvites = new Set<InviteKey>();
   readonly #deps: AdmissionDeps;
   readonly #group: GroupIdentity;
   readonly #roster: ReadonlyRoster;
@@ -157,6 +162,7 @@ export class AdmissionControl {
     const { key } = peer;
     const removed = this.refusalIfExcluded(key);
     if (removed !== null || this.#roster.isAuthorisedByFinalLog(key)) return removed;
+    if (this.#deps.areRightsUnknown()) return this.#roster.isAuthorised(key) ? null : WAIT;
     // A peer that was admitted before it withdrew is let in, so that it can delete its greetings and depart.
     if (credentials.kind === 'withdrawn')
       return this.#roster.isAuthorised(key) ? null : this.#refusalForWithdrawal(key, credentials);
@@ -278,6 +284,7 @@ export class AdmissionControl {
     // The peer may have joined before the expiry; if so, its admission will commit soon.
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#refusalWithoutEvidence(problem);
+    if (!isVouchedFor && this.#mayBeRevoked(first.invite)) return WAIT;
     return this.#isValidChainTo(device, inviteChain) ? null : NOT_INVITED;
   }
 
@@ -442,6 +449,8 @@ export class AdmissionControl {
     // Another member may just have admitted it.
     if (!this.#roster.isAuthorised(joinerKey)) {
       if (admission === null) return NOT_INVITED;
+      if (remote.credentials.kind !== 'join-code' && this.#mayBeRevoked(admission.invite))
+        return NOT_INVITED;
       const problem = this.#roster.admissionProblem(admission, at);
       if (problem !== null) return refuse(problem, admission);
       if (this.#lacksRoomFor(admission)) {
@@ -456,6 +465,13 @@ export class AdmissionControl {
     if (this.#roster.isAuthorisedByFinalLog(joinerKey)) return null;
     const problem = admission && this.#roster.finalAdmissionProblem(admission, at);
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
+  }
+
+  /** An invite works without its record, unless holes may hide that record and a revocation. A copy of a folder links itself with an invite that never has one. */
+  #mayBeRevoked({ device, key, until }: Admission['invite']): boolean {
+    const isKnown = this.#roster.invites.has(key) || this.requestedInvites.has(key);
+    const isOfCopy = device === 'link' && until === 0;
+    return !isKnown && !isOfCopy && this.#deps.mayHideRevokedInvite();
   }
 
   /** Writes the admission and, for a learner, its LEARNER record. `LearnerDirectory` requires that the two are consecutive. */

@@ -3,9 +3,13 @@
  * An earlier component reaches a later one through callbacks, which are not called before the assembly is complete.
  */
 import { pushTransport } from '#platform/push';
+import { isDecision } from '../../../shared/record/record-types.ts';
+import { rightsEndableBy } from '../../../shared/record/roster/listed-rights.ts';
+import { wallNow } from '../../util/clock.ts';
 import { createGuard } from '../../util/guard.ts';
 import { InviteCredentials } from '../admission/invite-credentials.ts';
-import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { CLOSED_BEFORE_STORED, MEMBERS_UNCONFIRMED } from '../command-errors.ts';
+import { ConfirmationCommands } from '../commands/confirmation-commands.ts';
 import { DeviceCommands } from '../commands/device-commands.ts';
 import { DeviceDeletions } from '../commands/device-deletions.ts';
 import { PersonCommands } from '../commands/person-commands.ts';
@@ -33,6 +37,7 @@ import { Erasures } from '../group/erasures.ts';
 import { GroupState } from '../group/group-state.ts';
 import { History } from '../group/history.ts';
 import { MemberDescriber } from '../group/member-describer.ts';
+import { MissingRecords } from '../group/missing-records.ts';
 import { PeerNetwork } from '../group/network.ts';
 import { OnlinePeers } from '../group/online-peers.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -62,6 +67,8 @@ import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { Healing } from '../services/healing.ts';
 import { HoleFiller } from '../services/hole-filler.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
+import { LostDeletions } from '../services/lost-deletions.ts';
+import { MemberConfirmation } from '../services/member-confirmation.ts';
 import { OwnExclusion } from '../services/own-exclusion.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { ReadReceipts } from '../services/read-receipts.ts';
@@ -139,6 +146,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const outbox: Outbox = new Outbox(
     {
       rejectsCommands: () => lifecycle.rejectsCommands || ownExclusion.isAsking,
+      refusalOf: (type) =>
+        missingRecords.areRightsUnknown && isDecision(type) && !confirmation.isCorrecting
+          ? MEMBERS_UNCONFIRMED.error
+          : null,
       onQueued: () => runner.schedule(),
       personOf: (device) => group.personOf(device),
       submit: (submission) => {
@@ -167,8 +178,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // group/
+  const missingRecords: MissingRecords = new MissingRecords({
+    ...runtimeParts,
+    canTakeRights: () => rightsEndableBy(group.self, group.roster, wallNow()).length > 0,
+  });
   const group: GroupState = new GroupState({
     ...runtimeParts,
+    missingRecords,
     inviteStore,
     isMailboxFull: () => directories.mail.isFull(group.roster),
     onApplication: (received) => approvals.receive(received),
@@ -199,6 +215,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...runtimeParts,
     authoriser,
     group,
+    missingRecords,
     delayCatchUp:
       delayCatchUp && ((progress) => delayCatchUp(progress) ?? recentExchange.headStart()),
     events: () => incoming,
@@ -224,6 +241,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     history,
     memberDescriber,
+    missingRecords,
     network,
     onlinePeers,
     status,
@@ -236,7 +254,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const recentSource = new RecentMessagesSource(groupParts);
   const recentExchange = new RecentMessagesExchange({ ...groupParts, recentSource });
   const logEvidence = new LogEvidence(groupParts);
-  const holeFiller = new HoleFiller({ ...groupParts, logEvidence });
   const files: FileSharing = new FileSharing({
     guard,
     self: identity.publicKey,
@@ -249,6 +266,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isSelfPerson: (key) => group.isSelfPerson(key),
     isLongTimeVoter: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
+  });
+  const memberConfirmation = new MemberConfirmation(groupParts);
+  const lostDeletions = new LostDeletions({ ...groupParts, files });
+  const holeFiller = new HoleFiller({
+    ...groupParts,
+    logEvidence,
+    lostDeletions,
+    memberConfirmation,
   });
   const debts = new Debts(groupParts);
   const departureProof = new DepartureProof(groupParts);
@@ -265,11 +290,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
-    healing: new Healing({ ...groupParts, holeFiller }),
+    healing: new Healing(groupParts),
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
     holeFiller,
     logEvidence,
+    memberConfirmation,
     voidErasures: new VoidErasures({ ...groupParts, files }),
     storageReceipts: new StorageReceipts({ ...groupParts, debts, departureProof }),
   };
@@ -314,6 +340,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onFreshLetter: () => reach.wake(),
     onDebts: (mail) => debts.onMail(mail),
   });
+  const confirmation: ConfirmationCommands = new ConfirmationCommands({
+    ...services,
+    devices,
+    membership,
+    onLetterDue: () => mailbox.onLetterDue(),
+  });
   const keyring: DhtKeyring = new DhtKeyring(groupParts);
   const reach: Reach = new Reach({ ...services, keyring, mailbox });
   const stance: StanceKeeper = new StanceKeeper({
@@ -325,7 +357,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(debts);
   status.register(services.healing);
-  status.register(holeFiller);
+  status.register(missingRecords);
+  status.register(memberConfirmation);
   status.register(infoIndex);
   status.register(approvals);
   status.register(mailbox);
@@ -339,6 +372,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     approvals,
     adminDeletions,
     cascadingDeletion,
+    confirmation,
     greetings,
     infoIndex,
     listIndex,

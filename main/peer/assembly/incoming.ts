@@ -4,10 +4,15 @@ import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { type Heartbeat, messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
+import { isReceivedWhileUnknown } from '../group/withheld-frames.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
-import type { ConnectionRefused, SubprotocolFrameHandler } from '../network/connections.ts';
+import type {
+  ConnectionRefused,
+  FrameKind,
+  SubprotocolFrameHandler,
+} from '../network/connections.ts';
 import { RESTORE_REQUEST } from '../services/void-erasures.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Startup } from './startup.ts';
@@ -44,6 +49,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       clockMonitor.sendTime(peer.id);
       deps.readReceipts.onConnected(peer.id);
       deps.voidErasures.onConnected(peer.id);
+      deps.memberConfirmation.onConnected(peer.key);
       deps.holeFiller.onConnected(peer);
       deps.storageReceipts.onConnected(peer);
     },
@@ -61,9 +67,11 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'dial-failed', peer }),
     onActivity: (from) => runner.queueAndSchedule({ kind: 'activity', from }),
     onProtocolFrame: (from, frame, key) => onProtocolFrame(deps, from, key, frame),
-    onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
+    onEphemeral: (from, frame) => {
+      if (!isDropped(deps, 'ephemeral')) onEphemeral(deps, from, frame);
+    },
     onRefused: (refused) => onRefused(deps, refused),
-    frames: new Map<number, SubprotocolFrameHandler>([
+    frames: subprotocolHandlers(deps, [
       [
         SUBPROTOCOL.files,
         (from, content) => {
@@ -83,6 +91,23 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   };
 }
 
+/** Any connected device may be one that a missing record has excluded. */
+function isDropped({ missingRecords }: IncomingDeps, kind: FrameKind): boolean {
+  return missingRecords.areRightsUnknown && !isReceivedWhileUnknown(kind);
+}
+
+function subprotocolHandlers(
+  deps: IncomingDeps,
+  handlers: readonly (readonly [number, SubprotocolFrameHandler])[],
+): NetworkEvents['frames'] {
+  return new Map<number, SubprotocolFrameHandler>(
+    handlers.map(([kind, handle]) => [
+      kind,
+      (...frame) => isDropped(deps, kind) || handle(...frame),
+    ]),
+  );
+}
+
 /**
  * Validates a frame of the protocol and passes it to the core. A record whose id does not match its content could displace another
  * record, so it ends the connection.
@@ -94,7 +119,7 @@ function onProtocolFrame(
   frame: ProtocolFrame,
 ): void {
   const { accessEnforcer, group, network, onlinePeers, runner } = deps;
-  if (exceedsReplyQueue(network, from, frame)) return;
+  if (isDropped(deps, frame.kind) || exceedsReplyQueue(network, from, frame)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
   if (frame.kind === 'join' && !group.roster.isAuthorisedByFinalLog(key)) return;
   if (deps.stance.refusesFrame(key, frame)) return;
@@ -115,7 +140,7 @@ function onProtocolFrame(
   }
   if (verified.kind === 'entries' && verified.request === RESTORE_REQUEST)
     return deps.voidErasures.onEntries(from, verified);
-  accessEnforcer.applyExclusions(messagesIn(verified));
+  if (!deps.missingRecords.areRightsUnknown) accessEnforcer.applyExclusions(messagesIn(verified));
   if (
     verified.kind === 'heartbeat' &&
     !isKnownNeverToHaveVoted &&

@@ -1,5 +1,6 @@
 /** The top layer of a peer, above services/. */
 import type { Approvals } from '../commands/approvals.ts';
+import type { ConfirmationCommands } from '../commands/confirmation-commands.ts';
 import type { DeviceCommands } from '../commands/device-commands.ts';
 import type { DeviceDeletions } from '../commands/device-deletions.ts';
 import type { PersonCommands } from '../commands/person-commands.ts';
@@ -34,6 +35,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly cascadingDeletion: CascadingDeletion;
   readonly descriptionEraser: DescriptionEraser;
   readonly deviceDeletions: DeviceDeletions;
+  readonly confirmation: ConfirmationCommands;
   readonly devices: DeviceCommands;
   readonly direct: DirectCommands;
   readonly persons: PersonCommands;

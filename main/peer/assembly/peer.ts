@@ -120,6 +120,7 @@ interface PublicParts extends Pick<
   | 'topics'
 > {
   readonly approvals: Only<'approvals', 'answerApplicants' | 'outcomeFor'>;
+  readonly confirmation: Only<'confirmation', 'acceptMembers' | 'confirmMembers'>;
   readonly greetings: Only<'greetings', 'whenStored'>;
   readonly history: Only<
     'history',
@@ -196,6 +197,7 @@ function publicApiOf(parts: AssembledPeer) {
     topics: parts.topics,
     info: parts.info,
     membership: parts.membership,
+    confirmation: parts.confirmation,
     devices: parts.devices,
     history: parts.history,
     mailbox: parts.mailbox,

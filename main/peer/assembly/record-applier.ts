@@ -70,6 +70,7 @@ export class RecordApplier {
       deps.departureProof,
       deps.storageReceipts,
       deps.holeFiller,
+      deps.memberConfirmation,
       deps.healing,
     ];
   }

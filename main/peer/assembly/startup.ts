@@ -11,7 +11,6 @@ import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { recordId } from '../../../shared/record/record.ts';
-import { isRepairing } from '../../../shared/recovery/recovery.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
@@ -57,6 +56,7 @@ export class Startup {
     if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
+    await this.#deps.missingRecords.open();
     if (lifecycle.isClosingOrFailed) return ok(null);
     // The app takes back a leave that was interrupted, but not one that an old copy has learnt of.
     const mayReturn =
@@ -78,7 +78,7 @@ export class Startup {
     await this.#deps.stance.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     const records = durable === null ? [] : this.#fileRecords(durable);
-    this.#deps.guard(() => files.load(records, this.#mayLackRecords(durable)));
+    this.#deps.guard(() => files.load(records, this.#deps.missingRecords.mayBeAny));
     const { knownGroup } = group;
     if (knownGroup === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
@@ -137,14 +137,6 @@ export class Startup {
         return true;
       return !isOwnAddress(parsed.value, metadata.current, platformNetwork.machineHosts());
     });
-  }
-
-  /** Whether the log may lack records that it has had, so that nothing may be concluded from a record's absence. */
-  #mayLackRecords(durable: DurableState | null): boolean {
-    const { holeFiller, recovery } = this.#deps;
-    const { damage, doubt } = recovery.current;
-    const isCut = isRepairing(recovery.current, durable?.commitIndex ?? 0, wallNow());
-    return doubt !== null || damage?.isOpen === true || isCut || holeFiller.holes.length > 0;
   }
 
   async *#fileRecords(durable: DurableState): AsyncIterable<readonly Message[]> {

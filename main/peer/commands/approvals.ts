@@ -48,7 +48,7 @@ export interface ApprovalsDeps extends Pick<
   | 'group'
   | 'guard'
   | 'history'
-  | 'holeFiller'
+  | 'missingRecords'
   | 'identity'
   | 'lifecycle'
   | 'outbox'
@@ -259,7 +259,7 @@ export class Approvals implements MessageListener, StatusExtension {
 
   /** A stranger's name and words stay in no log once they are answered. An admin deletes them in place of a recorder that is out, and as soon as they are withdrawn. */
   #deleteEnded(): void {
-    const { group, guard, holeFiller, outbox } = this.#deps;
+    const { group, guard, missingRecords, outbox } = this.#deps;
     const { approvals, departed, excluded } = group.roster;
     for (const [id, { recorder, ...subject }] of this.#undeleted) {
       const isOwn = recorder === group.self;
@@ -269,7 +269,7 @@ export class Approvals implements MessageListener, StatusExtension {
       if (!isOwn && !(group.isAdmin && cannotWait)) continue;
       if (request !== undefined && this.#isWaiting(request)) continue;
       // An unanswered request looks ended if a hole has its invite.
-      if (holeFiller.hasSkippedEntries && (request?.answer ?? null) === null) continue;
+      if (missingRecords.exists((request?.answer ?? null) !== null) === 'unknown') continue;
       this.#undeleted.delete(id);
       if (isOwn) void outbox.sendWithoutEvent(types.DELETION, { message: id });
       else if (!group.roster.adminDeletions.has(id)) guard(() => this.#deleteAsAdmin(id));

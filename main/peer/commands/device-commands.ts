@@ -16,7 +16,7 @@ import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.t
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { badCommand, MEMBERS_UNCONFIRMED, CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { createInvite, createRecoveryInvite, bearerInviteOf } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
@@ -26,7 +26,7 @@ export const DEVICE_LINK_MS = 10 * 60_000;
 
 export interface DeviceCommandsDeps extends Pick<
   ServiceParts,
-  'group' | 'identity' | 'outbox' | 'runner' | 'status'
+  'group' | 'missingRecords' | 'identity' | 'outbox' | 'runner' | 'status'
 > {
   readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
 }
@@ -67,6 +67,7 @@ export class DeviceCommands {
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
     const { group, membership, outbox } = this.#deps;
     if (!group.roster.isAuthorised(group.self)) return err(STILL_JOINING);
+    if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
     const defaults =
       terms.kind === 'link'
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }

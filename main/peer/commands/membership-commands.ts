@@ -42,7 +42,12 @@ import {
   withDhtKeys,
 } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
-import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
+import {
+  CLOSED_BEFORE_STORED,
+  badCommand,
+  MEMBERS_UNCONFIRMED,
+  onlyAdminsCan,
+} from '../command-errors.ts';
 import {
   createInvite,
   formatInvite,
@@ -88,6 +93,7 @@ export type MembershipCommandsDeps = Pick<
   | 'directories'
   | 'group'
   | 'identity'
+  | 'missingRecords'
   | 'network'
   | 'options'
   | 'outbox'
@@ -114,6 +120,7 @@ export class MembershipCommands {
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
+    if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
     const { asks = false, until, uses } = terms;
     const approvalKeys = asks ? await createApprovalKeys() : {};
     const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
@@ -135,6 +142,7 @@ export class MembershipCommands {
     clockMonitor.check();
     const until = wallNow() + Math.min(clockMonitor.fastestAheadMs, DAY_MS) + REQUESTED_INVITE_MS;
     const invite = createInvite(identity, { until, uses: 1 });
+    group.admissionControl?.requestedInvites.add(invite.key);
     return this.inviteLinkOf(bearerInviteOf(identity, invite));
   }
 
@@ -183,6 +191,7 @@ export class MembershipCommands {
   async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
+    if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
     const { knownGroup } = group;
     const { listening } = network;
     if (knownGroup === null || listening === null)

@@ -17,6 +17,7 @@ import {
   type MessageId,
 } from '../../../shared/protocol/types.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { remainsOf } from '../../../shared/holes/damaged-rows.ts';
 import { mayHeal, reduce } from '../../../shared/recovery/recovery.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -165,10 +166,16 @@ async function fill(store: LogStore, { folder, found, reader }: Source): Promise
   const { detached, pending } = await splitByPredecessor(store, [...kept.values()]);
   if (detached.length > 0) await writeDetached(folder, detached);
   const storedLastOwn = state.last_own && readUuid(state.last_own, 0);
+  const remains = [...found.pending, ...survey.damaged].filter(({ id }) => !kept.has(id));
+  const own = [
+    ...[...detached, ...remains].flatMap(({ after, author }) =>
+      author === self ? (after ?? []) : [],
+    ),
+    ...(storedLastOwn === null ? [] : [storedLastOwn]),
+  ];
   const named = [
     ...[...survey.lostIds].flatMap(([seq, id]) => (seq > survey.lastSeq ? id : [])),
-    ...detached.flatMap(({ after, author }) => (author === self ? (after ?? []) : [])),
-    ...(storedLastOwn === null ? [] : [storedLastOwn]),
+    ...own,
   ];
   const logged = new Set(await store.findIds([...named, ...found.taps.map((tap) => tap.message)]));
   const isHeld = (id: MessageId): boolean => logged.has(id) || kept.has(id);
@@ -189,7 +196,13 @@ async function fill(store: LogStore, { folder, found, reader }: Source): Promise
   ];
   const commit = Math.min(state.mark, survey.lastSeq);
   const lost = named.filter((id) => !isHeld(id));
-  const damaged = reduce(recovery, { kind: 'damaged', now: wallNow(), commit, lost });
+  const harmless = new Set(remains.flatMap((row) => (remainsOf(row) === 'unknown' ? [] : row.id)));
+  const suspects = {
+    entries: survey.suspects,
+    own: own.filter((id) => !isHeld(id) && !harmless.has(id)),
+  };
+  const loss = { commit, lost, suspects, erased: survey.erased };
+  const damaged = reduce(recovery, { kind: 'damaged', now: wallNow(), ...loss });
   await store.saveFork(group, commit, ops, damaged);
   return null;
 }

@@ -10,7 +10,7 @@ import type { ServiceParts } from '../services/parts.ts';
 
 export interface DescriptionEraserDeps extends Pick<
   ServiceParts,
-  'group' | 'guard' | 'holeFiller' | 'lifecycle' | 'outbox' | 'runner'
+  'group' | 'guard' | 'lifecycle' | 'missingRecords' | 'outbox' | 'runner'
 > {
   readonly cascadingDeletion: { readonly deleteSilently: (id: MessageId) => Promise<void> };
   readonly info: Pick<GroupInfo, 'replacedDescriptions'>;
@@ -32,18 +32,18 @@ export class DescriptionEraser {
       cascadingDeletion,
       group,
       guard,
-      holeFiller,
       info,
       lifecycle,
+      missingRecords,
       outbox,
       repeater,
       runner,
     } = this.#deps;
     this.#needsCheck ||= committed.length > 0;
     if (!this.#needsCheck || !runner.isCaughtUp || lifecycle.rejectsCommands) return;
+    // The description in force looks void if its author's right to set it is missing.
+    if (missingRecords.mayBeAny) return;
     this.#needsCheck = false;
-    // The description in force looks void if a hole has its author's right to set it.
-    if (holeFiller.hasSkippedEntries) return;
     for (const { adoptedBy, by, device, id } of info.replacedDescriptions()) {
       const isOwn = by === group.selfPerson;
       if (this.#deleted.has(id) || !(isOwn || group.isAdmin)) continue;

@@ -43,7 +43,10 @@ export class Erasures {
   }
 
   /** Erases the targets of a deletion that the replica does not write. Unless it is the author's, the roster must have allowed it. */
-  apply(deletion: Message): void {
+  apply(deletion: Message, place: 'in-log' | 'outside-log' = 'in-log'): void {
+    // The roster retains only the admins' deletions that the log has.
+    if (place === 'outside-log')
+      for (const target of erasureTargetsOf(deletion.body)) this.#retain(target, deletion);
     this.#deps.store.erase(deletion);
     this.#eraseInMemory(deletion);
   }

@@ -42,6 +42,7 @@ import {
 import { RecordVerifier } from '../record/verification.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { StateWriter } from '../../util/state-writer.ts';
+import type { MissingRecords } from './missing-records.ts';
 import { isHoleHash } from '../../../shared/protocol/hole-hash.ts';
 
 export interface GroupStateDeps extends Pick<
@@ -49,6 +50,7 @@ export interface GroupStateDeps extends Pick<
   'identity' | 'inviteCredentials' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
 > {
   readonly inviteStore: InviteStore;
+  readonly missingRecords: MissingRecords;
   readonly isMailboxFull: () => boolean;
   readonly onApplication: AdmissionDeps['onApplication'];
   readonly onWithdrawal: AdmissionDeps['onWithdrawal'];
@@ -176,9 +178,10 @@ export class GroupState {
     return this.roster.admins.has(this.self);
   }
 
-  /** Whether this peer is a member of a group that others can join. */
+  /** Whether this peer is a member of a group that others can join now. */
   get mayInvite(): boolean {
     const { knownGroup, roster, self } = this;
+    if (this.#deps.missingRecords.areRightsUnknown) return false;
     if (knownGroup === null || isDirectChatRoots(knownGroup.roots)) return false;
     return roster.isAuthorised(self) && !roster.departed.has(self);
   }
@@ -285,6 +288,8 @@ export class GroupState {
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isDirectChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
+      areRightsUnknown: () => this.#deps.missingRecords.areRightsUnknown,
+      mayHideRevokedInvite: () => this.#deps.missingRecords.isUnrecordedInviteRevoked === 'unknown',
       commitIndex: () => runner.commitIndex,
       hasQuorum: () => runner.replica?.status().established === true,
       leads: () => (runner.replica?.inspect().leading ?? null) !== null,

@@ -22,7 +22,9 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { CatchUpGate } from './catch-up-gate.ts';
 import type { ConnectionAuthoriser } from './connection-authoriser.ts';
 import type { GroupState } from './group-state.ts';
+import type { MissingRecords } from './missing-records.ts';
 import { unreachableError } from './unreachable.ts';
+import { isSentWhileUnknown } from './withheld-frames.ts';
 
 /** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */
 export type NetworkEvents = Omit<
@@ -49,6 +51,7 @@ export interface PeerNetworkDeps extends Pick<
 > {
   readonly authoriser: ConnectionAuthoriser;
   readonly group: GroupState;
+  readonly missingRecords: Pick<MissingRecords, 'areRightsUnknown'>;
   readonly delayCatchUp: PeerOptions['delayCatchUp'];
   readonly events: () => NetworkEvents;
   readonly isSparing: (addresses: readonly Address[]) => boolean;
@@ -239,6 +242,7 @@ export class PeerNetwork {
         protocol: checkedOptions.protocol,
         features: this.isLearner ? asLearner(features) : features,
         hasStopped: () => hasYielded(this.#deps.recovery.current, runner.commitIndex, wallNow()),
+        maySend: (kind) => !this.#deps.missingRecords.areRightsUnknown || isSentWhileUnknown(kind),
         frames: this.#deps.events().frames,
         guard: this.#deps.guard,
         logger: options.logger,

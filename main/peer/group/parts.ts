@@ -7,6 +7,7 @@ import type { Erasures } from './erasures.ts';
 import type { GroupState } from './group-state.ts';
 import type { History } from './history.ts';
 import type { MemberDescriber } from './member-describer.ts';
+import type { MissingRecords } from './missing-records.ts';
 import type { PeerNetwork } from './network.ts';
 import type { OnlinePeers } from './online-peers.ts';
 import type { StatusReporter } from './status-reporter.ts';
@@ -20,6 +21,7 @@ export interface GroupParts extends RuntimeParts {
   readonly group: GroupState;
   readonly history: History;
   readonly memberDescriber: MemberDescriber;
+  readonly missingRecords: MissingRecords;
   readonly network: PeerNetwork;
   readonly onlinePeers: OnlinePeers;
   readonly status: StatusReporter;

@@ -39,6 +39,7 @@ export interface LetterApplierDeps extends Pick<
   | 'logEvidence'
   | 'forkAnnouncements'
   | 'group'
+  | 'missingRecords'
   | 'network'
   | 'runner'
   | 'store'
@@ -83,7 +84,12 @@ export class LetterApplier {
     const valid = received
       .flatMap((mail) => this.#inOwnFork(mail) ?? [])
       .filter(({ letter }) => this.#isWithinRate(letter) && this.#isIntact(letter));
-    accessEnforcer.applyExclusions(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
+    // Any sender may be one that a missing record has excluded. Only final entries count then, and a refill brings the rest again.
+    const { areRightsUnknown } = this.#deps.missingRecords;
+    if (!areRightsUnknown)
+      accessEnforcer.applyExclusions(
+        this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))),
+      );
     const acceptedLetters = valid
       .filter(({ letter }) => !group.roster.excluded.has(letter.sender.key))
       .map((mail) => ({ ...mail, letter: withSignedCheckpoints(mail.letter) }))
@@ -98,7 +104,7 @@ export class LetterApplier {
     const comparisons = letters.map((letter) => mailedLog.compare(letter, ownHashes));
     this.#restorePromise(letters);
     this.#applyRecords(
-      letters,
+      areRightsUnknown ? [] : letters,
       comparisons.flat().some(({ kind }) => kind === 'conflict'),
     );
     // Pass the letters to the state machine before the next await. Otherwise it would not know that relays already hold these

@@ -10,6 +10,7 @@ const GROUP = new Uint8Array(16);
 /** For a peer that has joined without the history. */
 function composerOf({ detached, flush }) {
   return new LetterComposer({
+    missingRecords: { areRightsUnknown: false },
     history: { snapshot: () => ({ commit: 0, uncommitted: [] }), trailingEntries: () => [] },
     runner: { whenDurable: () => Promise.resolve() },
     detachedMessages: { all: () => detached, flush },

@@ -46,6 +46,7 @@ export interface LetterComposerDeps extends Pick<
   | 'group'
   | 'history'
   | 'identity'
+  | 'missingRecords'
   | 'network'
   | 'runner'
   | 'store'
@@ -110,7 +111,8 @@ export class LetterComposer {
       protocol: group.protocol,
       ...(topicReads && { topicReads }),
     };
-    const trailing = history.trailingEntries().slice(-TRAILING_ENTRIES_MAX);
+    const { areRightsUnknown } = this.#deps.missingRecords;
+    const trailing = areRightsUnknown ? [] : history.trailingEntries().slice(-TRAILING_ENTRIES_MAX);
     await Promise.all([runner.whenDurable(), detachedMessages.flush()]);
     return { commit, pending, trailing, blank };
   }
@@ -173,6 +175,7 @@ export class LetterComposer {
       isPoster,
       canWelcome: commit > 0 && commit >= mailStore.data.coveredTo,
       readTo: blank.receipt.readTo,
+      isWithholding: this.#deps.missingRecords.areRightsUnknown,
       detached: new Set(detachedMessages.all().map(({ id }) => id)),
       roomBytes: envelopeCapacity(blank.recipients.length + 1) - overhead,
     });

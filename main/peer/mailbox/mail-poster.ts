@@ -14,6 +14,7 @@ import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
+import type { MissingRecords } from '../group/missing-records.ts';
 import type { HoleFiller } from '../services/hole-filler.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import { fragmentsOf } from './fragments.ts';
@@ -30,6 +31,7 @@ export interface MailPosterDeps {
   readonly transfers: Pick<FileServerTransfers, 'addSection' | 'isSectionDue' | 'onPosted'>;
   readonly composer: LetterComposer;
   readonly holeFiller: Pick<HoleFiller, 'onPosted' | 'sectionForLetter'>;
+  readonly missingRecords: Pick<MissingRecords, 'areRightsUnknown'>;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
   readonly relays: Relays;
@@ -244,10 +246,12 @@ export class MailPoster {
       mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
-    const subscriptions = mailStore.machine.subscriptionsFor(job, now());
+    const { areRightsUnknown } = this.#deps.missingRecords;
+    const subscriptions = areRightsUnknown ? null : mailStore.machine.subscriptionsFor(job, now());
     const push = { ...NO_PUSHES, ...subscriptions, canPush: pushSender.canPush };
     const isForAll = job.task !== 'welcome' && job.task !== 'copy';
-    const due = transfers.addSection({ ...composed, push }, isForAll);
+    // The pointer to a sealed history has its key.
+    const due = transfers.addSection({ ...composed, push }, isForAll && !areRightsUnknown);
     const filled = job.kind === 'records' ? await composer.fillPadding(due, job.selection) : due;
     const holes = await this.#deps.holeFiller.sectionForLetter(isForAll);
     const pushes = await pushSender.claim(job, filled);

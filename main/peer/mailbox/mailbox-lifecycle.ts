@@ -155,9 +155,13 @@ export class MailboxLifecycle {
       mailStore.requireReceipt('refill');
     }
     // Each letter names the holes.
-    if (this.#deps.holeFiller.holes.length > 0 && damage?.isOpen === true)
+    const { areRightsUnknown, holes } = this.#deps.missingRecords;
+    if (areRightsUnknown || (holes.length > 0 && damage?.isOpen === true))
       mailStore.requireReceipt('due');
     const { durable, metadata } = store.stored;
+    // An earlier start may have dropped the records in letters, while the members' rights were unknown.
+    if (damage?.isOpen === true && !areRightsUnknown && metadata?.stale !== 'damaged')
+      mailStore.requireReceipt('refill');
     if (metadata?.stale === 'damaged' && durable !== null) {
       const uncommitted = new Set(uncommittedOnDisk(durable).map(({ id }) => id));
       mailStore.keepOwnRecords(durable.commitIndex, uncommitted);

@@ -258,6 +258,12 @@ export class Mailbox implements StatusExtension {
     this.#running?.onReadMarkAdvanced();
   }
 
+  /** Has a letter posted soon, also if it has no records. */
+  onLetterDue(): void {
+    this.#mailboxLifecycle.mailStore?.requireReceipt('due');
+    this.#running?.wake();
+  }
+
   /** Resolves once each upload that is due has succeeded or failed. */
   async finishUploads(): Promise<void> {
     if (this.topology.fileServers.length === 0) return;

@@ -33,6 +33,7 @@ import {
   APPROVAL_STATES,
   type AuthenticatedPeer,
   type ConnectionManagerDeps,
+  type FrameKind,
   type Refusal,
 } from './connections.ts';
 import {
@@ -178,7 +179,7 @@ export class ConnectionManager {
    * afterwards: its encoding is cached by object identity.
    */
   send(to: PeerId, frame: ProtocolFrame): void {
-    const connection = this.#established.get(to)?.connection;
+    const connection = this.#connectionFor(to, frame.kind);
     connection?.send(this.#bytesOf(frame));
     // A FETCH is flushed at once, so that the other peer prepares the next batch while this peer still applies the last one.
     // So is a heartbeat: one that announces a burst must not share a TLS record with it.
@@ -192,7 +193,7 @@ export class ConnectionManager {
 
   /** Like {@link send}, for a subprotocol's frame. */
   sendFrame(to: PeerId, subprotocol: number, content: Uint8Array): void {
-    this.#established.get(to)?.connection.send(subprotocolFrame(subprotocol, content));
+    this.#connectionFor(to, subprotocol)?.send(subprotocolFrame(subprotocol, content));
   }
 
   /**
@@ -200,7 +201,7 @@ export class ConnectionManager {
    * was dropped.
    */
   sendFrameAndWait(to: PeerId, subprotocol: number, content: Uint8Array): Promise<boolean> {
-    const connection = this.#established.get(to)?.connection;
+    const connection = this.#connectionFor(to, subprotocol);
     return connection?.sendFrameAndWait(subprotocol, content) ?? Promise.resolve(false);
   }
 
@@ -212,9 +213,13 @@ export class ConnectionManager {
   /** Sends an ephemeral frame to one connected peer, or to all. */
   sendEphemeral(ephemeral: EphemeralFrame, to?: PeerId): void {
     const bytes = writeFrameHeader(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
-    for (const [id, { connection }] of this.#established) {
-      if (to === undefined || id === to) connection.send(bytes);
-    }
+    for (const id of to === undefined ? this.#established.keys() : [to])
+      this.#connectionFor(id, 'ephemeral')?.send(bytes);
+  }
+
+  /** Undefined if the peer is not connected, or such a frame may not be sent. */
+  #connectionFor(to: PeerId, kind: FrameKind): Connection | undefined {
+    return this.#deps.maySend?.(kind) === false ? undefined : this.#established.get(to)?.connection;
   }
 
   /** Bytes queued for this peer; 0 if it is not connected. */

@@ -220,7 +220,12 @@ export interface ConnectionManagerDeps {
   readonly features: Features;
   /** Whether the HELLO says that this peer has stopped. */
   readonly hasStopped?: () => boolean;
+  /** A frame for which this returns false is dropped. */
+  readonly maySend?: (kind: FrameKind) => boolean;
   /** Frame handlers by subprotocol. Frames of other subprotocols are ignored. */
   readonly frames: ReadonlyMap<number, SubprotocolFrameHandler>;
   readonly logger: Logger;
 }
+
+/** A protocol frame's kind, a subprotocol's number, or any ephemeral frame. */
+export type FrameKind = ProtocolFrame['kind'] | number | 'ephemeral';

@@ -7,6 +7,7 @@ import { decodeSubscription, type Subscription } from '../../../shared/push/subs
 import type { SealedSubscription } from '../../../shared/push/directory.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { MissingRecords } from '../group/missing-records.ts';
 import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
@@ -21,6 +22,7 @@ export interface PushRecipientsDeps extends Pick<
   MailTopologyDeps,
   'directories' | 'group' | 'status'
 > {
+  readonly missingRecords: Pick<MissingRecords, 'areRightsUnknown'>;
   readonly mail: MailPushState;
   /** See `PeerOptions.mayEndAbruptly`. */
   readonly mayEndAbruptly: boolean;
@@ -67,6 +69,7 @@ export class PushRecipients {
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
     const { directories, group, mail, topology } = this.#deps;
+    if (this.#deps.missingRecords.areRightsUnknown) return null;
     if (!group.roster.isCurrentMember(key) || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.fromJoinRequests.get(key) ?? null;

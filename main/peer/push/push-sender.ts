@@ -57,7 +57,7 @@ const LATE_MS_MAX = 3 * DAY_MS;
 
 export interface PushSenderDeps extends Pick<
   PushRecipientsDeps,
-  'directories' | 'group' | 'mayEndAbruptly' | 'readReceipts' | 'status'
+  'directories' | 'group' | 'mayEndAbruptly' | 'missingRecords' | 'readReceipts' | 'status'
 > {
   readonly guard: Guard;
   readonly history: PushRecordTrackerDeps['history'];

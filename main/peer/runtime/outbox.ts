@@ -36,6 +36,8 @@ export interface SendCompletion {
 export interface OutboxOwner {
   /** True once the peer is leaving or closed. */
   readonly rejectsCommands: () => boolean;
+  /** Why the user can't write a record of this type now; null if they can. */
+  readonly refusalOf?: (type: number) => PeerError | null;
   /** Must schedule a call of {@link Outbox.flush}. */
   readonly onQueued: () => void;
   readonly personOf: (device: PeerKey) => PersonKey;
@@ -107,11 +109,11 @@ export class Outbox {
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     completion: SendCompletion,
   ): void {
-    if (this.#owner.rejectsCommands()) {
-      this.#reject(completion, CLOSED_BEFORE_STORED);
-      return;
-    }
     const { content, formerId, salt, type } = unsigned;
+    const refusal = this.#owner.rejectsCommands()
+      ? CLOSED_BEFORE_STORED
+      : (this.#owner.refusalOf?.(type) ?? null);
+    if (refusal !== null) return this.#reject(completion, refusal);
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { sentAt, type, content, salt, formerId }, completion });

@@ -21,23 +21,18 @@ import { removeSetAside } from '../data-folder/heal.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
-import type { HoleFiller } from './hole-filler.ts';
 
 /** Time for the connected members to submit what they hold, and for the leader to order it. */
 const SUBMISSIONS_AWAITED_MS = 15_000;
 
-export interface HealingDeps extends GroupParts {
-  readonly holeFiller: Pick<HoleFiller, 'isOutdated'>;
-}
-
 export class Healing implements MessageListener, StatusExtension {
   readonly wantsPlainTexts = false;
-  readonly #deps: HealingDeps;
+  readonly #deps: GroupParts;
   #stage: 'waiting' | 'ending' | 'ended' = 'waiting';
   /** Once it has ended: a message that has left no hole has not come back. */
   #hasLost = false;
 
-  constructor(deps: HealingDeps) {
+  constructor(deps: GroupParts) {
     const { checkedOptions, metadata, outbox, recovery } = (this.#deps = deps);
     // A record may apply to its author's next one, as a topic assignment does. If that one is lost, this record takes its place.
     if (metadata.current.stale === 'damaged' && (recovery.current.damage?.lost ?? []).length > 0)
@@ -87,7 +82,9 @@ export class Healing implements MessageListener, StatusExtension {
   #hasCaughtUp(): boolean {
     const { conflict, damage, doubt } = this.#deps.recovery.current;
     if (damage?.isOpen !== true || doubt !== null || conflict !== null) return false;
-    return !this.#deps.holeFiller.isOutdated && isLevelWithPeers(this.#deps.status.current());
+    const { missingRecords, status } = this.#deps;
+    if (missingRecords.isOutdated || missingRecords.areRightsUnknown) return false;
+    return isLevelWithPeers(status.current());
   }
 
   /** This device's records that follow one that the damage has cost it. */

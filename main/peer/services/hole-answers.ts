@@ -2,7 +2,8 @@
 import type { LogSegment } from '../../../shared/protocol/wire/log-segment.ts';
 import { type Entry, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { framedBytes, groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
-import { isHole, type SeqRange } from '../../../shared/holes/holes.ts';
+import { isHole } from '../../../shared/holes/holes.ts';
+import { type SeqRange } from '../../../shared/util/seq-ranges.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { sha256 } from '../keys/identity.ts';
 

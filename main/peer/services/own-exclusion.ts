@@ -12,7 +12,7 @@ const ASKING_MS = { open: 10 * 60_000, ending: 5_000 };
 
 type OwnExclusionDeps = Pick<
   GroupParts,
-  'directories' | 'group' | 'lifecycle' | 'options' | 'runner'
+  'directories' | 'group' | 'lifecycle' | 'missingRecords' | 'options' | 'runner'
 >;
 
 export class OwnExclusion {
@@ -60,6 +60,8 @@ export class OwnExclusion {
     const decoded = decodeExclusionEvidence(bytes);
     if (decoded === null) return false;
     const { isFinal, message, vouchers = [] } = decoded;
+    // Its author may be an admin whose own removal is missing here.
+    if (!isFinal && this.#deps.missingRecords.areRightsUnknown) return true;
     const newVouchers = vouchers.filter(
       (voucher) =>
         roster.lacksProofRecord(voucher) &&

@@ -10,6 +10,7 @@ import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { Healing } from './healing.ts';
 import type { HoleFiller } from './hole-filler.ts';
+import type { MemberConfirmation } from './member-confirmation.ts';
 import type { OwnExclusion } from './own-exclusion.ts';
 import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
@@ -31,6 +32,7 @@ export interface ServiceParts extends GroupParts {
   readonly forkAnnouncements: ForkAnnouncements;
   readonly healing: Healing;
   readonly holeFiller: HoleFiller;
+  readonly memberConfirmation: MemberConfirmation;
   readonly ownExclusion: OwnExclusion;
   readonly readReceipts: ReadReceipts;
   readonly recentExchange: RecentMessagesExchange;

@@ -12,7 +12,12 @@ import {
   type Position,
 } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf, deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
-import { deletingAdminIn, deletionIn, erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import {
+  adminDeletionIn,
+  deletingAdminIn,
+  deletionIn,
+  erasureTargetsOf,
+} from '../../../shared/record/erasure.ts';
 import { chainedPart, isErased } from '../../../shared/record/record.ts';
 import { isRetiredAt } from '../../../shared/record/roster/rulings.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
@@ -25,7 +30,16 @@ export const RESTORE_REQUEST = 2 ** 31 - 1;
 
 export interface VoidErasuresDeps extends Pick<
   GroupParts,
-  'erasures' | 'group' | 'guard' | 'history' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner'
+  | 'detachedMessages'
+  | 'erasures'
+  | 'group'
+  | 'guard'
+  | 'history'
+  | 'lifecycle'
+  | 'missingRecords'
+  | 'network'
+  | 'onlinePeers'
+  | 'runner'
 > {
   readonly files: Pick<FileSharing, 'onMessageRestored'>;
 }
@@ -41,6 +55,8 @@ export class VoidErasures implements MessageListener {
   readonly #deps: VoidErasuresDeps;
   /** The records that may have an unjustified tombstone, and have not been looked up yet. */
   readonly #unchecked = new Set<MessageId>();
+  /** The seqs of the tombstones whose deletion may be among the records that this log lacks. */
+  readonly #undecided = new Map<MessageId, Seq>();
   readonly #wanted = new Map<MessageId, Tombstone>();
   /** The targets of the deletions that have arrived during a look-up; null between look-ups. */
   #deletedMeanwhile: Set<MessageId> | null = null;
@@ -55,6 +71,7 @@ export class VoidErasures implements MessageListener {
     if (stage === 'final' && this.#lacksAdminDeletion(message)) this.#unchecked.add(message.id);
     for (const target of erasureTargetsOf(message.body)) {
       if (this.#deps.group.roster.adminDeletions.has(target)) this.#unchecked.delete(target);
+      else if (stage === 'final' && adminDeletionIn(message.body)) this.#unchecked.add(target);
       if (this.#isByRetiredDevice(message)) {
         if (stage === 'final') this.#unchecked.add(target);
       } else this.#deletedMeanwhile?.add(target);
@@ -81,6 +98,11 @@ export class VoidErasures implements MessageListener {
   }
 
   afterTurn(): void {
+    for (const [id, seq] of this.#undecided) {
+      if (this.#deps.missingRecords.exists(false, seq) === 'unknown') continue;
+      this.#undecided.delete(id);
+      this.#unchecked.add(id);
+    }
     if (this.#unchecked.size === 0 || this.#deletedMeanwhile !== null) return;
     if (this.#deps.runner.isCaughtUp) this.#deps.guard(() => this.#lookUp());
   }
@@ -94,9 +116,11 @@ export class VoidErasures implements MessageListener {
     const stillDeleted = await this.#validlyDeletedAmong(found);
     this.#deletedMeanwhile = null;
     for (const tombstone of found) {
-      const { id } = tombstone.entry;
+      const { id, seq } = tombstone.entry;
+      const isDeleted = this.#deps.missingRecords.exists(stillDeleted.has(id), seq);
       if (deleted.has(id)) this.#unchecked.add(id);
-      else if (!stillDeleted.has(id)) this.#wanted.set(id, tombstone);
+      else if (isDeleted === 'no') this.#wanted.set(id, tombstone);
+      else if (isDeleted === 'unknown') this.#undecided.set(id, seq);
     }
     for (const peer of this.#deps.onlinePeers.connected.keys()) this.#ask(peer);
     this.afterTurn();
@@ -116,13 +140,16 @@ export class VoidErasures implements MessageListener {
 
   /** A member that is behind must not bring back what its author has deleted too, or the same device before it was retired. */
   async #validlyDeletedAmong(found: readonly Tombstone[]): Promise<ReadonlySet<MessageId>> {
-    const { group, history, runner } = this.#deps;
+    const { detachedMessages, group, history, runner } = this.#deps;
     const deleted = new Set<MessageId>();
     if (found.length === 0) return deleted;
     const owners = new Map(found.map(({ entry }) => [entry.id, group.personOf(entry.author)]));
     for (const { author, payload } of history.pending((body) => deletionTargetOf(body) !== null))
       if (payload.kind === 'deletion' && owners.get(payload.message) === author)
         deleted.add(payload.message);
+    // Damage can make an admin's deletion pending again. Its targets are looked up anew if it proves void.
+    for (const { body } of [...(history.snapshot()?.uncommitted ?? []), ...detachedMessages.all()])
+      if (adminDeletionIn(body) !== null) for (const id of erasureTargetsOf(body)) deleted.add(id);
     const rulings = group.roster.rulingsFrom(1);
     for await (const entries of history.all('control-records', runner.commitIndex)) {
       for (const entry of entries) {

@@ -25,7 +25,8 @@ const CHECKED_PAGES_MAX = 16_384;
 
 /** The checks that must pass before the peer relies on its log. */
 export function checkAtOpening(db: SqlDatabase): string | null {
-  return checkState(db) ?? checkPending(db) ?? checkKnown(db) ?? checkTail(db) ?? checkPages(db);
+  const checks = [checkState, checkPending, checkKnown, checkTail, checkReplayed, checkPages];
+  return checks.reduce<string | null>((damage, check) => damage ?? check(db), null);
 }
 
 /**
@@ -100,6 +101,27 @@ function checkTail(db: SqlDatabase): string | null {
   const last = loadLastSeq(db);
   const from = Math.max(1, last - CHECKED_AT_OPENING + 1);
   return last === 0 ? null : checkChain(db, from, last);
+}
+
+/**
+ * Checks the older records from which the roster is derived. The replay would take a damaged removal for a forged one, and skip it until the
+ * background check gets there. The index names such a record also if its type is damaged.
+ */
+function checkReplayed(db: SqlDatabase): string | null {
+  const rows = db
+    .prepare(
+      `SELECT ${LOG_COLUMNS}, (SELECT hash FROM log AS before WHERE before.seq = entry.seq - 1)
+       FROM log AS entry WHERE seq IN
+         (SELECT seq FROM log INDEXED BY log_acts WHERE ${IS_REPLAYED} AND seq BETWEEN 2 AND ?)`,
+    )
+    .raw()
+    .iterate(loadLastSeq(db) - CHECKED_AT_OPENING) as IterableIterator<[...LogRow, Uint8Array]>;
+  for (const row of rows) {
+    const previous = row.pop();
+    if (!(previous instanceof Uint8Array) || !followsFrom(previous, row as unknown as LogRow))
+      return `entry ${row[0]} does not match its hash`;
+  }
+  return null;
 }
 
 /**

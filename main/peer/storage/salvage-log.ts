@@ -11,7 +11,10 @@ import {
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { remainsOf } from '../../../shared/holes/damaged-rows.ts';
 import { holeAt, isHole } from '../../../shared/holes/holes.ts';
+import { type SeqRange, withSeq } from '../../../shared/util/seq-ranges.ts';
+import { sentDeletionIn } from '../../../shared/record/erasure.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash, RecordVerifier } from '../record/verification.ts';
 import { isValidLogRow, LOG_COLUMN_COUNT, type LogRow } from './log-row.ts';
@@ -33,8 +36,14 @@ export interface LogSurvey {
   readonly lastSeq: Seq;
   /** The ids of the final messages that are not kept, as far as the index of ids or the damaged rows tell them. */
   readonly lostIds: ReadonlyMap<Seq, MessageId>;
-  /** The signed messages of the rows that are not kept, in log order. */
+  /** The signed messages of the rows that are not kept, in log order, and the deletions that only tombstones still have. */
   readonly unplaced: readonly Message[];
+  /** The lost entries that may have taken a right away, as far as their remains tell. */
+  readonly suspects: readonly SeqRange[];
+  /** The lost entries that were tombstones. */
+  readonly erased: readonly Seq[];
+  /** The messages of the damaged rows. */
+  readonly damaged: readonly Message[];
 }
 
 export class LogSalvage {
@@ -56,7 +65,9 @@ export class LogSalvage {
     const lostIds = new Map<Seq, MessageId>();
     const keptSeqs = new Set<Seq>();
     const keptIds = new Set<MessageId>();
-    const unplaced: Message[] = [];
+    const signed: Entry[] = [];
+    const damaged: Entry[] = [];
+    const deletions = new Map<MessageId, Message>();
     let lastSeq = 0;
     for await (const { entry, kind } of this.#findings()) {
       const { id, seq } = entry;
@@ -64,18 +75,53 @@ export class LogSalvage {
         lastSeq = seq;
         keptSeqs.add(seq);
         keptIds.add(id);
-      } else if (entry.kind === 'message') {
-        lostIds.set(seq, id);
-        if (this.#isSigned(entry)) unplaced.push(messageOf(entry));
+        deletions.delete(id);
+        const deletion = sentDeletionIn(sha256, this.#origin, entry);
+        if (deletion !== null && !keptIds.has(deletion.id)) deletions.set(deletion.id, deletion);
+        continue;
       }
+      if (entry.kind === 'message') lostIds.set(seq, id);
+      (entry.kind === 'message' && this.#isSigned(entry) ? signed : damaged).push(entry);
     }
     // The index lies on other pages, so it is more likely to be right than a damaged row.
     for await (const [seq, id] of this.#indexedIds()) if (!keptSeqs.has(seq)) lostIds.set(seq, id);
+    const remains = this.#judgeRemains({ damaged, keptSeqs, lostIds, signed });
+    // A hole may be such a deletion, and then gets it back from the tombstone. One that was cut off with the end is sent again.
+    const cutOff = [...lostIds].flatMap(([seq, id]) => (seq > lastSeq && deletions.get(id)) || []);
+    const unplaced = [
+      ...signed.map(messageOf),
+      ...(keptSeqs.size === lastSeq ? deletions.values() : cutOff),
+    ];
     for (const [seq, id] of lostIds) {
       if (seq > mark || keptSeqs.has(seq) || keptIds.has(id)) lostIds.delete(seq);
       else keptIds.add(id);
     }
-    return { lastSeq, lostIds, unplaced };
+    return { lastSeq, lostIds, unplaced, damaged, ...remains };
+  }
+
+  /** A lost entry is a suspect unless its row shows that it took no right away, and neither index contradicts that. */
+  #judgeRemains(rows: {
+    readonly damaged: readonly Entry[];
+    readonly signed: readonly Entry[];
+    readonly keptSeqs: ReadonlySet<Seq>;
+    readonly lostIds: ReadonlyMap<Seq, MessageId>;
+  }): Pick<LogSurvey, 'erased' | 'suspects'> {
+    const { damaged, keptSeqs, lostIds, signed } = rows;
+    const spareSeqs = new Set(this.#found.spareEntries.map(({ rowid }) => rowid));
+    const isInPlace = ({ id, kind, seq }: Entry): boolean =>
+      !keptSeqs.has(seq) && (kind !== 'message' || lostIds.get(seq) === id);
+    const harmless = damaged.filter(
+      (row) => isInPlace(row) && !spareSeqs.has(row.seq) && remainsOf(row) !== 'unknown',
+    );
+    // A signed record takes effect as a pending one.
+    const known = new Set([...signed.filter(isInPlace), ...harmless].map(({ seq }) => seq));
+    const hasExisted = (seq: Seq): boolean =>
+      seq <= this.#found.state.mark || [keptSeqs, lostIds, known].some((seqs) => seqs.has(seq));
+    let suspects: readonly SeqRange[] = [];
+    for (let seq = 1; hasExisted(seq); seq++)
+      if (!keptSeqs.has(seq) && !known.has(seq)) suspects = withSeq(suspects, seq);
+    const erased = harmless.flatMap((row) => (remainsOf(row) === 'tombstone' ? row.seq : []));
+    return { suspects, erased };
   }
 
   /** The new log, from entry 1 to `lastSeq`. */

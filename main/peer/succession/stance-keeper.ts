@@ -137,6 +137,7 @@ export class StanceKeeper implements StatusExtension {
       activeAt: (device) => mailbox.activeAt(device),
       isAuthorised: (device) => group.roster.isAuthorised(device),
       mayFillHole: this.#deps.holeFiller.mayBeFilledBy,
+      areRightsUnknown: this.#deps.missingRecords.areRightsUnknown,
       mail: mailbox.reading,
       isCaughtUp,
       forks: forkAnnouncements.observe(handover?.successor ?? null),

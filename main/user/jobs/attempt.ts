@@ -22,6 +22,7 @@ export const WAITING = { kind: 'waiting' } as const;
 const REFUSALS: readonly PeerError['code'][] = ['BAD_COMMAND', 'BAD_OPTION', 'REMOVED', 'TOO_LONG'];
 
 const PASSING_REASONS: readonly PeerError['reason'][] = [
+  'members-unconfirmed',
   'needed-for-quorum',
   'not-listening',
   'read-failed',

@@ -6,7 +6,6 @@ import type { PasskeyView, RecoveryView } from '../../../shared/ipc/recovery.ts'
 import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
-import { mayLackRecords } from '../../../shared/status/peer.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -226,7 +225,7 @@ export class RecoveryService {
     for (const group of open) await revokeRecoveryInvites(group, (key) => invites.includes(key));
     if (open.flatMap(recoveryInvitesIn).some(({ key }) => invites.includes(key))) return LATER;
     // A log that lacks records may lack the invite.
-    if (open.some(({ status }) => mayLackRecords(status))) return LATER;
+    if (open.some(({ status }) => status.mayLackRecords === true)) return LATER;
     return open.length < this.#deps.manager.membershipsIn(origin).length ? WAITING : DONE;
   }
 

@@ -61,7 +61,7 @@ const OnlyAdminDialog = lazy(async () => ({
 }));
 
 /** Dialogs that continue another dialog or a notice, and so are no commands. */
-type Step = 'always-on' | 'fork' | 'restore-passkey';
+type Step = 'always-on' | 'confirm-members' | 'fork' | 'restore-passkey';
 
 /** The dialogs that take no prop but `onClose`. Each must be a command, which the palette finds, or a {@link Step}. */
 const SIMPLE_DIALOGS = {
@@ -70,6 +70,9 @@ const SIMPLE_DIALOGS = {
   })),
   status: StatusDialog,
   fork: lazy(async () => ({ default: (await import('../groups/fork-dialog.tsx')).ForkDialog })),
+  'confirm-members': lazy(async () => ({
+    default: (await import('../invite/confirm-members-dialog.tsx')).ConfirmMembersDialog,
+  })),
   reach: lazy(async () => ({
     default: (await import('../reach/reach-dialog.tsx')).ReachDialog,
   })),

@@ -26,6 +26,7 @@ import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
 import { ConflictNotice } from '../groups/conflict-notice.tsx';
 import { StallNotice } from '../groups/stall-notice.tsx';
+import { UnconfirmedNotice } from '../groups/unconfirmed-notice.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { LostDeviceNotice } from '../lost-devices/lost-device-notice.tsx';
 import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
@@ -71,6 +72,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </Banner>
       )}
       <ForkNotice />
+      <UnconfirmedNotice />
       <ConflictNotice />
       {healing === 'fetching' ? <HealingNotice mayFork={isStale} /> : isStale && <StaleNotice />}
       {healing === 'done' && <MendedNotice text={t.fork.healing[healed]} />}

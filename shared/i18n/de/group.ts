@@ -157,6 +157,37 @@ export const group = {
         'Die Unterhaltung auf diesem Gerät war beschädigt. Ein Teil ist nicht zurückgekommen. Die Unterhaltung zeigt, wo er fehlt.',
       lost: 'Die Unterhaltung auf diesem Gerät war beschädigt. Mindestens eine der neuesten Nachrichten ist nicht zurückgekommen. Sieh nach, ob alles da ist, was du zuletzt geschrieben hast.',
     },
+    unconfirmed: {
+      waits:
+        'Die Unterhaltung auf diesem Gerät war beschädigt, darum weiß es nicht, ob jemand entfernt wurde. Nachrichten warten, bis ein Mitglied das Fehlende zurückgibt oder ein Admin bestätigt, wer dazugehört.',
+      mayConfirm:
+        'Die Unterhaltung auf diesem Gerät war beschädigt, darum weiß es nicht, ob jemand entfernt wurde. Nachrichten warten, bis ein Mitglied das Fehlende zurückgibt oder du bestätigst, wer dazugehört.',
+      others: (names: string) =>
+        `Ein beschädigtes Gerät von ${names} weiß nicht, ob jemand entfernt wurde. Es bekommt erst wieder Nachrichten, wenn ein Admin bestätigt, wer dazugehört.`,
+      confirmedBy: (names: string) =>
+        `Dieses Gerät war beschädigt und weiß nicht, wer noch Admin ist. Die Mitglieder wurden von ${names} bestätigt. Mach nur weiter, wenn du weißt, dass die Person Admin ist.`,
+      accept: (name: string) => `${name} ist Admin`,
+      check: 'Mitglieder prüfen…',
+      refused: 'Das geht erst, wenn die Mitglieder bestätigt sind.',
+      dialog: {
+        title: 'Wer gehört dazu?',
+        body: 'Durch den Schaden kann verloren sein, dass jemand entfernt oder ein Link zurückgezogen wurde. Nimm den Haken bei allen weg, die entfernt wurden, und bei allem, was zurückgezogen wurde. Was angehakt bleibt, behält seine Rechte.',
+        nothing: 'Es gibt niemanden, den du entfernen könntest, und keinen offenen Link.',
+        sections: {
+          remove: 'Mitglieder',
+          dismiss: 'Admins',
+          retire: 'Geräte',
+          revoke: 'Offene Links',
+        },
+        firstDevice: 'Erstes Gerät',
+        linked: (when: string) => `Hinzugefügt: ${when}`,
+        forDevice: {
+          link: 'Für ein weiteres Gerät',
+          recovery: 'Wiederherstellungsdatei oder Passkey',
+        },
+        confirm: 'So stimmt es',
+      },
+    },
     repair: 'Reihenfolge übernehmen',
     repaired:
       'Dieses Gerät folgt jetzt der Reihenfolge der Gruppe. Nachrichten, die es nur hier gab, bekommen neue Nummern.',

@@ -164,6 +164,29 @@ export const group = {
         'The conversation on this device was damaged. A part of it has not come back. The conversation shows where.',
       lost: 'The conversation on this device was damaged. One or more of the newest messages have not come back. Check whether all that you wrote last is there.',
     },
+    unconfirmed: {
+      waits:
+        'The conversation on this device was damaged, so it can’t tell whether somebody was removed. Messages wait until a member has given back what is missing, or an admin has confirmed who belongs here.',
+      mayConfirm:
+        'The conversation on this device was damaged, so it can’t tell whether somebody was removed. Messages wait until a member has given back what is missing, or you have confirmed who belongs here.',
+      others: (names: string) =>
+        `A damaged device of ${names} can’t tell whether somebody was removed. It gets no messages until an admin has confirmed who belongs here.`,
+      confirmedBy: (names: string) =>
+        `This device was damaged, and can’t tell who is still an admin. The members were confirmed by ${names}. Go on only if you know that they are one.`,
+      accept: (name: string) => `${name} is an admin`,
+      check: 'Check the members…',
+      refused: 'That has to wait until the members are confirmed.',
+      dialog: {
+        title: 'Who belongs here?',
+        body: 'A removal, or the end of a link, may have been lost with the damage. Untick everybody who was removed, and everything that was taken back. What stays ticked keeps its rights.',
+        nothing: 'There is nobody whom you could remove, and no open link.',
+        sections: { remove: 'Members', dismiss: 'Admins', retire: 'Devices', revoke: 'Open links' },
+        firstDevice: 'First device',
+        linked: (when: string) => `Added ${when}`,
+        forDevice: { link: 'For another device', recovery: 'Recovery file or passkey' },
+        confirm: 'That is right',
+      },
+    },
     repair: 'Use the group’s order',
     repaired:
       'This device now follows the group’s order. Messages that the group lacked get new numbers.',

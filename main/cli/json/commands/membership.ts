@@ -1,12 +1,13 @@
 /** JSON commands for names, invites and members. Invites and members are identified by their public keys. */
 import * as v from 'valibot';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
-import { INVITE_USES_MAX, type InviteView } from '../../../../shared/model.ts';
-import { ok } from '../../../../shared/util/result.ts';
+import { INVITE_USES_MAX, type InviteView, type PeerError } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/util/result.ts';
 import { clubUrlOf } from '../../invite-url.ts';
 import {
   fieldlessCommand,
   jsonCommand,
+  type JsonCommandContext,
   type JsonCommandTable,
   recordCommand,
   replyWith,
@@ -23,6 +24,17 @@ const BAD_ADMIN = '"admin" needs the key of a "member"';
 
 /** `revoke`, `remove` and `admin` all validate `endsInvites` and `on`, even where they ignore the value. */
 const endsInvites = v.optional(v.boolean('"endsInvites" is true or false'), false);
+
+const BAD_KEYS = '"remove", "dismiss", "retire" and "revoke" are lists of keys';
+const keys = v.optional(v.array(v.string(BAD_KEYS), BAD_KEYS), []);
+
+function replyConfirmed(
+  outcome: Promise<Result<null, PeerError>>,
+  context: JsonCommandContext,
+): Promise<void> {
+  const reply = outcome.then((settled) => (settled.ok ? ok({}) : settled));
+  return replyWith('confirmed', reply, context);
+}
 
 function withUrl(invite: InviteView): InviteView & { readonly url?: string } {
   const url = clubUrlOf(invite.link);
@@ -70,6 +82,15 @@ export function jsonMembershipCommands(): JsonCommandTable {
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),
       ({ endsInvites, member }, { peer }) =>
         peer.membership.removeMember({ who: member, revokesInvites: endsInvites }),
+    ),
+    'confirm-members': jsonCommand(
+      v.object({ remove: keys, dismiss: keys, retire: keys, revoke: keys }),
+      (corrections, context) =>
+        replyConfirmed(context.peer.confirmation.confirmMembers(corrections), context),
+    ),
+    'accept-members': jsonCommand(
+      v.object({ admin: stringField('"accept-members" needs the key of an "admin"') }),
+      (fields, context) => replyConfirmed(context.peer.confirmation.acceptMembers(fields), context),
     ),
     admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),

@@ -28,6 +28,7 @@ function request() {
 test('the last of 25 devices waits for its turn, except with a request that it finds at its start', async () => {
   const onAdmitted = vi.fn();
   const admitter = new MailAdmitter({
+    missingRecords: { areRightsUnknown: false },
     runner: { commitIndex: 1, isCaughtUp: true },
     group: {
       protocol: 5,

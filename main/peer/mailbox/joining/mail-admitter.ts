@@ -39,7 +39,7 @@ const LIVE_REQUEST_AGE_MS_MAX = 60_000;
 
 export interface MailAdmitterDeps extends Pick<
   GroupParts,
-  'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner'
+  'directories' | 'group' | 'missingRecords' | 'onlinePeers' | 'outbox' | 'runner'
 > {
   readonly approvals: Pick<Approvals, 'receive' | 'withdraw'>;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
@@ -113,7 +113,7 @@ export class MailAdmitter {
     this.#deps = deps;
   }
 
-  /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
+  /** Updates the watched tags, and returns them. A peer without the history admits nobody, and nor does one whose invites may have ended. */
   tags(): readonly string[] {
     const { group, mailStore, runner } = this.#deps;
     const { knownGroup, roster } = group;
@@ -129,9 +129,10 @@ export class MailAdmitter {
     this.#openInvites = new Set(open.map(({ key }) => key));
     const ended = invites.filter(({ key }) => !this.#openInvites.has(key));
     const lineage = knownGroup === null ? [] : lineageOf(knownGroup);
-    const newest = hasHistory
-      ? [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)]
-      : [];
+    const newest =
+      hasHistory && !this.#deps.missingRecords.areRightsUnknown
+        ? [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)]
+        : [];
     const rendezvousFor = (invite: InviteState): readonly WatchedRendezvous[] => {
       const { approvalBox: box, approvalSecret: boxSecret, key: inviteKey } = invite;
       return (
