@@ -387,6 +387,8 @@ export interface SafetyNumber {
   readonly digits: readonly string[];
   /** The safety number as nine English words. */
   readonly words: readonly string[];
+  /** The place of this device's person on the list that the number covers, from 1 (safety-check.ts). */
+  readonly place: number;
 }
 
 /** Errors that stop the peer. */

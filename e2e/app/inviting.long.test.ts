@@ -80,15 +80,17 @@ test('members compare their safety number', async () => {
   await settled([ada, eve], { leader: 9, connected: 3 });
   await ben.statusWhere('Ben knows Eve', ({ members }) => members.some(({ id }) => id === 3));
   ben.send({ cmd: 'group-code' });
-  const { digits } = await ben.event('group-code');
+  const { digits, place } = await ben.event('group-code');
   await ada.chooseInGroupMenu(t.people.compare);
   const shown = await ada.page.getByRole('list', { name: t.safetyNumber.digits }).innerText();
   expect(shown.split(/\s+/)).toEqual(digits);
+  await ada.choose(t.safetyNumber.withWhom, 'Ben');
+  await ada.page.getByText(t.safetyNumber.check('Ben', place)).waitFor();
   await ada.saveScreenshots('compare');
   await ada.page.getByRole('button', { name: t.safetyNumber.isSame }).click();
-  await ada.page.getByText(t.safetyNumber.done).waitFor();
+  await ada.page.getByText(t.safetyNumber.done('Ben')).waitFor();
   await ada.page.keyboard.press('Escape');
-  expect(await ada.page.getByLabel(t.people.compared, { exact: true }).count()).toBe(2);
+  expect(await ada.page.getByLabel(t.people.compared, { exact: true }).count()).toBe(1);
 });
 
 test('an admin removes a member, hides a message, and appoints another admin', async () => {

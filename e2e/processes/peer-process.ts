@@ -117,7 +117,7 @@ export type JsonEvent =
       readonly text: string;
       readonly n: number;
     }
-  | { readonly event: 'group-code'; readonly digits: readonly string[] }
+  | { readonly event: 'group-code'; readonly digits: readonly string[]; readonly place: number }
   | { readonly event: 'findings'; readonly findings: readonly object[]; readonly ref?: unknown }
   | { readonly event: 'progress'; readonly at: number; readonly target: number }
   | {

@@ -15,6 +15,7 @@ import type {
 import type { PersonInGroup } from '../../shared/ipc/people.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { MessageId, PeerError, PersonKey, Seq, TopicId } from '../../shared/model.ts';
+import type { Comparison } from '../../shared/safety-check.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -56,7 +57,8 @@ export type DialogState =
   | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' | 'status' }
   | { readonly kind: 'settings'; readonly page?: SettingsPage }
   | { readonly kind: 'confirm-members' }
-  | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'reach' }
+  | { readonly kind: 'always-on' | 'gallery' | 'fork' | 'reach' }
+  | { readonly kind: 'safety-number'; readonly who?: PersonKey }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }
   | { readonly kind: 'bookmarks' | 'mentions' | 'profile' }
@@ -203,8 +205,8 @@ export interface ChatState {
   readonly presence: PresenceView;
   /** The mailbox's delivery state for the user's recent messages. */
   readonly deliveries: readonly MailDelivery[];
-  /** Persons whose keys the user has verified on this computer, by comparing the safety number. */
-  readonly verifiedKeys: readonly PersonKey[];
+  /** The user's safety checks on this device. `hasShield` says what they prove. */
+  readonly comparisons: readonly Comparison[];
   readonly bookmarks: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
   /** The message that this window sent last; null before the first. */

@@ -130,9 +130,9 @@ function createActions(requests: IpcRequests, store: StateStore) {
         if (file !== null) store.apply({ kind: 'file-changed', payload: file });
       }),
     confirmSafetyNumber: async (args) => {
-      const verifiedKeys = await requests.confirmSafetyNumber(args);
-      if (verifiedKeys !== null) store.setFields({ verifiedKeys });
-      return verifiedKeys;
+      const comparisons = await requests.confirmSafetyNumber(args);
+      if (comparisons !== null) store.setFields({ comparisons });
+      return comparisons;
     },
     setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;

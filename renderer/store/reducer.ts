@@ -84,7 +84,7 @@ export type ChatEvent =
 export type PlainFields = Partial<Pick<ChatState, PlainField>>;
 
 type PlainField =
-  | 'verifiedKeys'
+  | 'comparisons'
   | 'scrollRequest'
   | 'dialog'
   | 'discardedRecording'
@@ -108,7 +108,7 @@ const NO_GROUP = {
   conversation: EMPTY_CONVERSATION,
   presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
-  verifiedKeys: [],
+  comparisons: [],
   bookmarks: new Set<MessageId>(),
   attention: INITIAL_ATTENTION,
   lastSent: null,
@@ -357,7 +357,7 @@ function applySnapshot(
   if (snapshot === null)
     return awaitsChat ? { ...state, app } : { ...cleared, phase: { kind: 'start' } };
   const { draft, draftTarget, threadDrafts = [] } = snapshot;
-  const { deliveries = [], phase, presence, status, verifiedKeys, warning } = snapshot;
+  const { deliveries = [], phase, presence, status, comparisons, warning } = snapshot;
   const order = pendingOrderOf(status);
   const conversation = conversationFromSnapshot(snapshot.conversation, snapshot.pending, order);
   // Within the same group, the thread and the search keep their state.
@@ -372,7 +372,7 @@ function applySnapshot(
     presence,
     status,
     topicUnread: { ...NO_GROUP.topicUnread, ...snapshot.topicUnread },
-    verifiedKeys,
+    comparisons,
     warning,
     attention: {
       ...attentionAt(snapshot, conversation),

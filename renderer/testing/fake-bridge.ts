@@ -32,6 +32,7 @@ import type { Tapped } from '../../shared/taps.ts';
 import { ok } from '../../shared/util/result.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
+import { comparisonWith, safetyListOf } from '../../shared/safety-check.ts';
 import { appView, safetyNumber, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
 import type { FileState } from '../../shared/status/peer.ts';
 
@@ -201,8 +202,12 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getProfile: () => answers.profile,
     getContacts: () => answers.contacts,
     getStandings: () => answers.standings,
-    getSafetyNumber: () => answers.code,
-    confirmSafetyNumber: () => [keyOf(1), keyOf(2)],
+    getSafetyNumber: () => ({
+      ...answers.code,
+      persons: safetyListOf(answers.snapshot.status?.members ?? []).map(({ key }) => key),
+      hasListCheck: false,
+    }),
+    confirmSafetyNumber: ({ who }) => [comparisonWith(who, answers.snapshot.status?.members ?? [])],
     runDiagnostics: () => answers.findings,
     probeRelays: () => answers.probes,
     chooseRelays: () => answers.relayChoice,

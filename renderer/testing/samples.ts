@@ -194,6 +194,7 @@ export function inviteView(part: Partial<InviteView> = {}): InviteView {
 
 export function safetyNumber(): SafetyNumber {
   return {
+    place: 1,
     digits: ['40517', '22893', '90116', '73350', '18264', '55071'],
     words: ['basket', 'river', 'hobby', 'lens', 'orbit', 'maple', 'cross', 'tunnel', 'lake'],
   };
@@ -265,7 +266,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     status: status(),
     conversation: conversationOf([]),
     pending: [],
-    verifiedKeys: [],
+    comparisons: [],
     presence: { typing: [], readReceipts: {}, lastSeen, traceSubscribers: [] },
     draft: '',
     draftTarget: null,

@@ -415,6 +415,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     return over({ kind: 'invite' }, { ...talk(1, { status: status({ members }) }), app });
   },
   compare: () => over({ kind: 'safety-number' }),
+  'compare-person': () => over({ kind: 'safety-number', who: keyOf(2) }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
   'person-details': () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.common.details] } }),
   'server-removal': () => serverCard(t.person.remove),
@@ -838,7 +839,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     talk(1234, { status: status({ role: 'candidate', leader: null, established: false }) }),
   belonging: () => ({
     ...talk(14, {
-      verifiedKeys: [keyOf(1), keyOf(2)],
+      comparisons: [{ who: keyOf(2), devices: [keyOf(2)] }],
       status: status({
         members: [
           { ...member(1), voter: true, admin: true },

@@ -19,6 +19,7 @@ import type {
 import type { NotificationLevel } from '../mute.ts';
 import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
+import type { Comparison } from '../safety-check.ts';
 import type { Applicant, OwnApproval } from '../status/applicants.ts';
 import type { Blocks } from '../view/concealment.ts';
 import type { GuestGreeting, MailDelivery } from '../status/mailbox.ts';
@@ -547,8 +548,8 @@ export interface GroupSnapshot {
   readonly presence: PresenceView;
   /** Absent unless the group uses the mailbox. */
   readonly deliveries?: readonly MailDelivery[];
-  /** The persons whose keys the user has verified on this computer. */
-  readonly verifiedKeys: readonly PersonKey[];
+  /** The user's safety checks on this device. */
+  readonly comparisons: readonly Comparison[];
   /** The group's saved messages; absent if there are none. */
   readonly bookmarks?: readonly MessageId[];
   /** Unsent text of the composer in the conversation's topic. */

@@ -57,7 +57,10 @@ test.each<[RequestName, object]>([
   ['startGroup', { name: 'x'.repeat(LINE_LENGTH_MAX + 1) }],
   ['makeInvite', { uses: 65_536 }],
   ['removeMember', { who: 'AB'.repeat(32) }],
-  ['confirmSafetyNumber', { digits: Array.from({ length: 7 }, () => '12345') }],
+  [
+    'confirmSafetyNumber',
+    { digits: Array.from({ length: 7 }, () => '12345'), who: 'a'.repeat(64) },
+  ],
   // A UUID of a version that message ids do not use.
   ['deleteMessage', { message: '01890a5d-ac96-474b-bcce-b302099a8057' }],
   ['findMessages', { messages: Array.from({ length: 101 }, () => message) }],

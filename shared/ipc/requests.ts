@@ -19,6 +19,7 @@ import {
   TIME_MAX,
   type TopicId,
 } from '../model.ts';
+import type { Comparison } from '../safety-check.ts';
 import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { ServerProbe } from '../status/mailbox.ts';
@@ -661,16 +662,27 @@ export const INVITE_REQUESTS = {
 
 /** Handled by main/groups/open-group/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
-  /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
-  getSafetyNumber: groupRequest('transient', {}, orNull<SafetyNumber>),
+  /** The safety number, which two members compare to verify each other's keys; null while the group is not open. */
+  getSafetyNumber: groupRequest(
+    'transient',
+    {},
+    orNull<
+      SafetyNumber & {
+        /** In the order of their places. */
+        readonly persons: readonly PersonKey[];
+        /** A check is stored that names no partner. */
+        readonly hasListCheck: boolean;
+      }
+    >,
+  ),
   /**
-   * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
-   * their keys; null if the safety number has changed meanwhile.
+   * Records that these digits matched on the screen of `who`. Returns all comparisons; null if the safety number has changed
+   * meanwhile, or `who` is no other member.
    */
   confirmSafetyNumber: groupRequest(
     'awaited',
-    { digits: listOf(shortString, 6) },
-    orNull<readonly PersonKey[]>,
+    { digits: listOf(shortString, 6), who: key },
+    orNull<readonly Comparison[]>,
   ),
 };
 

@@ -1,4 +1,5 @@
 /** The terminal's commands for invites and members. */
+import { safetyListOf } from '../../../shared/safety-check.ts';
 import { HOUR_MS } from '../../../shared/util/durations.ts';
 import {
   firstDeviceOf,
@@ -42,9 +43,17 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
   },
   '/invites': listInvites,
   '/compare': (peer) => {
-    const { digits, words } = peer.membership.safetyNumber();
+    const { digits, place, words } = peer.membership.safetyNumber();
     const safetyNumber = `${digits.join(' ')}, or: ${words.join(' ')}`;
-    return [`-- the same on every screen, if nobody is in between: ${safetyNumber}`];
+    const persons = safetyListOf(peer.status().members).map(
+      ({ name }, at) => `${at + 1} ${JSON.stringify(name)}`,
+    );
+    return [
+      `-- the same on every screen, if nobody is in between: ${safetyNumber}`,
+      printable(
+        `-- you are number ${place}; ask the other person for theirs: ${persons.join(', ')}`,
+      ),
+    ];
   },
   '/revoke': ({ devices, membership }, argument) => {
     const chosen =

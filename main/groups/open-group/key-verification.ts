@@ -1,13 +1,14 @@
-/** Verification of the members' keys by comparing the group's safety number. */
+/** Verification of one member's key by comparing the group's safety number with that member. */
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { isAuthorised, type PersonKey } from '../../../shared/model.ts';
-import { personsOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import { comparisonWith, safetyListOf } from '../../../shared/safety-check.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { GroupPreferences } from '../settings/settings-schema.ts';
 
 export interface KeyVerificationDeps {
   readonly peerHandle: PeerHandle;
-  /** Persists the persons whose keys the user has verified. */
-  readonly saveVerifiedKeys: (keys: readonly PersonKey[]) => void;
+  readonly storedChecks: () => Pick<GroupPreferences, 'comparisons' | 'verifiedKeys'> | null;
+  readonly saveComparisons: (comparisons: NonNullable<GroupPreferences['comparisons']>) => void;
 }
 
 export class KeyVerification {
@@ -17,18 +18,26 @@ export class KeyVerification {
     this.#deps = deps;
   }
 
-  getSafetyNumber(): ResponseTo<'getSafetyNumber'> {
-    return this.#deps.peerHandle.memory.membership.safetyNumber();
+  getSafetyNumber(): NonNullable<ResponseTo<'getSafetyNumber'>> {
+    const { peerHandle, storedChecks } = this.#deps;
+    return {
+      ...peerHandle.memory.membership.safetyNumber(),
+      persons: safetyListOf(peerHandle.status().members).map(({ key }) => key),
+      hasListCheck: (storedChecks()?.verifiedKeys ?? []).length > 0,
+    };
   }
 
   confirmSafetyNumber({
     digits,
+    who,
   }: GroupArgs<'confirmSafetyNumber'>): ResponseTo<'confirmSafetyNumber'> {
-    const { peerHandle, saveVerifiedKeys } = this.#deps;
-    if (peerHandle.memory.membership.safetyNumber().digits.join() !== digits.join()) return null;
-    const members = personsOf(peerHandle.status().members).filter(isAuthorised);
-    const verifiedKeys = members.map(({ key }) => key);
-    saveVerifiedKeys(verifiedKeys);
-    return verifiedKeys;
+    const { peerHandle, saveComparisons, storedChecks } = this.#deps;
+    const [current, status] = [this.getSafetyNumber(), peerHandle.status()];
+    const isOther = current.persons.includes(who) && who !== personKeyOf(status);
+    if (!isOther || current.digits.join() !== digits.join()) return null;
+    const others = (storedChecks()?.comparisons ?? []).filter((one) => one.who !== who);
+    const comparisons = [...others, comparisonWith(who, status.members)];
+    saveComparisons(comparisons);
+    return comparisons;
   }
 }

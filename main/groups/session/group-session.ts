@@ -242,7 +242,7 @@ export class GroupSession {
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.#context.groupSettings?.verifiedKeys ?? [],
+      comparisons: this.#context.groupSettings?.comparisons ?? [],
       ...(bookmarks.length > 0 && { bookmarks }),
       unread: conversation?.unread.inView ?? null,
       ...(topicUnread && { topicUnread }),
@@ -296,7 +296,8 @@ export class GroupSession {
       site,
       blocks: () => this.closing.cardFields,
       conversation: openConversation(this.#context, this, ready, { listener, views }),
-      saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettingsLater({ verifiedKeys }),
+      storedChecks: () => this.#context.groupSettings,
+      saveComparisons: (comparisons) => this.#context.updateSettingsNow({ comparisons }),
     });
   }
 }

@@ -148,8 +148,10 @@ export const preferencesSchema = v.object({
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
-  /** Members whose safety numbers the user has verified. */
+  /** The members at a safety check that was stored without its partner. It shows that the list was the same, and gives no shield. */
   verifiedKeys: v.array(v.string()),
+  /** The newest safety check with each person (shared/safety-check.ts). */
+  comparisons: v.optional(v.array(v.object({ who: key, devices: v.array(key) }))),
   /** The app has already warned about closing while invites are outstanding. */
   hasSeenQuitWarning: v.optional(v.boolean()),
   /** The mailbox has been on, or the user has put off the question where the group works. */

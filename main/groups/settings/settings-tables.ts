@@ -93,7 +93,7 @@ export class SettingsTables {
     this.#preferences = table<GroupPreferences>('preferences', preferencesSchema, () =>
       ofEachGroup((copied) => {
         // A group without `blocked` is compared with the list of blocks again.
-        const { blocked: _, openDespite: __, ...kept } = copied ?? NO_PREFERENCES;
+        const { blocked: _, openDespite: __, comparisons: ___, ...kept } = copied ?? NO_PREFERENCES;
         return pick({ ...kept, verifiedKeys: [] }, preferencesSchema);
       }),
     );

@@ -217,7 +217,7 @@ export function fakeMembership(link: () => string): Peer['membership'] {
     removeMember: async () => done,
     setAdmin: async () => done,
     allowBrowsers: async () => done,
-    safetyNumber: () => ({ digits: ['12345'], words: ['lake'] }),
+    safetyNumber: () => ({ digits: ['12345'], words: ['lake'], place: 1 }),
   };
 }
 

@@ -11,7 +11,6 @@ import {
   type InviteTerms,
   type InviteView,
   isCurrentMember,
-  isAuthorised,
   type JoinCode,
   type MemberDevice,
   type PeerError,
@@ -290,7 +289,7 @@ export class MembershipCommands {
 
   /** The safety number that members compare to verify each other's keys. */
   safetyNumber(): SafetyNumber {
-    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAuthorised));
+    return safetyNumberOf(this.#deps.status.current().members, this.#deps.group.selfPerson);
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */

@@ -10,9 +10,9 @@ import {
   PenLine,
   Phone,
   Pin,
-  ShieldCheck,
   Smartphone,
   TriangleAlert,
+  UserCog,
   Vote,
 } from 'lucide-react';
 import { useState } from 'react';
@@ -290,7 +290,7 @@ const SYSTEM_ICONS = {
   retirement: LogOut,
   forked: Flag,
   hole: TriangleAlert,
-  appointment: ShieldCheck,
+  appointment: UserCog,
   'seat-notice': Armchair,
   call: Phone,
   mailbox: Mailbox,

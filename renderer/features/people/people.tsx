@@ -30,6 +30,7 @@ import { useMinute } from '../../hooks/use-today.ts';
 import { isServerMember, isProgramMember } from '../../../shared/mailbox/server-member.ts';
 import { olderMembersOf } from '../../../shared/protocol-number.ts';
 import { describeLockOut } from './lock-out-mark.ts';
+import { useShield } from './use-shield.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const OTHERS_OFFLINE_KINDS: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
@@ -206,7 +207,7 @@ function PersonRow(props: {
   const { isLeader = false, note, person } = props;
   const { id, isOnline, isSelf, isUninvited, key, name } = person;
   const { openDialog } = useActions();
-  const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
+  const isVerified = useShield(key);
   const isInBrowser = useChat(
     ({ status }) => status !== null && isLearner(status, key) && hasPersonWithApp(status),
   );

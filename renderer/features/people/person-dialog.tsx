@@ -28,6 +28,7 @@ import { ComingBackPrompt, LostDeviceActions } from './lost-device-actions.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
 import { ServerDismissalDialog } from './server-dismissal-dialog.tsx';
+import { useShield } from './use-shield.ts';
 
 export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
   const { onClose } = props;
@@ -35,7 +36,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const status = useChat((state) => state.status);
   // The messages of a person who has come back stand under one name, and so lead to one card.
   const who = latestHeirOf(status, props.who);
-  const isVerified = useChat((state) => state.verifiedKeys.includes(who));
+  const isVerified = useShield(who);
   const isBlocked = useChat(({ app }) => isBlockedIn(selectedGroup(app), who));
   const [isRemoving, setRemoving] = useState(false);
   const [isDismissing, setDismissing] = useState(false);
@@ -53,7 +54,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
     isTheirAdmin && t.people.admin,
     describeLockOut(status, who),
     member.learner === true && t.browser.mark,
-    isOther && isVerified && t.people.compared,
+    isVerified && t.people.compared,
   ].filter(Boolean);
   return (
     <Dialog title={name} picture={<MemberAvatar who={who} size="huge" />} onClose={onClose}>
@@ -71,7 +72,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
           <ListButton
             Icon={ShieldCheck}
             label={t.people.compare}
-            onClick={() => openDialog({ kind: 'safety-number' })}
+            onClick={() => openDialog({ kind: 'safety-number', who })}
           />
         )}
         <LostDeviceActions status={status} member={member} />

@@ -25,6 +25,10 @@ const ExportDialog = lazy(async () => ({
   default: (await import('../groups/export-dialog.tsx')).ExportDialog,
 }));
 
+const SafetyNumberDialog = lazy(async () => ({
+  default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
+}));
+
 const Gallery = lazy(async () => ({
   default: (await import('../attachments/gallery.tsx')).Gallery,
 }));
@@ -65,9 +69,6 @@ type Step = 'always-on' | 'confirm-members' | 'fork' | 'restore-passkey';
 
 /** The dialogs that take no prop but `onClose`. Each must be a command, which the palette finds, or a {@link Step}. */
 const SIMPLE_DIALOGS = {
-  'safety-number': lazy(async () => ({
-    default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
-  })),
   status: StatusDialog,
   fork: lazy(async () => ({ default: (await import('../groups/fork-dialog.tsx')).ForkDialog })),
   'confirm-members': lazy(async () => ({
@@ -153,6 +154,8 @@ function OpenDialog() {
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
     case 'block':
       return <BlockDialog who={dialog.who} onClose={close} />;
+    case 'safety-number':
+      return <SafetyNumberDialog {...dialog} onClose={close} />;
     case 'lost-device':
       return <LostDeviceDialog {...dialog} onClose={close} />;
     case 'lock-out':

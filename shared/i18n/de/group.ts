@@ -95,14 +95,23 @@ export const group = {
 
   safetyNumber: {
     title: 'Sind sie es wirklich?',
-    body: 'Alle in der Gruppe sehen hier denselben Code. Lest ihn euch vor, am Telefon oder nebeneinander. Ist er gleich, dann sind alle die, für die ihr sie haltet.',
+    body: 'Alle in der Gruppe sehen hier denselben Code. Vergleich ihn mit einer Person, am Telefon oder nebeneinander.',
     digits: 'Der Code in Ziffern',
     inWords: 'Dasselbe in englischen Wörtern',
+    ownPlace: (place: number) => `Du bist Nummer ${place}.`,
+    withWhom: 'Mit wem vergleichst du?',
+    choose: 'Auswählen …',
+    check: (name: string, place: number) =>
+      `Es ist wirklich ${name}, wenn dort derselbe Code steht, und dazu „Du bist Nummer ${place}“.`,
     different:
-      'Ist er verschieden, dann wartet, bis alle da sind, und vergleicht noch einmal. Bleibt er verschieden, dann traut dieser Gruppe nicht: Vielleicht liest jemand mit.',
+      'Bei einer anderen Nummer sprichst du mit einem anderen Mitglied. Ist der Code verschieden, dann wartet, bis alle da sind, und vergleicht noch einmal. Bleibt er verschieden, dann traut dieser Gruppe nicht: Vielleicht liest jemand mit.',
+    listCheck:
+      'Bei einem früheren Check war die Liste der Mitglieder gleich. Lockstep hat nicht notiert, mit wem du verglichen hast. Deshalb bekommt dafür niemand ein Schild.',
     isSame: 'Er ist gleich',
-    changed: 'Jemand ist gekommen oder gegangen. Deshalb gibt es einen neuen Code. Vergleicht den.',
-    done: 'Notiert. Alle, die jetzt in der Gruppe sind, haben ein Zeichen neben dem Namen.',
+    changed:
+      'Die Liste der Mitglieder hat sich geändert. Deshalb gibt es einen neuen Code. Vergleicht den.',
+    done: (name: string) =>
+      `Notiert. ${name} gilt jetzt als geprüft. Wer die anderen Mitglieder sind, sagt das nicht.`,
   },
 
   fork: {

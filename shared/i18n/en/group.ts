@@ -99,14 +99,22 @@ export const group = {
   /** Key verification: all members see the same code if they hold each other's true keys. */
   safetyNumber: {
     title: 'Is it really them?',
-    body: 'Everybody in the group sees the same code here. Read it to each other, on the phone or side by side. If it is the same, everybody is who they seem to be.',
+    body: 'Everybody in the group sees the same code here. Compare it with one person, on the phone or side by side.',
     digits: 'The code in digits',
     inWords: 'The same in English words',
+    ownPlace: (place: number) => `You are number ${place}.`,
+    withWhom: 'With whom are you comparing?',
+    choose: 'Choose…',
+    check: (name: string, place: number) =>
+      `It is really ${name} if their screen shows the same code, and says “You are number ${place}”.`,
     different:
-      'If it is different, wait until everybody is here, and compare again. If it stays different, don’t trust this group: somebody may be reading along.',
+      'Another number means that you are talking to another member. If the code is different, wait until everybody is here, and compare again. If it stays different, don’t trust this group: somebody may be reading along.',
+    listCheck:
+      'At an earlier check, the list of members was the same. Lockstep did not note with whom you compared, so that gives nobody a shield.',
     isSame: 'It is the same',
-    changed: 'Somebody has come or gone, so there is a new code. Compare this one.',
-    done: 'Noted. Everybody who is in the group now has a mark beside their name.',
+    changed: 'The list of members has changed, so there is a new code. Compare this one.',
+    done: (name: string) =>
+      `Noted. ${name} now counts as checked. That says nothing about who the other members are.`,
   },
 
   /** Forking a group that has lost its quorum for good. */
