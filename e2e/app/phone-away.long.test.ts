@@ -78,10 +78,10 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await page.getByText(english.install.byHand).waitFor();
 });
 
-test('the invitation says who is there, joins only on a tap, and takes the chat over in a new tab', async () => {
+test('the invitation says who invites, joins only on a tap, and takes the chat over in a new tab', async () => {
   const { ada, site } = await groupOnSite(launcher);
   await startVoter(2, { inviteLink: await linkOf(ada), name: 'Ben' });
-  const link = (await linkOf(ada)).replace('people=2', 'people=11');
+  const link = await linkOf(ada);
   const url = invitationPageUrl(site.url, link);
   const phone = await openPhone(`${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
   const { page } = phone.app;
@@ -89,7 +89,8 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
     .getByRole('heading', { name: t.invitation.invitesTo('Ada', 'Lake weekend').join('') })
     .waitFor();
   await page.goto(url);
-  await page.getByText('Ada, Ben and 9 others').waitFor();
+  await page.getByRole('heading', { name: /^Ada invites you/ }).waitFor();
+  expect(await page.getByText(/\bBen\b/).count()).toBe(0);
   expect(await page.getByRole('figure').count()).toBe(0);
   await phone.tap(page.getByRole('button', { name: siteEnglish.invitation.browserButton }));
   await page.getByText(siteEnglish.invitation.nameMissing).waitFor();

@@ -1,6 +1,8 @@
 /** A club moves to a new `--serve`. Its members are apps in this process, which reach the servers only by mail. */
 import { expect, test } from 'vitest';
 import { peerIn } from '../../main/user/direct/testing/chats.ts';
+import { parseInvite } from '../../main/peer/keys/invite.ts';
+import { inviteInfoOf } from '../../main/user/window/start-view.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { CLUB, hasFinal, inviteBy, joinAs, newServer } from './fixtures/club-move.ts';
@@ -11,6 +13,9 @@ test('an interrupted move goes on; members with less or more history follow, and
   expect(valueOf(ada.session.startScreen.readInvite(fresh)).newServer).toContain(
     new URL(fresh.origin).host,
   );
+  const serverLink = await old.peer.invite({ uses: 1 });
+  const inUse = valueOf(parseInvite(serverLink));
+  expect([inUse.hasPeople, inviteInfoOf(inUse).newServer]).toEqual([true, undefined]);
   const oldLink = await inviteBy(ada);
   const [ben, cleo] = await Promise.all([joinAs('Ben', oldLink), joinAs('Cleo', oldLink)]);
   const move = (app, link) => app.user.moveClub({ club: app.group(CLUB).ref, link });

@@ -13,7 +13,6 @@ import {
   TIME_MAX,
   VOTERS_MAX,
 } from '../../shared/model.ts';
-import { invitePeople } from '../../shared/invites/people.ts';
 import { PROTOCOL } from '../../shared/protocol-number.ts';
 import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
 import { ADDRESSES_MAX } from '../../shared/protocol/membership/addresses.ts';
@@ -350,12 +349,11 @@ test('join requests, which all have one size', () =>
 test('links', () =>
   forAll(({ bearerInvite, device, letter, member, relays, voters }) => {
     const candidates = voters.map((voter) => ({ ...voter, up: true }));
-    const people = invitePeople(9_999, many(3, letter));
     for (const listed of member.address === '' ? [relays] : [relays, undefined]) {
       const link = {
         groupId: group.id,
         bearerInvite,
-        ...(device ? { person: member.key } : people && { people }),
+        ...(device ? { person: member.key } : { hasPeople: true }),
         groupName: groupNameOf(letter),
         inviterName: member.name,
         seeds: seedsFor(candidates[0], candidates.slice(1), listed !== undefined),

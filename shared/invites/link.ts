@@ -1,9 +1,8 @@
 /**
- * Parses invite links: `lockstep://join?invite=…&name=…&by=…&people=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
+ * Parses invite links: `lockstep://join?invite=…&name=…&by=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
  * invitation page share this code, so they accept the same links. Keys stay base64url text.
  *
- * A device link, `lockstep://device?ticket=…`, invites another device of its maker. It has `ticket` in place of `invite`,
- * and no `people`.
+ * A device link, `lockstep://device?ticket=…`, invites another device of its maker. It has `ticket` in place of `invite`.
  *
  * A pairing link, `lockstep://link?…`, has the fields of an invite link, but leads to a temporary group of two devices.
  * No form is ever accepted in place of another.
@@ -12,7 +11,6 @@ import { MEMBER_NAME_LENGTH_MAX, NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { LINK_HOSTS, type LinkCandidate } from './link-text.ts';
-import { type InvitePeople, parseInvitePeople } from './people.ts';
 
 // `URLSearchParams` is a global on every platform, but shared/ is compiled with only the ECMAScript types.
 declare const URLSearchParams: new (query: string) => {
@@ -34,7 +32,8 @@ export interface InviteLinkFields {
   /** The names when the link was made. Neither is authenticated. */
   readonly groupName: string;
   readonly inviterName: string;
-  readonly people: InvitePeople | null;
+  /** The link has the field `people`, whatever its value. A club server sets it once its group has any. */
+  readonly hasPeople: boolean;
   /** `[ID:]HOST:PORT`, not validated. */
   readonly seeds: readonly string[];
   /** The group's mailbox relays, unchecked. */
@@ -75,7 +74,7 @@ export function readLinkFields({ kind, query }: LinkCandidate): Result<InviteLin
     asks: kind === 'invite' && encodedInvite.length > 184,
     groupName: groupNameIn(fields.get('name')),
     inviterName: inviterNameIn(fields.get('by')),
-    people: kind !== 'device' ? parseInvitePeople(fields.get('people') ?? '') : null,
+    hasPeople: fields.get('people') !== null,
     seeds: fields.getAll('seed'),
     relays: fields.getAll('relay'),
   });

@@ -3,7 +3,6 @@
  * All groups are open at once, so everything about a conversation names its group.
  */
 import type { ServerFinding } from '../diagnostics/findings.ts';
-import type { InvitePeople } from '../invites/people.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type {
   JoinFailureCause,
@@ -368,7 +367,6 @@ export interface InviteLinkInfo {
   readonly groupName: string;
   /** The inviter's name according to the link; may be empty. */
   readonly inviterName: string;
-  readonly people?: InvitePeople;
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
@@ -395,7 +393,6 @@ export type GroupPhase =
         readonly inviterName: string;
         readonly groupName: string;
         readonly until?: number;
-        readonly people?: InvitePeople;
         readonly isByServer?: true;
         readonly asks?: true;
       };

@@ -22,7 +22,7 @@ export interface JoinPushToken {
 }
 
 export interface JoinPush extends Omit<SealedPush, 'authorization'> {
-  /** The member's name, for the guest. It is not sent. */
+  /** The member's name, for the guest; empty unless it is the inviter. It is not sent. */
   readonly name: string;
   /** By expiry. */
   readonly tokens: readonly JoinPushToken[];

@@ -114,7 +114,7 @@ export interface MailboxStatus {
   readonly silentSince?: Readonly<Record<string, number>>;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
-  /** While `joining`: the names of the members whose join push a push service has accepted. */
+  /** While `joining`: one entry for each member whose join push a push service has accepted: the inviter's name, or else empty. */
   readonly notified?: readonly string[];
   /** While `joining`: join pushes are about to be sent. */
   readonly willNotify?: true;

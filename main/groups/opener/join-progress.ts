@@ -120,12 +120,11 @@ function inviteSummary({
   inviteLink,
 }: JoinTarget): NonNullable<JoiningPhase['invited']> {
   if (parsedLink === null) return { inviterName: '', groupName: '', until: 0 };
-  const { groupName, people, bearerInvite } = parsedLink;
+  const { groupName, bearerInvite } = parsedLink;
   // The maker of a device link is the user.
   return {
     inviterName: parseJoinText(inviteLink).kind === 'device' ? '' : invitingPersonOf(parsedLink),
     groupName,
-    ...(people && { people }),
     ...(isLinkByServer(parsedLink) && { isByServer: true }),
     ...(bearerInvite.invite.approvalBox !== undefined && { asks: true }),
     until: bearerInvite.invite.until,

@@ -1,6 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
-import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import {
@@ -18,7 +17,7 @@ import {
   type SafetyNumber,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
+import { seniorNamesakeOf } from '../../../shared/names.ts';
 import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import type { BrowserPolicy } from '../../../shared/record/learner-directory.ts';
 import type { Appointment, RecordedInvite } from '../../../shared/record/membership.ts';
@@ -62,7 +61,6 @@ import type { ServiceParts } from '../services/parts.ts';
 import { humansOf, isServerMember, SERVER_NAME } from '../../../shared/mailbox/server-member.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
@@ -307,14 +305,14 @@ export class MembershipCommands {
     // An approval invite names no person.
     const isAnonymous = bearerInvite.invite.approvalBox !== undefined;
     const ownName = isAnonymous ? '' : (selfMemberOf(status)?.name ?? '');
-    const inviterName = isServerMember(status, status.key) ? SERVER_NAME : ownName;
+    const isServer = isServerMember(status, status.key);
+    const inviterName = isServer ? SERVER_NAME : ownName;
     const { roster } = this.#deps.group;
     // The device that opens a link to public servers takes it for the user's yes.
     const isLocal = bearerInvite.invite.device !== undefined && status.awaitsConsent === true;
     const relays = isLocal ? [] : this.#deps.directories.mail.relays(roster);
     const seeds = usefulSeeds(this.#seedsOf(bearerInvite, own, others, relays.length > 0), relays);
-    const people =
-      roster.direct || isAnonymous ? null : peopleIn(status, this.#deps.group.selfPerson);
+    const hasPeople = isServer && humansOf(status).some(isCurrentMember);
     return formatInvite({
       groupId: group.id,
       origin: group.origin,
@@ -322,7 +320,7 @@ export class MembershipCommands {
       person: this.#deps.group.selfPerson,
       groupName,
       inviterName,
-      ...(people && { people }),
+      ...(hasPeople && { hasPeople }),
       relays,
       seeds: isLocal ? seeds.filter((seed) => !hasDhtAddress(seed)) : seeds,
     });
@@ -373,14 +371,4 @@ function canReplace(
   const member = personsOf(members).find(({ key }) => key === later);
   if (member === undefined || isFormerMember(member)) return false;
   return seniorNamesakeOf(members, member)?.key === earlier;
-}
-
-/** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
-function peopleIn(status: PeerStatus, inviter: PersonKey): InvitePeople | null {
-  const persons = humansOf(status).filter(isCurrentMember);
-  const names = persons
-    .filter(({ id, name }) => name !== defaultNameOf(id))
-    .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))
-    .map(({ name }) => name);
-  return invitePeople(persons.length, names);
 }

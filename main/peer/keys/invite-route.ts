@@ -1,6 +1,5 @@
 /** Decodes all of an invite link but its secret. It needs no cryptography, so a page can read a link before its worker has loaded. */
 import type { InviteLinkFields } from '../../../shared/invites/link.ts';
-import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import { bytesOfBase64Url } from '../../../shared/util/base64.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -18,8 +17,8 @@ export interface InviteRoute {
   readonly inviterName?: string;
   /** The group's id before any fork (`GroupIdentity.origin`), for signing the messages that accompany a join request. Not authenticated. */
   readonly origin?: Uint8Array;
-  /** Left out of a device link. */
-  readonly people?: InvitePeople;
+  /** Tells a club server that is in use from a new one. Not authenticated. */
+  readonly hasPeople?: true;
   /** `[ID:]HOST:PORT`, at least one. */
   readonly seeds: readonly string[];
   /** The Nostr relays on which a join request can be left; absent unless the group uses the mailbox. */
@@ -30,12 +29,12 @@ export function routeOf(link: InviteLinkFields): Result<InviteRoute, string> {
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const groupId = bytesOfBase64Url(link.groupId);
-  const { inviterName, groupName, origin, people } = link;
+  const { inviterName, groupName, hasPeople, origin } = link;
   const relays = relaysIn(link.relays);
   const optional = {
     ...(inviterName !== '' && { inviterName }),
     ...(origin !== null && { origin: bytesOfBase64Url(origin) }),
-    ...(people && { people }),
+    ...(hasPeople && { hasPeople }),
     ...(relays.length > 0 && { relays }),
   };
   return ok({ groupId, groupName, ...optional, seeds: seeds.value });

@@ -6,7 +6,6 @@ import { type ParsedInviteLink, formatInvite, parseInvite, seedsFor } from './in
 import { INVITE_SEEDS_MAX } from './invite-route.ts';
 import { founder, ticketBy } from './testing/groups.ts';
 import * as fc from 'fast-check';
-import encodeQR from 'qr';
 import { expect, test } from 'vitest';
 
 const bearerInvite = ticketBy(founder);
@@ -46,22 +45,9 @@ test('a link with relays needs no address', () => {
   expect(parseInvite(formatInvite(byMail))).toEqual({ ok: true, value: byMail });
 });
 
-test('a link says who is in the group, for at most two more versions of its QR code', () => {
-  const relays = ['wss://relay.one.example', 'wss://relay.two.example'];
-  const plain = { ...invitation, groupName: 'Lake weekend', inviterName: 'Ada', relays };
-  const widthOf = (one: ParsedInviteLink) =>
-    encodeQR(invitationPageUrl('https://lockstep.example', formatInvite(one)), 'raw', {
-      ecc: 'low',
-    }).length;
-  for (const names of [
-    ['Ada', "O'Neil&", '<b>'],
-    ['Анна', 'Иван', 'Олег'],
-  ]) {
-    const full = { ...plain, people: { count: 1_200, names } };
-    expect(parseInvite(formatInvite(full))).toEqual({ ok: true, value: full });
-    // A version adds four modules.
-    expect(widthOf(full) - widthOf(plain)).toBeLessThanOrEqual(8);
-  }
+test('a link that lists members still works, and their names are not read', () => {
+  const listing = link.replace('&seed=', '&people=12,Ada,Ben,%D0%90%D0%BD%D0%BD%D0%B0&seed=');
+  expect(parseInvite(listing)).toEqual({ ok: true, value: { ...invitation, hasPeople: true } });
 });
 
 /** Inserts a line break every `length` characters. */

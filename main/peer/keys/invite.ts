@@ -181,7 +181,7 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: ParsedInviteLink): string {
-  const { groupId, groupName, people, seeds, bearerInvite } = invitation;
+  const { groupId, groupName, hasPeople, seeds, bearerInvite } = invitation;
   const { inviterName = '', origin = groupId, relays = [] } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = bearerInvite.invite.device !== undefined;
@@ -189,9 +189,7 @@ export function formatInvite(invitation: ParsedInviteLink): string {
     `${isForDevice ? 'ticket' : 'invite'}=${encodeBearerInvite(invitation)}`,
     ...(groupName === '' ? [] : [`name=${encodeName(groupName)}`]),
     ...(inviterName === '' ? [] : [`by=${encodeName(inviterName)}`]),
-    ...(people === undefined || isForDevice
-      ? []
-      : [`people=${people.count},${people.names.map(encodeName).join()}`]),
+    ...(hasPeople ? ['people=yes'] : []),
     ...(relays.length === 0 || bytesEqual(origin, groupId)
       ? []
       : [`origin=${base64UrlOf(origin)}`]),

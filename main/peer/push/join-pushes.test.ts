@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { expect, test } from 'vitest';
 
-test('members who have opened the chat come before those who have not', () => {
+function addressees(self) {
   const names = ['Ben', 'Cleo', 'Dev', 'Eva'];
   const members = names.map((name, at) => ({ id: at + 2, key: keyOf(at + 2), name }));
   const byKey = (valueOf) => Object.fromEntries(members.map((one) => [one.key, valueOf(one)]));
@@ -14,13 +14,21 @@ test('members who have opened the chat come before those who have not', () => {
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({
-    group: { roster: {}, self: keyOf(1), devicesOf: () => [], personOf: (key) => key },
+    group: { roster: {}, self, devicesOf: () => [], personOf: (key) => key },
     mail,
     status: { current: () => ({ members, groupName: '' }) },
     subscribers: {
-      signedBy: (key) => mail.subscriptions[key] && { waiting: 'A guest', level: 'all' },
+      signedBy: (key) => mail.subscriptions[key] && { waiting: 'A guest', level: 'all', key },
     },
   });
-  const [chosen] = JSON.parse(pushes.cacheKey({}));
-  expect(chosen.map(({ name }) => name)).toEqual(['Eva', 'Ben', 'Cleo']);
+  return JSON.parse(pushes.cacheKey({}))[0];
+}
+
+test('members who have opened the chat come before those who have not', () => {
+  const rung = addressees(keyOf(1)).map(({ subscription }) => subscription.key);
+  expect(rung).toEqual([keyOf(5), keyOf(2), keyOf(3)]);
+});
+
+test('the holder of a link learns no name but the inviter’s', () => {
+  expect(addressees(keyOf(4)).map(({ name }) => name)).toEqual(['Dev', '', '']);
 });

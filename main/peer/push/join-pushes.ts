@@ -27,7 +27,7 @@ export interface JoinPushesDeps extends Pick<PushRecipientsDeps, 'group' | 'mail
 }
 
 interface Addressee {
-  /** The person's display name, which is unique in the group; empty for an approval invite. */
+  /** Empty but for the inviter, and for an approval invite: every holder of the link can read it. */
   readonly name: string;
   readonly subscription: Subscription;
 }
@@ -49,7 +49,7 @@ export function createJoinPushes({
 
   /**
    * The recipients of join pushes, one device per person: the inviter first, then the most recently active members whose level is `all`,
-   * since any member can admit. For an approval invite only those who may answer, without names. Activity is rounded to days, because each change of the list costs a post.
+   * since any member can admit. For an approval invite only those who may answer. Activity is rounded to days, because each change of the list costs a post.
    */
   function addressees({ approvalBox, key }: Invite): readonly Addressee[] {
     // A direct chat needs no join push: its acceptance is notified by a separate push (`notifyDirect`).
@@ -72,8 +72,9 @@ export function createJoinPushes({
       .filter((phone) => phone === phones.find(({ person }) => person === phone.person))
       .filter(({ person }) => answerers?.includes(person) ?? true)
       .slice(0, JOIN_PUSHES_MAX)
-      .map(({ device, subscription }) => {
-        return { subscription, name: answerers === null ? (names.get(device) ?? '') : '' };
+      .map(({ device, person, subscription }) => {
+        const isNamed = answerers === null && person === group.personOf(group.self);
+        return { subscription, name: isNamed ? (names.get(device) ?? '') : '' };
       });
   }
 

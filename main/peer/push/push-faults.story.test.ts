@@ -204,7 +204,7 @@ test('a join request’s subscription is kept only while an invite with an expir
   expect(due()).toEqual([false, true, true, true]);
 });
 
-test('a request rings three members at most, and the guest learns which', async () => {
+test('a request rings three members at most, and the guest learns no name of theirs', async () => {
   const { addPhone, asPhone, world } = await startClub();
   const phones = new Map();
   for (const name of ['Ben', 'Cleo', 'Dev', 'Eve']) phones.set(name, await addPhone(name));
@@ -214,7 +214,7 @@ test('a request rings three members at most, and the guest learns which', async 
     expect(guest.status().mailbox.notified).toHaveLength(3);
   });
   const rung = [...phones.keys()].filter((name) => phones.get(name).rings().length > 0);
-  expect(guest.status().mailbox.notified.toSorted()).toEqual(rung);
+  expect([rung.length, guest.status().mailbox.notified]).toEqual([3, ['', '', '']]);
 });
 
 test('a used-up invite rings nobody', async () => {

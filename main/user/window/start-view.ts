@@ -14,17 +14,16 @@ export function emptyStartView(version: string): StartView {
 
 /** A link's contents, for a user who is not in its group. */
 export function inviteInfoOf(link: InviteRoute): InviteLinkInfo {
-  const { groupId, groupName, origin, people, relays, seeds } = link;
+  const { groupId, groupName, hasPeople, origin, relays, seeds } = link;
   return {
     groupId: hexOf(groupId),
     groupName,
     inviterName: invitingPersonOf(link),
     seeds,
     existingGroup: null,
-    ...(people && { people }),
     ...(relays && { usesMailbox: true }),
     ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
     ...(areClubRelays(relays ?? []) && origin && { isMovedClub: true }),
-    ...(isLinkByServer(link) && !people && { newServer: relayName(relays?.[0] ?? '') }),
+    ...(isLinkByServer(link) && !hasPeople && { newServer: relayName(relays?.[0] ?? '') }),
   };
 }

@@ -14,7 +14,6 @@ import { isSiteLink } from '../../text/invite-link.ts';
 import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
-import { InvitedPeople } from './invited-people.tsx';
 import { PrivacyHint } from '../invite/privacy-hint.tsx';
 
 interface InvitationFieldProps extends FieldsProps {
@@ -40,10 +39,7 @@ export function InvitationField(props: InvitationFieldProps) {
         />
       )}
       {parsed?.ok === true && !isSummaryInHeading && errorAt('inviteLink') === undefined && (
-        <>
-          <InviteSummary invite={parsed.value} hasName={form.name.trim() !== ''} />
-          <InvitedPeople people={parsed.value.people} />
-        </>
+        <InviteSummary invite={parsed.value} hasName={form.name.trim() !== ''} />
       )}
     </>
   );

@@ -5,7 +5,6 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
-import { InvitedPeople } from './invited-people.tsx';
 
 export function InvitedHead({ invite }: { readonly invite: InviteLinkInfo }) {
   const name = sanitizeLine(invite.groupName);
@@ -16,7 +15,6 @@ export function InvitedHead({ invite }: { readonly invite: InviteLinkInfo }) {
       <h1>
         <RichSentence of={t.invitation.invitesTo(by, <bdi>{name}</bdi>)} />
       </h1>
-      <InvitedPeople people={invite.people} />
     </header>
   );
 }

@@ -74,11 +74,10 @@ test('a forbidden browser is told so, also after a change of language', async ()
   expect(screen.queryByText(t.browser.keepOpen.title)).toBeNull();
 });
 
-test('a waiting guest sees who is in the group, who has been notified, and other guests as such', async () => {
+test('a waiting guest sees who has been notified, and other guests as such', async () => {
   const invited = {
     inviterName: 'Ada',
     groupName: 'Hut',
-    people: { names: ['Ada', 'Ben'], count: 5 },
   };
   const phase = {
     kind: 'joining',
@@ -86,14 +85,13 @@ test('a waiting guest sees who is in the group, who has been notified, and other
     hint: null,
     mail: 'posted',
     invited,
-    notified: ['Ada', 'Ben'],
+    notified: ['Ada', '', ''],
     otherGreetings: [{ who: 'ab', name: 'Ada', text: 'Hi', sentAt: 1 }],
   };
   const app = appView({ groups: [groupCard({ name: 'Hut', phase: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
-  await screen.findByText(t.mailbox.joining.notified(['Ada', 'Ben']));
+  await screen.findByText('Ada and 2 other members have been notified.');
   expect(screen.getByRole('article').textContent).toMatch(/Adaguest.*Hi/);
-  expect(screen.getByRole('main').textContent).toContain(t.invitation.people(['Ada', 'Ben'], 3));
 });
 
 test('a guest whose request is about to ring a member is not asked to chase that member', async () => {
@@ -112,7 +110,7 @@ test.each([
   await screen.findByText(t.common.details);
   const { next, notified } = t.mailbox.joining;
   const words = screen.getByRole('main').querySelector('.joining-step').textContent;
-  expect(words).toBe(waits ? `${notified(['Ada'])} ${next('')}` : '');
+  expect(words).toBe(waits ? `${notified(['Ada'], 0)} ${next('')}` : '');
 });
 
 test('a guest who looks for photos is told when they will work', async () => {

@@ -31,7 +31,6 @@ import { BannerPlace } from '../../ui/banner.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { EarlyComposer, EarlyMessageList, selectEarlyMessages } from './early-messages.tsx';
-import { InvitedPeople } from './invited-people.tsx';
 import { RestoreOffer } from './restore-offer.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
@@ -89,7 +88,6 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
   return (
     <div className="joining-intro" data-posted={phase.mail === 'posted'}>
       {group !== undefined && <GroupAvatar group={group} size="huge" />}
-      <InvitedPeople people={phase.invited?.people} />
       <NextStep phase={phase} />
       <Details phase={phase} />
     </div>
@@ -119,8 +117,9 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isPosted = phase.mail === 'posted';
   const [isFirstVisit] = useState(phase.mail === 'posting');
-  const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
-  const notifiesNobody = names.length === 0 && phase.willNotify !== true;
+  const rung = (phase.notified ?? []).map(sanitizeLine);
+  const names = rung.filter((name) => name !== '');
+  const notifiesNobody = rung.length === 0 && phase.willNotify !== true;
   if (phase.invited?.asks === true)
     return (
       <p className="joining-step" role="status">
@@ -137,7 +136,9 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   return (
     <>
       <p className="joining-step" role="status">
-        {isPosted && names.length > 0 && <strong>{notified(names)} </strong>}
+        {isPosted && rung.length > 0 && (
+          <strong>{notified(names, rung.length - names.length)} </strong>
+        )}
         {(isPosted || isFirstVisit) && next(by)}
       </p>
       {isPosted && notifiesNobody && (

@@ -156,24 +156,3 @@ test('the form on the site says what public relays see, since Join is the yes to
   );
   expect(await screen.findByText(t.mailbox.serversSee, { exact: false })).toBeDefined();
 });
-
-test('the form says who is in the group', async () => {
-  const people = { count: 12, names: ['Ada', '<b>Ben', 'Cle\u202eo'] };
-  const start = startView({ inviteLink: 'lockstep://join' });
-  renderApp(
-    createFakeBridge({
-      app: appView({ capabilities, groups: [], selected: null, start }),
-      invite: ok({
-        groupId: 'ab',
-        groupName: 'Lake',
-        inviterName: 'Ada',
-        people,
-        seeds: [],
-        existingGroup: null,
-      }),
-    }),
-  );
-  expect(await screen.findByText('Ada, <b>Ben, Cleo and 9 others')).toBeDefined();
-  // Their colours in the chat are not known yet.
-  expect(document.querySelectorAll('.invited-faces .avatar:not([style])')).toHaveLength(3);
-});

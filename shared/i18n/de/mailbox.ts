@@ -168,8 +168,10 @@ export const mailbox = {
       welcome: 'Willkommen in der Gruppe',
       next: (by: string) =>
         `Du kannst schon schreiben. Den ganzen Chat bekommst du, sobald ${admitter(by)} Lockstep öffnet.`,
-      notified: (names: readonly string[]) =>
-        `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
+      notified: (names: readonly string[], unnamed: number) => {
+        const members = `${count(unnamed)} ${plural(unnamed, { one: 'Mitglied', other: 'Mitglieder' })}`;
+        return `${and(unnamed > 0 ? [...names, members] : names)} ${plural(names.length + unnamed, { one: 'wurde', other: 'wurden' })} benachrichtigt.`;
+      },
       comeBack:
         'Du bist Gast, bis dich die App eines Mitglieds hereinlässt. Das geschieht von selbst, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',
       tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,

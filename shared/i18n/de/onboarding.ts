@@ -2,7 +2,7 @@
 import type { onboarding as texts } from '../en/onboarding.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { and, count, moment } = grammarOf('de');
+const { count, moment } = grammarOf('de');
 
 const notInvited = {
   title: 'Die Gruppe hat dich nicht aufgenommen',
@@ -87,12 +87,6 @@ export const onboarding = {
       who === ''
         ? sentence`Du bist zu „${group}“ eingeladen`
         : sentence`${who} lädt dich zu „${group}“ ein`,
-    people: (names, others) =>
-      and(
-        others === 0
-          ? names
-          : [...names, others === 1 ? '1\u00a0weitere Person' : `${count(others)}\u00a0weitere`],
-      ),
     pressJoin: 'Klick auf „Beitreten“.',
     nameAndJoin: 'Gib deinen Namen ein, und klick auf „Beitreten“.',
     copied: 'Lockstep hat deine Einladung gefunden.',

@@ -161,8 +161,10 @@ export const mailbox = {
       welcome: 'Welcome to the group',
       next: (by: string) =>
         `You can write already. You get the full chat when ${admitter(by)} opens Lockstep.`,
-      notified: (names: readonly string[]) =>
-        `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
+      notified: (names: readonly string[], unnamed: number) => {
+        const members = `${count(unnamed)} ${names.length > 0 ? 'other ' : ''}${plural(unnamed, { one: 'member', other: 'members' })}`;
+        return `${and(unnamed > 0 ? [...names, members] : names)} ${plural(names.length + unnamed, { one: 'has', other: 'have' })} been notified.`;
+      },
       comeBack:
         'You are a guest until a member’s app lets you in. That happens by itself, also while you are offline. Open Lockstep again in the next days.',
       tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,

@@ -1,7 +1,7 @@
 /** Texts of onboarding: the cards shown while the window has no group. */
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { and, count, moment } = grammarOf('en-GB');
+const { count, moment } = grammarOf('en-GB');
 
 const notInvited = {
   title: 'The group has not let you in',
@@ -84,12 +84,6 @@ export const onboarding = {
       who === ''
         ? sentence`You are invited to “${group}”`
         : sentence`${who} invites you to “${group}”`,
-    people: (names: readonly string[], others: number) =>
-      and(
-        others === 0
-          ? names
-          : [...names, others === 1 ? '1\u00a0other' : `${count(others)}\u00a0others`],
-      ),
     pressJoin: 'Press Join.',
     nameAndJoin: 'Enter your name, and press Join.',
     copied: 'Lockstep has found your invitation.',

@@ -7,7 +7,6 @@ import { addressScopeOf } from '../../../renderer/text/address-scope.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { inviteIn } from '../../../shared/invites/join-text.ts';
 import type { InviteLinkFields } from '../../../shared/invites/link.ts';
-import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
 import { MEMBER_NAME_LENGTH_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -31,7 +30,6 @@ export function showInvitation(isOnPhone: boolean): void {
   showInviterHint(sanitizeLine(invitingPersonOf(invite)));
   if (hasExpired(invite, Date.now())) return showUnusable('#expired', isOnPhone);
   showGroupAvatar(invite);
-  if (invite.people !== null) showPeople(invite.people);
   // The site's browser peer reaches a group only through its mailbox.
   const isByMailbox = invite.relays.length > 0;
   find('#only-near').hidden = isByMailbox || addressScopeOf(invite.seeds) !== 'network';
@@ -91,24 +89,6 @@ function offerBrowser(invite: InviteLinkFields): void {
     find(link).setAttribute('href', `${form.dataset['chat']}#${invite.link}`);
   find('.join-row button').classList.toggle('button-primary', !isIphoneTab);
   form.hidden = false;
-}
-
-/** Shows the members' avatars and names, as renderer/features/onboarding/invited-people.tsx does. */
-function showPeople({ count, names: raw }: InvitePeople): void {
-  const names = raw.map(sanitizeLine);
-  for (const name of names) {
-    const face = document.createElement('span');
-    face.className = 'avatar';
-    face.dataset['size'] = 'medium';
-    face.textContent = initialsOf(name, 1);
-    find('.invited-faces').append(face);
-  }
-  const line = find('#people');
-  const others = count - names.length;
-  const rest = line.dataset[others === 1 ? 'one' : 'many']?.replace('{count}', `${others}`) ?? '';
-  const list = new Intl.ListFormat(document.documentElement.lang === 'de' ? 'de' : 'en-GB');
-  line.append(list.format(others === 0 ? names : [...names, rest]));
-  line.hidden = false;
 }
 
 /** Shows the group's avatar as the app's group list will. */

@@ -130,8 +130,6 @@ export const siteGerman: SiteTexts = {
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
     words:
       'Lockstep ist ein privater Gruppenchat für Handy oder Computer: kostenlos, ohne Konto und ohne Telefonnummer.',
-    oneOther: '1\u00a0weitere Person',
-    others: '{count}\u00a0weitere',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',

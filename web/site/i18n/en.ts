@@ -129,8 +129,6 @@ export const siteEnglish = {
     byNameNamed: '{by} invites you to “{group}”',
     words:
       'Lockstep is a private group chat for your phone or computer: free, with no account and no phone number.',
-    oneOther: '1\u00a0other',
-    others: '{count}\u00a0others',
     onlyNear:
       'This invitation works only on the same Wi-Fi or network as the person who sent it. If you are somewhere else, ask for a new one.',
     get: 'Get Lockstep',

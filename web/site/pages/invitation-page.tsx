@@ -17,15 +17,6 @@ export function InvitationPage(page: PageProps) {
           <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
             {t.title}
           </h1>
-          <p
-            id="people"
-            className="invited-people"
-            data-one={t.oneOther}
-            data-many={t.others}
-            hidden
-          >
-            <span className="invited-faces" aria-hidden />
-          </p>
           <p className="lead">{t.words}</p>
           <p id="only-near" className="warning" hidden>
             {t.onlyNear}
