@@ -22,7 +22,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['features.ts', 'unconfirmed-members.ts'],
     ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
-    ['files/', 'fork-policy.ts', 'judge/', 'names.ts', 'succession.ts'],
+    ['files/', 'fork-policy.ts', 'judge/', 'names.ts', 'safety-check.ts', 'succession.ts'],
     ['announcements.ts', 'calls/', 'mentions.ts', 'recovery/', 'topic-rights.ts'],
     ['record/'],
     ['holes/'],
