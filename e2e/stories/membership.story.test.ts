@@ -1,7 +1,7 @@
 /** Invites, removals and devices that race each other, a partition, or a member who is away. */
 import { describe, expect, test } from 'vitest';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
-import { until } from '../../main/peer/testing/peers.ts';
+import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { sleep } from '../../main/util/clock.ts';
 import { HeadlessGroup, type HeadlessRun } from './headless-group.ts';
 
@@ -35,6 +35,28 @@ describe('an invite', () => {
     const group = await HeadlessGroup.of([1, 2]);
     const joinBy = ['--invite', await group.peer(1).invite({ uses: 1 })];
     expect(await admissionResultOf(group.spawn(7, ...joinBy, '--id', '2'))).toBe('ID_TAKEN');
+    expect(await admissionResultOf(group.spawn(8, ...joinBy))).toBe('in');
+  });
+
+  test('that asks lets a declined peer in at its next start, if another admin has said yes', async () => {
+    const group = await HeadlessGroup.of([1, 2]);
+    const [ada, ben] = [group.peer(1), group.peer(2)];
+    await ada.ask({ cmd: 'admin', member: (await ben.event('ready')).key });
+    const joinBy = ['--invite', await ada.invite({ uses: 50, asks: true })];
+    const guest = group.spawn(8, ...joinBy);
+    for (const { peer } of [ada, ben])
+      await until(() => expect(peer.status().applicants).toHaveLength(1));
+    const applicants = ada.peer.status().applicants.map(({ key }) => key);
+    group.cutOff(2);
+    valueOf(await ben.peer.approvals.answerApplicants({ applicants, isAccepted: true }));
+    valueOf(await ada.peer.approvals.answerApplicants({ applicants, isAccepted: false }));
+    expect(await guest.event('error', { code: 'NOT_INVITED' })).toMatchObject({
+      outcome: 'declined',
+      message: expect.stringContaining('you are let in all the same'),
+    });
+    expect(await guest.ended()).toBe(1);
+    group.cutOff();
+    await group.settled();
     expect(await admissionResultOf(group.spawn(8, ...joinBy))).toBe('in');
   });
 

@@ -46,12 +46,16 @@ export function groupInviteIn(answer: string): string | null {
   return formatInvite({ ...parsed.value, relays: [] });
 }
 
+const APPROVAL_MESSAGES = {
+  declined:
+    'An admin or the inviter has declined. If another of them has said yes, you are let in all the same: start again later, with the same link and data folder.',
+  ended: 'This invite takes no request any more. Ask a member for a new one.',
+};
+
 /** The error of a headless peer whose request with an approval invite has ended. */
 export function approvalError(state: 'declined' | 'ended'): PeerError {
-  const message = 'This invite takes no request any more. Ask a member for a new one.';
-  return state === 'declined'
-    ? inviteRequestError(state)
-    : { ...inviteRequestError('closed'), message };
+  const message = APPROVAL_MESSAGES[state];
+  return { ...inviteRequestError(state === 'declined' ? state : 'closed'), message };
 }
 
 export function inviteRequestError(requestFailure: InviteRequestFailure): PeerError {

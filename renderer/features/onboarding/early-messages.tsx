@@ -190,7 +190,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
         ) : (
           <p aria-live="polite">
             {wantsFiles ? (
-              <TextOnlyHint wantsInvitation={wantsInvitation} />
+              <TextOnlyHint phase={phase} />
             ) : (
               !wantsInvitation &&
               phase.mail === undefined &&
@@ -203,9 +203,10 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-function TextOnlyHint({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
+function TextOnlyHint({ phase }: { readonly phase: JoiningPhase }) {
   const group = useChat(({ app }) => selectedGroup(app));
-  if (wantsInvitation) return t.joining.needsInvitation;
+  if (phase.approval === 'declined') return t.joining.asking.declined.title;
+  if (needsInvitation(phase)) return t.joining.needsInvitation;
   return t.joining.early.textOnly(group?.isDirect === true ? sanitizeLine(group.name) : '');
 }
 

@@ -240,8 +240,8 @@ export const onboarding = {
       comeBack:
         'Deine Anfrage wartet, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',
       declined: {
-        title: 'Nicht hereingelassen',
-        body: 'Die Gruppe hat deine Anfrage abgelehnt. Falls das ein Versehen ist, bitte um eine neue Einladung.',
+        title: 'Jemand hat abgelehnt',
+        body: 'Ein Admin oder die Person, die dich eingeladen hat, hat deine Anfrage abgelehnt. Hat jemand anderes von ihnen Ja gesagt, kommst du trotzdem herein, auch wenn du Lockstep schließt und später öffnest. Sonst brauchst du eine neue Einladung.',
       },
     },
     early: {

@@ -234,8 +234,8 @@ export const onboarding = {
       comeBack:
         'Your request waits, also while you are offline. Open Lockstep again in the next days.',
       declined: {
-        title: 'Not let in',
-        body: 'The group has declined your request. If that is a mistake, ask for a new invitation.',
+        title: 'Somebody has declined',
+        body: 'An admin, or the person who invited you, has declined your request. If another of them has said yes, you are let in all the same, even if you close Lockstep and open it later. If not, you need a new invitation.',
       },
     },
     early: {
