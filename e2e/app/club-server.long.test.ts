@@ -210,7 +210,7 @@ async function startFurtherGroup({ ada, cleo }) {
   await ada.page.getByRole('heading', { name: 'Surprise party', exact: true }).waitFor();
   await ada.app.untilOpen();
   await ada.tap(ada.page.getByRole('button', { name: t.header.invite }).first());
-  await ada.page.getByText(t.mailbox.club.explained(HOST)).waitFor();
+  await ada.page.getByText(t.mailbox.explainedOn(HOST)).waitFor();
   await ada.app.saveScreenshots('club-start-group');
   await ada.press(t.invite.create);
   const url = await ada.scanInvitation();

@@ -15,7 +15,12 @@ import { Field } from '../../ui/field.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { ClubServerChoices } from './club-server-choices.tsx';
 import { MailboxSummary } from './mailbox-summary.tsx';
-import { explainMailbox, isOnClubServer, mayChooseServers } from './use-mailbox.ts';
+import {
+  explainMailbox,
+  explainWhatServersSee,
+  isOnClubServer,
+  mayChooseServers,
+} from './use-mailbox.ts';
 import { isMailboxAvailable } from '../../store/reach.ts';
 import './mailbox.css';
 
@@ -23,6 +28,7 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
   const { chooseRelays, switchMailboxOff } = useActions();
   const isAvailable = useChat(isMailboxAvailable);
   const explained = useChat(explainMailbox);
+  const seen = useChat(explainWhatServersSee);
   const reachesOthers = useCapabilities().relays === 'any';
   const { mailbox } = status;
   // A club's page reaches its server and nothing else, so every choice would cut it off.
@@ -41,7 +47,7 @@ export function MailboxSettings({ status }: { readonly status: PeerStatus }) {
       </div>
       <div className="field-hint mailbox-standing">
         <p>{explained}</p>
-        <p>{isOnClubServer({ status }) ? t.mailbox.club.sees : t.mailbox.serversSee}</p>
+        <p>{seen}</p>
         <p>{t.mailbox.noPromise}</p>
       </div>
       {mailbox?.state === 'on' && (

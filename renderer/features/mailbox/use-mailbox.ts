@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
-import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
+import { areClubRelays, clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import { relayName } from '../../../shared/mailbox/relay-text.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -30,18 +30,31 @@ export function hasServerMember({ status }: ChatState): boolean {
     .some(({ features = 0 }) => hasFeature(features, LIMITATION.oneGroup));
 }
 
-/** What the mailbox puts on servers, or would if this app switched it on. */
+/** Where the mailbox puts messages, or would if this app switched it on. A group's relays may be anybody's, so they are only named. */
 export function explainMailbox({ app, status }: ChatState): string {
-  const mailbox = status?.mailbox;
-  if (isOnClubServer({ status }))
-    return t.mailbox.club.explained(relayUrlsOf(status).map(relayName).join(', '));
-  if (mailbox === undefined && app.capabilities.relays === 'club')
-    return t.mailbox.club.explained(location.host);
-  const hasFiles =
-    mailbox === undefined
-      ? app.capabilities.hasFileServers
-      : (mailbox.fileServers ?? []).length > 0;
-  return hasFiles ? t.mailbox.explainedWithFiles : t.mailbox.explained;
+  if (status?.mailbox !== undefined) {
+    const names = relayUrlsOf(status).map(relayName);
+    return names.length === 0
+      ? t.mailbox.explainedUnknown
+      : t.mailbox.explainedOn(names.join(', '));
+  }
+  if (app.capabilities.relays === 'club') return t.mailbox.explainedOn(location.host);
+  return app.capabilities.hasFileServers ? t.mailbox.explainedWithFiles : t.mailbox.explained;
+}
+
+/** Whether one of the group's relays is a club server, which may be a member and read along. */
+export function hasClubRelay({ status }: Pick<ChatState, 'status'>): boolean {
+  return clubServersIn(relayUrlsOf(status)).length > 0;
+}
+
+/** What the servers see. A device that stays out does not know them, so it can't rule out a club server. */
+export function explainWhatServersSee(state: ChatState): string {
+  const { app, status } = state;
+  const mayBeClub =
+    status?.mailbox === undefined
+      ? app.capabilities.relays === 'club'
+      : hasClubRelay(state) || relayUrlsOf(status).length === 0;
+  return mayBeClub ? t.mailbox.club.sees : t.mailbox.serversSee;
 }
 
 /** The command that switches the mailbox on. That takes seconds, because it probes relays. */

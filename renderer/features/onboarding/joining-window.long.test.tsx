@@ -150,3 +150,21 @@ test.each([
     expect(screen.getByRole('main').textContent.includes(t.nearby.lookForPort)).toBe(isTold);
   },
 );
+
+test('a guest is not told who runs the servers, which the screen does not know', async () => {
+  const invited = { inviterName: '', groupName: 'Hut', isByServer: true };
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail: 'posting', invited };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  const details = (await screen.findByText(t.common.details)).parentElement;
+  expect(details.textContent).not.toMatch(/volunteers|public/);
+  expect(details.textContent).toContain(t.mailbox.invite.privacy);
+});
+
+test('a declined guest is told that another’s yes still counts', async () => {
+  const phase = { kind: 'joining', joinLabel: '', hint: null, approval: 'declined' };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await userEvent.click(await screen.findByRole('button', { name: t.joining.early.files }));
+  const { textContent } = screen.getByRole('main');
+  expect(textContent).toMatch(/has said yes, you are let in all the same/);
+  expect(textContent).not.toContain(t.joining.needsInvitation);
+});

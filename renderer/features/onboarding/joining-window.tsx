@@ -165,7 +165,9 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
       open={(invited === undefined && mail === undefined) || isLocalProblem}
     >
       <summary>{t.common.details}</summary>
-      {!isLocalProblem && <p>{mail === undefined ? (hint ?? joinLabel) : t.mailbox.explained}</p>}
+      {!isLocalProblem && (
+        <p>{mail === undefined ? (hint ?? joinLabel) : t.mailbox.invite.privacy}</p>
+      )}
       {mail === 'posted' && (
         <p>{invited?.asks === true ? t.joining.asking.comeBack : t.mailbox.joining.comeBack}</p>
       )}

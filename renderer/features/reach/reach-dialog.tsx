@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { MailboxSettings } from '../mailbox/mailbox-settings.tsx';
-import { explainMailbox, isOnClubServer } from '../mailbox/use-mailbox.ts';
+import { explainMailbox, hasClubRelay } from '../mailbox/use-mailbox.ts';
 import { DhtToggle } from './dht-toggle.tsx';
 import { ReachLine } from './reach-line.tsx';
 import { Uninformed } from './uninformed.tsx';
@@ -26,7 +26,7 @@ export function ReachDialog({ onClose }: { readonly onClose: () => void }) {
   const [yes, no] = [useReachCommand(), useReachCommand()];
   if (status === null) return null;
   const isLocal = reachOf(status) === 'local';
-  const isClub = isOnClubServer({ status });
+  const isClub = hasClubRelay({ status });
   return (
     <Dialog title={t.reach.title} onClose={onClose}>
       <ReachLine command={yes} />

@@ -5,6 +5,7 @@ import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { reachOf } from '../../store/reach.ts';
+import { hasClubRelay } from '../mailbox/use-mailbox.ts';
 import './reach.css';
 
 export function StayOutLink() {
@@ -13,12 +14,13 @@ export function StayOutLink() {
   const reach = useChat(({ status }) =>
     status?.reach?.isAnywhere && canSendToGroup(status) ? reachOf(status) : 'local',
   );
+  const isClub = useChat(hasClubRelay);
   if (reach === 'local' || reach === 'unanswered') return null;
   const isOut = reach === 'out';
   return (
     <>
       {' '}
-      {!isOut && `${t.reach.reveals} `}
+      {!isOut && `${isClub ? t.mailbox.club.sees : t.reach.reveals} `}
       {listens && (
         <Button
           look="link"

@@ -65,10 +65,11 @@ export const mailbox = {
       'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu sechs Wochen.',
     explainedWithFiles:
       'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist zwei bis sechs Wochen.',
+    explainedOn: (servers: string) =>
+      `Nachrichten für Abwesende warten verschlüsselt auf ${servers}.`,
+    explainedUnknown: 'Nachrichten für Abwesende warten verschlüsselt auf den Servern der Gruppe.',
     club: {
       sees: 'Der Server sieht Internetadressen und wer mit wem Post tauscht. Ist er Mitglied der Gruppe, liest er auch die Nachrichten.',
-      explained: (server: string) =>
-        `Nachrichten für Abwesende warten verschlüsselt auf ${server}.`,
       offer:
         'Du kannst den Server einer deiner Gruppen benutzen, wenn du seinem Betreiber vertraust. Einladungen führen dann dorthin.',
       use: (server: string) => `${server} benutzen`,

@@ -57,14 +57,15 @@ export const mailbox = {
   },
   mailbox: {
     title: 'Mailbox',
-    /** Shown wherever the mailbox can be switched on. */
+    /** Shown wherever the mailbox can be switched on with the default servers. */
     explained:
       'Messages for people who are away wait sealed on volunteers’ public servers, usually for up to six weeks.',
     explainedWithFiles:
       'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for two to six weeks.',
+    explainedOn: (servers: string) => `Messages for people who are away wait sealed on ${servers}.`,
+    explainedUnknown: 'Messages for people who are away wait sealed on the group’s servers.',
     club: {
       sees: 'The server sees internet addresses, and who exchanges mail with whom. If it is a member of the group, it also reads the messages.',
-      explained: (server: string) => `Messages for people who are away wait sealed on ${server}.`,
       offer:
         'You can use the server of one of your groups, if you trust whoever runs it. Invitations then lead there.',
       use: (server: string) => `Use ${server}`,
