@@ -158,6 +158,30 @@ describe('in a group', () => {
     expect(Object.values(world.statesAt('a'))).toEqual(Array(5).fill('connected'));
   });
 
+  test('a call’s line ends it for a device that has missed the last goodbye', () => {
+    const world = new CallWorld(['a', 'b', 'c']);
+    world.machine('b').join(world.now - 5, false);
+    world.join('a');
+    world.run(1_000);
+    world.crash('a');
+    world.machine('c').handleLine(world.machine('b').call, world.now);
+    expect(world.machine('c').present).toEqual([]);
+  });
+
+  test('devices that have outlasted their call’s line go on in a new call, with their link', () => {
+    const world = talking(['a', 'b'], ['c']);
+    const { call } = world.machine('c');
+    for (const key of ['a', 'b', 'c']) {
+      world.machine(key).handleLine(call, world.now);
+      world.run(1_000, () => expect(world.statesAt('a')).toEqual({ b: 'connected' }));
+    }
+    expect(world.machine('c').present).toEqual(['a', 'b']);
+    for (const key of ['a', 'b']) world.machine(key).leave(world.now);
+    world.run(1_000);
+    expect(world.summaries[0]).toMatchObject({ outcome: 'held', seconds: 3 });
+    expect(world.summaries[0].call).toBeGreaterThan(call);
+  });
+
   test('a removed device is hung up on at once', () => {
     const world = talking(['a', 'b', 'c']);
     world.remove('c');
@@ -201,6 +225,50 @@ describe('in a chat of two', () => {
     expect(world.device('a').endings).toEqual([null]);
     expect(new Set(world.summaries.map(({ call }) => call)).size).toBe(1);
     expect(world.summaries[0]).toMatchObject({ outcome: 'held', seconds: 5 });
+  });
+
+  test('the ring waits for a person who takes two minutes for each of two questions', () => {
+    const world = calling();
+    world.run(RING_MS - 5_000);
+    world.machine('b').setAnswering(true, world.now);
+    world.run(4 * 60_000);
+    world.machine('b').join(world.now, true);
+    world.run(1_000);
+    expect([world.statesAt('a'), world.summaries]).toEqual([{ b: 'connected' }, []]);
+  });
+
+  test.for([
+    ['backs out', (world) => world.machine('b').setAnswering(false, world.now), 1_000],
+    ['closes the page', (world) => world.crash('b'), PRESENCE_MS],
+    ['never replies', () => {}, 600_000],
+  ])('a late ring ends if the person who is answering %s', ([, end, ms]) => {
+    const world = calling();
+    world.machine('b').setAnswering(true, world.now);
+    world.run(2 * RING_MS);
+    expect(world.device('a').endings).toEqual([]);
+    end(world);
+    world.run(ms);
+    expect([world.device('a').endings, ringing(world)]).toEqual([['unanswered'], []]);
+  });
+
+  test.for(['a', 'b', 'ab'])(
+    'a browser that takes 45 s to describe a link connects: %s',
+    (slow) => {
+      const world = calling();
+      world.describeMs = (key) => (slow.includes(key) ? 45_000 : 0);
+      world.join('b');
+      world.run(100_000);
+      expect([world.statesAt('a'), world.device('b').endings]).toEqual([{ b: 'connected' }, []]);
+      expect(kindsIn(world, 'offer')).toHaveLength(1);
+    },
+  );
+
+  test('a call ends if a browser never describes a link', () => {
+    const world = calling();
+    world.describeMs = (key) => (key === 'b' ? Infinity : 0);
+    world.join('b');
+    world.run(300_000);
+    expect(['a', 'b'].map((key) => world.machine(key).isJoined)).toEqual([false, false]);
   });
 
   test('declining stops all rings and tells the caller, who can ring again', () => {

@@ -9,8 +9,10 @@ import type { CallNote, NoteOfKind } from './call-note.ts';
 import { CALL_DEVICES_MAX, PRESENCE_MS, RENEWAL_MS, RING_MS } from './limits.ts';
 import { type Link, type LinkFault, Partner, type PartnerState } from './partner.ts';
 
-/** A group's call ends for a device that has been alone in it for this long. */
+/** A call ends for a device that has been alone in it for this long. */
 const ALONE_MS = 600_000;
+/** The caller is told that the user is answering only if that takes longer than this, which it does only with a question. */
+const SLOW_ANSWER_MS = 1_000;
 /** If the last devices leave within this time, each may have seen another one stay. They all write the call's summary then. */
 const CROSSING_MS = 10_000;
 
@@ -62,6 +64,9 @@ interface Stay {
   renewal: number;
   renewedAt: number;
   offers: number;
+  describings: number;
+  /** The newest `answering` note of each device that is rung, and when it was sent. */
+  readonly answerers: Map<PeerKey, NoteOfKind<'answering'> & { readonly at: number }>;
   /** When another person was last in the call, or else when the stay began. */
   accompaniedAt: number;
   wasAccompanied: boolean;
@@ -76,12 +81,16 @@ export class CallMachine {
   readonly #presences = new Map<PeerKey, Presence>();
   /** The calls that the user has joined or declined on any device, and when. */
   readonly #settled = new Map<number, number>();
+  /** The calls that have their line in the conversation. */
+  readonly #ended = new Set<number>();
   /** The links whose notes are not erased yet. */
   readonly #described = new Set<string>();
   readonly #effects: CallEffect[] = [];
   #permitted: ReadonlyMap<PeerKey, PersonKey> = new Map();
   #stay: Stay | null = null;
   #lastSession = 0;
+  /** The ring that the user is answering, and when its caller is told so next. */
+  #answering: { readonly call: number; tellAt: number; isTold: boolean } | null = null;
   /** The summary of a call that this device has just left while others seemed to stay. */
   #unwritten: { readonly summary: CallSummary; readonly until: number } | null = null;
 
@@ -99,9 +108,12 @@ export class CallMachine {
     return this.#stay === null && this.#unwritten === null && this.present.length === 0;
   }
 
-  /** The other devices in the call, in the order in which they have joined. */
+  /** The other devices in the call, in the order in which they have joined. A call that has its line has only this device's partners. */
   get present(): readonly PeerKey[] {
-    const here = [...this.#presences].filter(([, { state }]) => state === 'here');
+    const here = [...this.#presences].filter(
+      ([device, { call, state }]) =>
+        state === 'here' && (!this.#ended.has(call) || this.#stay?.partners.has(device) === true),
+    );
     return here
       .sort(([a, first], [b, second]) => first.session - second.session || (a < b ? -1 : 1))
       .map(([device]) => device);
@@ -110,7 +122,8 @@ export class CallMachine {
   /** The call that is under way; null if there is none. */
   get call(): number | null {
     const calls = this.present.flatMap((device) => this.#presences.get(device)?.call ?? []);
-    const call = Math.min(this.#stay?.call ?? Infinity, ...calls);
+    const open = calls.filter((one) => !this.#ended.has(one));
+    const call = Math.min(this.#stay?.call ?? Infinity, ...open);
     return call === Infinity ? null : call;
   }
 
@@ -119,14 +132,15 @@ export class CallMachine {
     return this.isDirect && this.#stay?.wasAccompanied === false;
   }
 
-  /** The device that has begun a call which the user has neither joined nor declined, for as long as that is news. */
+  /** The device that has begun a call which the user has neither joined nor declined, for as long as that is news or the user is answering. */
   callerAt(now: number): PeerKey | null {
     if (this.#stay !== null || this.present.some((device) => this.#isOwn(device))) return null;
     const [first] = this.present;
     const presence = first === undefined ? undefined : this.#presences.get(first);
     if (first === undefined || presence === undefined || this.#settled.has(presence.call))
       return null;
-    return presence.renewal === 0 && now - presence.at < RING_MS ? first : null;
+    const isNews = presence.renewal === 0 && now - presence.at < RING_MS;
+    return isNews || presence.call === this.#answering?.call ? first : null;
   }
 
   /** Whether the user has joined or declined this call, on any device. */
@@ -183,6 +197,7 @@ export class CallMachine {
     );
     this.#lastSession = session;
     this.#unwritten = null;
+    this.#answering = null;
     this.#stay = {
       session,
       call: this.call ?? session,
@@ -190,6 +205,8 @@ export class CallMachine {
       renewal: -1,
       renewedAt: now,
       offers: 0,
+      describings: 0,
+      answerers: new Map(),
       accompaniedAt: now,
       wasAccompanied: false,
       connectedAt: null,
@@ -201,6 +218,23 @@ export class CallMachine {
 
   leave(now: number): void {
     this.#end(null, now);
+    this.tick(now);
+  }
+
+  /** From the tap on *Answer* until {@link join}, the ring of a chat of two does not run out: questions come in between. */
+  setAnswering(isOn: boolean, now: number): void {
+    const { call } = this;
+    if (!isOn) {
+      if (this.#answering?.isTold === true) this.#tellAnswering(this.#answering.call, false, now);
+      this.#answering = null;
+    } else if (this.isDirect && call !== null && this.callerAt(now) !== null)
+      this.#answering ??= { call, tellAt: now + SLOW_ANSWER_MS, isTold: false };
+  }
+
+  /** The conversation has the line of this call, so it is over. If this device is still in it, a group's call goes on as a new one. */
+  handleLine(call: number, now: number): void {
+    if (this.#ended.has(call) || (this.isDirect && this.#stay?.call === call)) return;
+    this.#ended.add(call);
     this.tick(now);
   }
 
@@ -216,10 +250,15 @@ export class CallMachine {
     const isPermitted = this.#permitted.has(from) && this.#permitted.has(this.#self);
     if (!isPermitted || now - sentAt >= PRESENCE_MS) return;
     const at = Math.min(sentAt, now);
+    if (from === this.#self && note.kind === 'answering') return;
     if ('call' in note && this.#isOwn(from)) this.#settled.set(note.call, now);
     if (from === this.#self) return;
     if (note.kind === 'lost') this.#handleLost(note, now);
-    else if (note.kind === 'fault') this.#handleFault(from, note);
+    else if (note.kind === 'fault')
+      this.#partnerBehind(from, note)?.handleFault(note.fault, 'there');
+    else if (note.kind === 'describing')
+      this.#partnerBehind(from, note)?.handleDescribing(note.count, now);
+    else if (note.kind === 'answering') this.#handleAnswering(from, note, at);
     else if (note.kind !== 'decline') this.#handleStay(from, note, at, now);
     else if (this.isCalling && !this.#isOwn(from) && note.call === this.#stay?.call)
       this.#end('declined', now);
@@ -227,13 +266,14 @@ export class CallMachine {
   }
 
   /** The media layer has this side's description of a link. */
-  handleDescription(link: string, sdp: string): void {
+  handleDescription(link: string, sdp: string, now: number): void {
     const partner = this.#partnerWith(link);
     const attempt = partner?.attempt;
     if (!this.#stay || !partner || attempt?.id !== link || this.#described.has(link)) return;
     const { call, session } = this.#stay;
     const terms = { call, session, to: partner.session, attempt: attempt.number, sdp };
     this.#described.add(link);
+    partner.handleDescribed(true, now);
     const note = { kind: attempt.role, ...terms };
     this.#effects.push({ kind: 'send', note, to: partner.device, link });
   }
@@ -244,6 +284,8 @@ export class CallMachine {
     const presence = partner && this.#presences.get(partner.device);
     if (partner === undefined || presence === undefined) return;
     if (state !== 'error') presence.at = now;
+    else if (partner.attempt?.id === link && !this.#described.has(link))
+      partner.handleDescribed(false, now);
     if (state === 'goodbye') presence.state = 'left';
     else if (state === 'error') partner.handleFault(state, 'here');
     else partner.handleLinkState(link, state === 'up', now);
@@ -258,6 +300,7 @@ export class CallMachine {
     }
     for (const [call, at] of this.#settled) if (now - at >= PRESENCE_MS) this.#settled.delete(call);
     if (this.#stay !== null) this.#advance(this.#stay, now);
+    this.#advanceAnswering(now);
     if (this.#unwritten !== null && now >= this.#unwritten.until) this.#unwritten = null;
     if (this.#unwritten !== null && this.#isOver) {
       this.#effects.push({ kind: 'summarise', summary: this.#unwritten.summary });
@@ -284,10 +327,9 @@ export class CallMachine {
     }
     if (presence.session > session || presence.state === 'left') return;
     presence.at = Math.max(presence.at, at);
-    presence.call = Math.min(presence.call, call);
     if (note.kind === 'leave') presence.state = 'left';
     else if (note.kind === 'here') {
-      if (note.renewal > presence.renewal) presence.state = 'here';
+      if (note.renewal > presence.renewal) [presence.state, presence.call] = ['here', call];
       presence.renewal = Math.max(presence.renewal, note.renewal);
     } else if (note.to === this.#stay?.session) {
       if (note.kind === 'offer' && note.attempt <= presence.lastOffer) return;
@@ -310,9 +352,33 @@ export class CallMachine {
       presence.state = 'lost';
   }
 
-  #handleFault(from: PeerKey, { device, fault, session }: NoteOfKind<'fault'>): void {
-    if (device === this.#self && session === this.#stay?.session)
-      this.#stay.partners.get(from)?.handleFault(fault, 'there');
+  /** The author of a note about a link, if that link is to this stay. */
+  #partnerBehind(
+    from: PeerKey,
+    { device, session }: NoteOfKind<'describing' | 'fault'>,
+  ): Partner | undefined {
+    const isForStay = device === this.#self && session === this.#stay?.session;
+    return isForStay ? this.#stay?.partners.get(from) : undefined;
+  }
+
+  #handleAnswering(from: PeerKey, note: NoteOfKind<'answering'>, at: number): void {
+    const stay = this.#stay;
+    if (note.call === stay?.call && note.time > (stay.answerers.get(from)?.time ?? -1))
+      stay.answerers.set(from, { ...note, at });
+  }
+
+  #advanceAnswering(now: number): void {
+    const answering = this.#answering;
+    if (answering === null) return;
+    if (this.callerAt(now) === null || this.call !== answering.call) this.#answering = null;
+    else if (now >= answering.tellAt) {
+      [answering.tellAt, answering.isTold] = [now + RENEWAL_MS, true];
+      this.#tellAnswering(answering.call, true, now);
+    }
+  }
+
+  #tellAnswering(call: number, isOn: boolean, time: number): void {
+    this.#effects.push({ kind: 'announce', note: { kind: 'answering', call, isOn, time } });
   }
 
   #advance(stay: Stay, now: number): void {
@@ -333,7 +399,7 @@ export class CallMachine {
     }
     if (this.#joinedBefore(stay).length >= CALL_DEVICES_MAX) return this.#end('full', now);
     this.#updatePartners(stay, now);
-    stay.call = this.call ?? stay.call;
+    this.#followCall(stay, now);
     this.#settled.set(stay.call, now);
     const partners = [...stay.partners.values()];
     for (const partner of partners) {
@@ -341,6 +407,9 @@ export class CallMachine {
       const [{ device, session }, fault] = [partner, partner.takeFault()];
       if (fault !== null)
         this.#effects.push({ kind: 'announce', note: { kind: 'fault', device, session, fault } });
+      if (!partner.takeIsSlow(now)) continue;
+      const note = { kind: 'describing', device, session, count: ++stay.describings } as const;
+      this.#effects.push({ kind: 'announce', note });
     }
     const others = partners.filter(({ device }) => !this.#isOwn(device));
     if (others.length > 0) [stay.accompaniedAt, stay.wasAccompanied] = [now, true];
@@ -356,12 +425,25 @@ export class CallMachine {
     if (!this.isDirect) {
       if (aloneMs >= ALONE_MS) return this.#end('alone', now);
     } else if (!stay.wasAccompanied) {
-      if (aloneMs >= RING_MS) return this.#end('unanswered', now);
+      const answerers = [...stay.answerers.values()];
+      const isHeld = answerers.some(({ at, isOn }) => isOn && now - at < PRESENCE_MS);
+      if (aloneMs >= (isHeld ? ALONE_MS : RING_MS)) return this.#end('unanswered', now);
     } else if (others.every(({ isPausing }) => isPausing)) {
       const ifLeft = stay.connectedAt === null ? 'over' : null;
       return this.#end(stay.trouble ?? (others.length > 0 ? 'slow' : ifLeft), now);
     }
     if (now - stay.renewedAt >= RENEWAL_MS) this.#renew(stay, now);
+  }
+
+  /** Two calls that meet become the earlier one. Every change is announced, so that all devices know which line ends this stay. */
+  #followCall(stay: Stay, now: number): void {
+    const before = stay.call;
+    if (this.#ended.has(before)) {
+      stay.call = Math.max(now, before + 1);
+      [stay.connectedAt, stay.wasAccompanied] = [null, false];
+    }
+    stay.call = this.call ?? stay.call;
+    if (stay.call !== before) this.#renew(stay, now);
   }
 
   /** The partners are the first devices to have joined. A later one leaves once it learns of them. */

@@ -34,6 +34,15 @@ export const callNoteSchema = v.variant('kind', [
     session: count,
     fault: v.picklist(['no-path', 'error']),
   }),
+  /** The author's browser is still describing a link to this stay of `device`. `count` grows with each such note. */
+  v.object({
+    kind: v.literal('describing'),
+    device: v.pipe(v.string(), v.maxLength(64)),
+    session: count,
+    count,
+  }),
+  /** The author has tapped *Answer* and has yet to reply to a question, or has backed out. The note with the latest `time` counts. */
+  v.object({ kind: v.literal('answering'), call: count, isOn: v.boolean(), time: count }),
   v.object({ kind: v.literal('decline'), call: count }),
 ]);
 

@@ -1,8 +1,12 @@
 /** This device's connection to one other device of a call. A new link is set up beside the old one, which may yet recover. */
 import type { PeerKey } from '../model.ts';
 
-/** The first attempt gets this long, and each further one twice as long as the one before. */
+/** Once its description exists, the first attempt gets this long, and each further one twice as long as the one before. */
 const ATTEMPT_MS = 10_000;
+/** A browser gets this long to describe a link. On a busy device, its first one can take longer than a whole attempt. */
+const DESCRIBE_MS = 60_000;
+/** If it has not done so after this long, the other side is told to wait. */
+const SLOW_DESCRIBE_MS = 3_000;
 /** After this many failures in a row, each attempt waits for a pause: it leaves four records in the log. */
 const FAILURES_MAX = 3;
 const PAUSE_MS = 120_000;
@@ -26,7 +30,9 @@ export type PartnerState = 'connecting' | 'connected' | 'reconnecting' | 'silent
 
 interface Attempt extends Link {
   readonly number: number;
-  readonly deadline: number;
+  deadline: number;
+  /** When the other side is told to wait for this side's description; null once that exists, or the other side is told. */
+  slowAt: number | null;
   remote: string | null;
   /** When the answer to this side's offer arrived. */
   answeredAt: number | null;
@@ -44,6 +50,8 @@ export class Partner {
   #fault: LinkFault | null = null;
   /** The other side knows of the fault. */
   #isFaultShared = false;
+  /** The `count` of the other side's last `describing` note. */
+  #describings = 0;
 
   /** The device that has joined later offers at once. The other does so only if no offer comes. */
   constructor(device: PeerKey, session: number, offersFirst: boolean, now: number) {
@@ -94,7 +102,30 @@ export class Partner {
     }
     if (this.#isUp || this.#attempt !== null || now < this.#offerAt) return;
     this.#begin('offer', nextNumber(), null, now);
-    this.#unansweredSince ??= now;
+  }
+
+  /** This side's description of the attempt exists, or has failed. An offer can be left unanswered only if it `isSent`. */
+  handleDescribed(isSent: boolean, now: number): void {
+    if (this.#attempt === null) return;
+    this.#attempt.deadline = now + this.#attemptMs;
+    this.#attempt.slowAt = null;
+    if (isSent && this.#attempt.role === 'offer') this.#unansweredSince ??= now;
+  }
+
+  /** True once for each attempt whose description is slow. */
+  takeIsSlow(now: number): boolean {
+    if (this.#attempt === null || now < (this.#attempt.slowAt ?? Infinity)) return false;
+    this.#attempt.slowAt = null;
+    return true;
+  }
+
+  /** The other side is alive, and its offer or answer is on its way. */
+  handleDescribing(count: number, now: number): void {
+    if (count <= this.#describings) return;
+    this.#describings = count;
+    this.#unansweredSince = null;
+    this.#offerAt = Math.max(this.#offerAt, now + DESCRIBE_MS);
+    if (this.#attempt?.remote === null) this.#attempt.deadline = now + DESCRIBE_MS;
   }
 
   /** If two offers cross, that of the lower key wins. */
@@ -111,6 +142,7 @@ export class Partner {
     if (attempt?.role !== 'offer' || attempt.number !== number || attempt.remote !== null) return;
     attempt.remote = sdp;
     attempt.answeredAt = now;
+    attempt.deadline = now + this.#attemptMs;
   }
 
   /** An error explains a missing path too, so it stays until a link is up. */
@@ -139,7 +171,11 @@ export class Partner {
 
   #begin(role: Link['role'], number: number, remote: string | null, now: number): void {
     const id = `${this.device} ${this.session} ${role} ${number}`;
-    const deadline = now + ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX - 1);
-    this.#attempt = { id, role, number, remote, deadline, answeredAt: null };
+    const [deadline, slowAt] = [now + DESCRIBE_MS, now + SLOW_DESCRIBE_MS];
+    this.#attempt = { id, role, number, remote, deadline, slowAt, answeredAt: null };
+  }
+
+  get #attemptMs(): number {
+    return ATTEMPT_MS * 2 ** Math.min(this.#failures, FAILURES_MAX - 1);
   }
 }

@@ -453,6 +453,8 @@ export const CALL_REQUESTS = {
   ...CALL_MEDIA_REQUESTS,
   /** Joins the group's call. Without `mustExist` it begins one if there is none. */
   startCall: groupRequest('transient', { mustExist: v.boolean() }, noResult),
+  /** The user has tapped *Answer*, and the window asks a question first, or has closed it. Meanwhile the ring does not run out. */
+  holdRing: groupRequest('transient', { isOn: v.boolean() }, noResult),
   declineCall: groupRequest('transient', {}, noResult),
   leaveCall: appRequest('transient', {}, noResult),
   dismissCallProblem: appRequest('transient', {}, noResult),

@@ -113,11 +113,19 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
       kind === null
         ? (this.#own = { call, mustExist, isConfined: isConfined(call.session) })
         : null;
+    call.machine.setAnswering(own !== null, wallNow());
     this.#settle();
     const end = (hasCrashed: boolean): void => {
       if (own === this.#own) this.#leave(hasCrashed ? 'crashed' : null);
     };
     if (own !== null && (await callWindow?.open(end)) === false) end(false);
+    return null;
+  }
+
+  holdRing({ group, isOn }: Args<'holdRing'>): null {
+    const call = this.#calls.get(group);
+    if (call !== this.#own?.call) call?.machine.setAnswering(isOn, wallNow());
+    this.#settle();
     return null;
   }
 
@@ -149,7 +157,8 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
     const { call, mustExist } = this.#own;
     if (report.kind === 'ready') call.join(mustExist);
     else if (report.kind === 'failed') this.#leave(report.failure);
-    else if (report.kind === 'described') call.machine.handleDescription(report.link, report.sdp);
+    else if (report.kind === 'described')
+      call.machine.handleDescription(report.link, report.sdp, wallNow());
     else if (report.kind === 'chosen') this.#rememberDevice(report);
     else call.machine.handleLinkState(report.link, report.kind, wallNow());
     if (report.kind === 'error') this.#deps.logger.warn('call-link-failed', { why: report.why });
@@ -211,6 +220,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
   #leave(kind: CallProblem | null): void {
     const call = this.#own?.call;
     if (call === undefined) return;
+    call.machine.setAnswering(false, wallNow());
     call.machine.leave(wallNow());
     this.#onEnded(call, kind);
     this.#settle();
@@ -249,6 +259,7 @@ export class CallService implements Handlers<typeof CALL_REQUESTS> {
   #tick(): void {
     for (const call of this.#calls.values()) {
       call.machine.tick(wallNow());
+      if (!call.machine.isIdle) call.followLines();
       this.#notify(call);
     }
     this.#settle();

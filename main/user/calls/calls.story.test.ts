@@ -140,6 +140,38 @@ test('the last member’s app is closed in a call: it is not listed, and its nex
   await until(() => expect(linesOf(ben, 'Choir')).toEqual(['held']));
 });
 
+test('nobody is listed above a call’s line, although a closed page has not said that it leaves', async () => {
+  const [ada, ben, cleo] = await openChoir('Ada', 'Ben', 'Cleo');
+  await cleo.quit();
+  for (const app of [ada, ben]) await call(app, 'Choir');
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  const { reportCall, watchCall, leaveCall } = ada.user.calls.requests;
+  const [{ id: link }] = (await watchCall({ after: null })).partners[0].links;
+  await ben.kill();
+  await reportCall({ report: { kind: 'goodbye', link } });
+  await cleo.start();
+  await until(() => expect(callsOf(cleo).ongoing[0].names).toContain('Ada'));
+  await leaveCall({});
+  await until(() => expect(linesOf(cleo, 'Choir')).toEqual(['held']));
+  expect(callsOf(cleo)).toBeUndefined();
+});
+
+test('a person who takes two minutes for our question, and two for the browser’s, is connected', async () => {
+  const [ada, ben] = await openChat();
+  await call(ada, 'Ben');
+  await until(() => expect(callsOf(ben).rings).toHaveLength(1));
+  const group = ben.group('Ada').ref;
+  await ben.request('holdRing', { group, isOn: true });
+  await sleep(120_000);
+  await ben.request('startCall', { group, mustExist: true });
+  await ben.request('holdRing', { group, isOn: false });
+  await sleep(120_000);
+  expect(notified(ben)).not.toContain(t.calls.missed);
+  await call(ben, 'Ada');
+  await expect.poll(() => partnersOf(ada)).toEqual(['Ben connected']);
+  expect(linesOf(ada, 'Ben')).toEqual([]);
+});
+
 test('an app that starts during a call can join it, and quitting leaves it', async () => {
   const [ada, ben] = await openChoir('Ada', 'Ben', 'Cleo');
   await call(ada, 'Choir');

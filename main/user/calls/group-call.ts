@@ -82,7 +82,17 @@ export class GroupCall {
     const blocked = settings?.blocked ?? [];
     this.#permitted = new Map(devices.filter(([, person]) => !blocked.includes(person)));
     this.machine.setPermitted(this.#permitted, wallNow());
+    this.followLines();
     this.#trackReached();
+  }
+
+  /** Tells the machine of the calls' lines that the conversation shows, final or not. */
+  followLines(): void {
+    const conversation = this.session.openGroup?.conversation;
+    if (conversation === undefined) return;
+    const pending = conversation.pending.map(({ payload }) => payload);
+    for (const line of [...conversation.allTopics.rows, ...pending])
+      if (line.kind === 'call') this.machine.handleLine(line.call, wallNow());
   }
 
   handleNote(stored: Note): void {

@@ -21,7 +21,8 @@ export function CallBar() {
   const { calls, capabilities, groups, selected } = useChat(({ app }) => app);
   const { ongoing = [], own = null, problem = null, rings = [] } = calls ?? {};
   const nameOf = (group: GroupRef): string => groups.find(({ ref }) => ref === group)?.name ?? '';
-  const isRinging = own === null && rings.some(({ isSilent }) => !isSilent);
+  const isAsking = useFirstCall(({ asked }) => asked !== null);
+  const isRinging = own === null && !isAsking && rings.some(({ isSilent }) => !isSilent);
   useEffect(() => (isRinging ? playRingtone() : undefined), [isRinging]);
   // A problem is shown where the user is when it arises, and does not follow them.
   const shownIn = useRef(selected);
@@ -32,7 +33,7 @@ export function CallBar() {
   const joinable = ongoing.find(({ group }) => group === selected);
   // Everything outside a modal dialog is inert. The question before the first call is itself the answer to a ring.
   const topDialog = useTopDialog();
-  const dialog = useFirstCall(({ asked }) => asked === null) ? topDialog : null;
+  const dialog = isAsking ? null : topDialog;
   const ringLines = rings.map(({ group }) => (
     <Line key={group} role="alert" icon={<PhoneIncoming size={16} aria-hidden />}>
       <p>
@@ -103,9 +104,15 @@ function Line(props: {
 }
 
 function FirstCallDialog() {
-  const { saveSettings, startCall } = useActions();
+  const { holdRing, saveSettings, startCall } = useActions();
   const settings = useChat(({ app }) => app.settings);
   const { asked } = useFirstCall();
+  const group = asked?.group;
+  useEffect(() => {
+    if (group === undefined) return undefined;
+    void holdRing({ group, isOn: true });
+    return () => void holdRing({ group, isOn: false });
+  }, [group, holdRing]);
   if (asked === null) return null;
   const { address, agree, experimental, title } = callTexts().first;
   return (

@@ -12,7 +12,10 @@ export interface Device {
   /** Null after a crash. */
   machine: CallMachine | null;
   /** By link: its description, and whether the machine was told that it is up. */
-  readonly links: Map<string, { readonly sdp: string; isUp: boolean }>;
+  readonly links: Map<
+    string,
+    { readonly sdp: string; readonly describedAt: number; isUp: boolean }
+  >;
   /** The links whose notes it has not erased. */
   readonly unerased: Set<string>;
   readonly endings: (CallEnding | null)[];
@@ -25,6 +28,8 @@ export class CallWorld {
   delayMsMax = 0;
   /** Whether packets pass between two devices. */
   hasPath = (_a: string, _b: string): boolean => true;
+  /** How long a device's browser takes to describe a link. */
+  describeMs = (_key: string): number => 0;
   readonly random: Random;
   readonly devices: readonly Device[];
   readonly notes: { readonly from: string; readonly note: CallNote }[] = [];
@@ -144,9 +149,10 @@ export class CallWorld {
     for (const { id, remote, to } of wanted) {
       let own = links.get(id);
       if (own === undefined) {
-        links.set(id, (own = { sdp: `sdp ${++this.#descriptions}`, isUp: false }));
-        machine.handleDescription(id, own.sdp);
+        const describedAt = this.now + this.describeMs(key);
+        links.set(id, (own = { sdp: `sdp ${++this.#descriptions}`, describedAt, isUp: false }));
       }
+      if (own.describedAt === this.now) machine.handleDescription(id, own.sdp, this.now);
       const other = this.device(to);
       const theirs = other.machine?.partnersAt(this.now).find(({ device }) => device === key);
       const isMatch = theirs?.links.some(
