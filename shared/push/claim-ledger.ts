@@ -12,7 +12,7 @@ export interface ClaimState {
   claimed: readonly number[];
   /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
   since: number;
-  /** The messages that this peer has claimed, until the push services have answered for all of them. The next start sends these again. */
+  /** The messages that this peer has claimed, until the push services have accepted all of them, or a relay has the release. The next start sends these again. */
   owed?: readonly MessageId[] | undefined;
   /** The newest alerts without a claim, such as admissions, whose push has been answered; by a hash of their name. */
   announced?: readonly number[] | undefined;
@@ -26,8 +26,8 @@ export const TEXTS_MAX = 500;
 const SET_BACK_MS = 30_000;
 
 export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {
-  /** The texts whose claim this peer has released, by `shortIdOf`. Each stays here until a stored letter has announced the release. */
-  readonly toRelease = new Set<number>();
+  /** The texts whose claim this peer gives up. Until a stored letter says so, no other peer pushes them, so they stay claimed and owed. */
+  readonly toRelease = new Set<MessageId>();
   readonly #state: ClaimState;
   #claimed: Set<number>;
   /** The texts that this peer may claim, now or after a release. */
@@ -82,18 +82,22 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
   takeBack(texts: readonly Text[]): void {
     const released = texts.map(({ id }) => shortIdOf(id));
     this.apply({ claimed: [], released });
-    for (const id of released) this.toRelease.delete(id);
+    for (const { id } of texts) this.toRelease.delete(id);
     this.#texts = [...new Set([...this.#texts, ...texts])];
   }
 
   /**
-   * Releases this peer's claim on these messages, and stops tracking them. Otherwise two peers whose pushes fail would claim and release
+   * Begins to release this peer's claim on these messages, and stops tracking them. Otherwise two peers whose pushes fail would claim and release
    * the same messages in turn.
    */
   release(texts: readonly Text[]): void {
-    const released = texts.map(({ id }) => shortIdOf(id));
-    this.apply({ claimed: [], released });
-    for (const id of released) this.toRelease.add(id);
+    for (const { id } of texts) this.toRelease.add(id);
     this.#texts = this.#texts.filter((text) => !texts.includes(text));
+  }
+
+  /** A relay has stored the letter that releases these messages. */
+  onReleased(ids: readonly MessageId[]): void {
+    this.apply({ claimed: [], released: ids.map(shortIdOf) });
+    for (const id of ids) this.toRelease.delete(id);
   }
 }

@@ -52,8 +52,9 @@ function group({ choices = {}, ...given } = {}) {
     return alert;
   };
   const post = (poster, ids, scope) => {
-    const { claim, onLeaving } = poster.claim(ids, scope, now);
+    const { claim, onLeaving, onStored } = poster.claim(ids, scope, now);
     onLeaving(now);
+    onStored();
     for (const peer of peers) if (peer !== poster) peer.applyClaim(claim, now);
     poll();
     return claim;

@@ -223,10 +223,11 @@ export class PushScheduler {
     return this.#unresumed;
   }
 
-  /** Call before {@link applyClaim} for this device's own letter of an earlier run. A claim that the stored state lacks is still owed. */
-  trackOwnClaim({ claimed }: PushClaim): void {
+  /** Call before {@link applyClaim} for this device's own letter of an earlier run. A claim that the stored state lacks is still owed, and a released one is not. */
+  trackOwnClaim({ claimed, released }: PushClaim): void {
     const lost = this.#ledger.unclaimed.filter(({ id }) => claimed.includes(shortIdOf(id)));
-    this.#unresumed = [...this.#unresumed, ...lost.map(({ id }) => id)];
+    const owed = [...this.#unresumed, ...lost.map(({ id }) => id)];
+    this.#unresumed = owed.filter((id) => !released.includes(shortIdOf(id)));
     this.#settle();
   }
 
@@ -242,7 +243,8 @@ export class PushScheduler {
   #settle(): void {
     const alerts = [...this.#batches.values(), ...this.#inFlight].flatMap((each) => each.alerts);
     const ids = alerts.flatMap((alert) => (alert.kind === 'text' ? alert.id : []));
-    this.#ledger.owed = [...this.#unresumed, ...ids.filter((id) => this.#ledger.isClaimed(id))];
+    const claimed = ids.filter((id) => this.#ledger.isClaimed(id));
+    this.#ledger.owed = [...this.#unresumed, ...claimed, ...this.#ledger.toRelease];
   }
 
   /** Registers the texts of a letter that was read or is about to be posted. Pass each text only once, and before that letter's claim. */
@@ -299,7 +301,7 @@ export class PushScheduler {
 
   /**
    * Makes the claim for a letter that carries `records`. `scope` says which unclaimed texts it takes: none, those in the letter, or all.
-   * Call `onLeaving` as the letter leaves, and `onRefused` if no relay has stored it. If two peers claim a text concurrently, both push.
+   * Call `onLeaving` as the letter leaves, and then `onStored`, or `onRefused` if no relay has stored it. If two peers claim a text concurrently, both push.
    */
   claim(
     records: readonly MessageId[],
@@ -308,6 +310,7 @@ export class PushScheduler {
   ): {
     readonly claim: PushClaim;
     readonly onLeaving: (storedAt: Now) => void;
+    readonly onStored: () => void;
     readonly onRefused: () => void;
   } {
     const texts = this.#ledger.unclaimed.filter(
@@ -322,13 +325,15 @@ export class PushScheduler {
         (text) => isMention(text, subscriber) || !throttled.has(subscriber),
       );
     const claimed = texts.map(({ id }) => shortIdOf(id));
-    const repeated = records.filter((id) => this.#ledger.isClaimed(id)).map(shortIdOf);
-    const released = scope === 'none' ? [] : [...this.#ledger.toRelease];
+    const releasing = scope === 'none' ? [] : [...this.#ledger.toRelease];
+    const released = releasing.map(shortIdOf);
+    const repeated = records
+      .filter((id) => this.#ledger.isClaimed(id) && !releasing.includes(id))
+      .map(shortIdOf);
     const pushed = subscribers.filter(isPushedNow);
     const pushedTo = pushed.map(({ key }) => shortKeyOf(key));
     const onLeaving = (storedAt: Now): void => {
       this.#ledger.apply({ claimed, released: [] });
-      for (const id of released) this.#ledger.toRelease.delete(id);
       for (const subscriber of subscribers)
         this.#enqueue(subscriber.key, texts, storedAt, { isThrottled: throttled.has(subscriber) });
       for (const { key, mayRingOnScreen } of pushed)
@@ -339,13 +344,15 @@ export class PushScheduler {
       this.#enqueueForLateSubscribers(storedAt);
       this.#settle();
     };
-    const onRefused = (): void => {
-      for (const id of released) this.#ledger.toRelease.add(id);
-      this.#takeBack(texts.filter((text) => !this.#sent.has(text)));
+    const onStored = (): void => {
+      this.#ledger.onReleased(releasing);
+      this.#settle();
     };
+    const onRefused = (): void => this.#takeBack(texts.filter((text) => !this.#sent.has(text)));
     return {
       claim: { at: now.wall, claimed: [...repeated, ...claimed], released, pushedTo },
       onLeaving,
+      onStored,
       onRefused,
     };
   }

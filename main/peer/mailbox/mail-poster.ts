@@ -226,8 +226,9 @@ export class MailPoster {
     const { outgoing } = built;
     if (outgoing === null) return false;
     const isStored = mailStore.machine.finish(outgoing.job, outgoing.letter, events, now());
+    if (isStored) outgoing.pushes.onStored();
+    else outgoing.pushes.onRefused();
     mailStore.scheduleSave();
-    if (!isStored) outgoing.pushes.onRefused();
     if (!isStored) return false;
     this.#deps.transfers.onPosted(outgoing.letter);
     this.#deps.holeFiller.onPosted(outgoing.letter.holes);

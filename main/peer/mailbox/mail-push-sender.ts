@@ -18,6 +18,8 @@ export interface PendingClaim {
    * way. The price is a ring for a letter that the relays then refuse.
    */
   readonly onLeaving: () => Promise<void>;
+  /** A relay has stored the letter. */
+  readonly onStored: () => void;
   /** No relay has stored the letter. */
   readonly onRefused: () => void;
 }

@@ -1,5 +1,6 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { HOUR_MS } from '../../../shared/util/durations.ts';
+import { sleep } from '../../util/clock.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { joinPushTagOf } from '../mailbox/guests/sealed-join-pushes.ts';
 import {
@@ -43,6 +44,28 @@ test('the forwarder is down, so the laptop rings when it is opened', async () =>
   await quit(peer);
   await openLaptop();
   await until(() => expect(mia.rings()).toEqual(['Ben: Cancelled']));
+});
+
+test.for([
+  ['its push is still held', 0],
+  ['its push has failed for good, and the letter that says so is held', 2],
+])('a page that is killed while %s rings at its next start', async ([, failures]) => {
+  const { ben, mia, world } = await clubOfTwo();
+  let posts = 0;
+  const pushTransport = async (all) => {
+    if (++posts > failures) return new Promise(() => {});
+    if (posts === failures) for (const relay of world.relays) relay.disappear();
+    return { statuses: all.map(() => 'unreachable'), serverTime: null };
+  };
+  const peer = await ben.open({ pushTransport });
+  await peer.messages.sendText({ text: 'Cancelled' });
+  await sleep(20_000);
+  expect([posts, mia.rings()]).toEqual([Math.max(1, failures), []]);
+  await peer.close();
+  for (const relay of world.relays) relay.reappear();
+  await ben.open();
+  await sleep(60_000);
+  expect(mia.rings()).toEqual(['Ben: Cancelled']);
 });
 
 test('a text that was written offline rings a newcomer of whom its writer knew nothing', async () => {

@@ -171,11 +171,10 @@ export class PushSender implements MailPushSender {
     await this.#records.resolveReplies();
     const ids = recordsIn(letter).map(({ id }) => id);
     const scope = job.task === 'claim' ? 'all' : isFirstPost ? 'carried' : 'none';
-    const { claim, onLeaving, onRefused } = this.#scheduler.claim(ids, scope, now());
+    const { onLeaving, ...pending } = this.#scheduler.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
     return {
-      claim,
-      onRefused,
+      ...pending,
       onLeaving: async () => {
         onLeaving(now());
         if (newcomer !== null) this.#addAdmission(newcomer);
