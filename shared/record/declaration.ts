@@ -36,7 +36,7 @@ export type Trait =
 interface Terms<Value, Kind, Fields> {
   readonly traits?: readonly Trait[];
   readonly layout: Layout<Value>;
-  /** The `kind` of its payload (payload.ts). Without one, the payload is `opaque`, and only the type's own feature reads it, with `valueIn`. */
+  /** The `kind` of its payload (payload.ts). Without one, the payload is `opaque`, only the type's own feature reads it, with `valueIn`, and the record is housekeeping (housekeeping.ts). */
   readonly kind?: Kind;
   /** The other fields of its payload, if they are not just the value. */
   fields?(value: Value): Fields;

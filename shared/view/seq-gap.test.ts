@@ -9,9 +9,9 @@ const reaction = {
   body: unsignedWith(REACTION, { message, emoji: '👍', isOn: true }),
 };
 
-test('a gap lists its causes in order, and counts the entries beyond those given as other', () => {
+test('a gap lists its causes in order, and counts the entries beyond those given as other', async () => {
   const entries = [{ kind: 'leader' }, reaction, { kind: 'voters' }, reaction];
-  expect(explainSeqGap(entries, 10)).toEqual([
+  expect(await explainSeqGap(entries, 10, async () => null)).toEqual([
     { cause: 'election', times: 1 },
     { cause: 'reaction', times: 2 },
     { cause: 'voters', times: 1 },

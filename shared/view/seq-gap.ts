@@ -3,6 +3,7 @@
  * row.
  */
 import type { Entry } from '../protocol/types.ts';
+import { housekeepingAmong, type RecordFinder } from '../record/housekeeping.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
 
 /** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
@@ -20,6 +21,7 @@ export type SeqGapCause =
   | 'features'
   | 'election'
   | 'voters'
+  | 'housekeeping'
   | 'other';
 
 const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
@@ -71,12 +73,17 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
 export type SeqGap = readonly { readonly cause: SeqGapCause; readonly times: number }[];
 
 /** Explains a gap of `length` entries, of which `entries` were read. */
-export function explainSeqGap(entries: readonly Entry[], length: number): SeqGap {
+export async function explainSeqGap(
+  entries: readonly Entry[],
+  length: number,
+  find: RecordFinder,
+): Promise<SeqGap> {
+  const housekeeping = await housekeepingAmong(entries, find);
   const counts = new Map<SeqGapCause, number>();
   const add = (cause: SeqGapCause, times: number): void => {
     counts.set(cause, (counts.get(cause) ?? 0) + times);
   };
-  for (const entry of entries) add(causeOf(entry), 1);
+  for (const entry of entries) add(housekeeping.has(entry) ? 'housekeeping' : causeOf(entry), 1);
   if (length > entries.length) add('other', length - entries.length);
   return [...counts].map(([cause, times]) => ({ cause, times }));
 }

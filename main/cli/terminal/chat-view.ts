@@ -33,7 +33,7 @@ export type ChatView =
   | { readonly kind: 'entry' }
   | { readonly kind: 'notice'; readonly text: string };
 
-const HIDDEN: ChatView = { kind: 'hidden' };
+export const HIDDEN: ChatView = { kind: 'hidden' };
 export const ENTRY: ChatView = { kind: 'entry' };
 
 export function chatViewOf(

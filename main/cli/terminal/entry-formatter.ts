@@ -11,6 +11,9 @@ import {
   type PayloadOfKind,
   verifiedPayloadOf,
 } from '../../../shared/record/payload.ts';
+import { erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import { originalTypeOf } from '../../../shared/record/housekeeping.ts';
+import * as types from '../../../shared/record/record-types.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { allowedTopicAt } from '../../../shared/record/roster/rulings.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
@@ -25,6 +28,17 @@ import { senderLabelOf } from '../../../shared/sender.ts';
 
 /** Size of the cache of sequence numbers. */
 const SEQ_CACHE_SIZE = 10_000;
+
+/** What `/log` calls the common kinds of housekeeping. */
+const HOUSEKEEPING_NAMES = new Map<number, string>([
+  [types.NOTE, 'a sealed note'],
+  [types.APPLICATION, "an applicant's details"],
+  [types.APPROVAL_REQUEST, 'a join request'],
+  [types.APPROVAL_ANSWER, 'the answer to a join request'],
+  [types.APPROVAL_WITHDRAWAL, 'the withdrawal of a join request'],
+  [types.PUSH, 'a push subscription'],
+  [types.REMINDER, 'a reminder'],
+]);
 
 export class EntryFormatter {
   readonly #names: TerminalNames;
@@ -48,6 +62,16 @@ export class EntryFormatter {
     this.#trackSeq(id, seq);
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
     return `#${seq} ${label}${this.#lineOfFinal(entry, peer)}`;
+  }
+
+  /** The text of a housekeeping entry's line. */
+  housekeepingText({ author, body }: Entry): string {
+    const [[target], type] = [erasureTargetsOf(body), originalTypeOf(body)];
+    const what =
+      target === undefined
+        ? (HOUSEKEEPING_NAMES.get(type) ?? `a record of type ${type}`)
+        : `the erasure of ${this.#referenceTo(target)}`;
+    return `housekeeping by the app of ${this.#names.ofKey(author)}: ${what}`;
   }
 
   #topicName(topic: TopicId): string {

@@ -15,6 +15,7 @@ import {
   GROUP_NAME,
   MAILBOX_KEY,
   MEMBER_NAME,
+  NOTE,
 } from '../../../shared/record/record-types.ts';
 import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import {
@@ -126,6 +127,7 @@ beforeEach(() => {
     history: {
       hiderOf: (message: MessageId) => (message === idOf(77) ? keyOf(1) : null),
       hasValidSignature: (message: Message) => signatures?.isSignedByAuthor(message) !== false,
+      find: async (message: MessageId) => log.find(({ id }) => id === message) ?? null,
       entries: (from: number, limit: number) => {
         asked.push([from, limit]);
         return Promise.resolve(log.slice(from - 1, from - 1 + limit));
@@ -239,7 +241,7 @@ test.each([
   expect(printed).toEqual([shown]);
 });
 
-test("a record that refers to a message shows that message's number", () => {
+test("a record that refers to a message shows that message's number", async () => {
   terminal.showFinal(
     story(
       [2],
@@ -248,17 +250,40 @@ test("a record that refers to a message shows that message's number", () => {
       ...[deletes(5, 2, 1), reacts(6, 2, 99, '👍'), hides(7, 2, 1), hides(8, 2, 1)],
     ),
   );
-  expect(printed.slice(1)).toEqual([
-    '#2 peer 2: Who drives?',
-    '#3 peer 2 (to #2): We walk',
-    '#4 peer 2 👍 to #2',
-    '#5 peer 2 edited #2: Who rows?',
-    '#6 peer 2 deleted #2',
-    '#7 peer 2 👍 to an earlier message',
-    '#8 peer 2 has hidden #2',
-    // Its author is no admin any more.
-    '#9 peer 2 sent something that has no effect here',
+  await expect
+    .poll(() => printed.slice(1))
+    .toEqual([
+      '#2 peer 2: Who drives?',
+      '#3 peer 2 (to #2): We walk',
+      '#4 peer 2 👍 to #2',
+      '#5 peer 2 edited #2: Who rows?',
+      '#6 peer 2 deleted #2',
+      '#7 peer 2 👍 to an earlier message',
+      '#8 peer 2 has hidden #2',
+      // Its author is no admin any more.
+      '#9 peer 2 sent something that has no effect here',
+    ]);
+});
+
+test('housekeeping and its deletion are printed only by /log, and lines keep their order', async () => {
+  const note = { ...messageOf(1, 2), body: unsignedWith(NOTE, new Uint8Array(8)) };
+  log = chain(epoch(4, 2), [
+    note,
+    deletes(2, 2, 1),
+    says(3, 2, 'Hi'),
+    deletes(4, 2, 3),
+    says(5, 2, 'Bye'),
   ]);
+  for (const entry of log.slice(1)) terminal.showFinal([entry]);
+  const acts = ['#3 somebody: Hi', '#4 somebody deleted #3', '#5 somebody: Bye'];
+  await expect.poll(() => printed).toEqual(acts);
+  terminal.handleLine('/log 20');
+  await expect
+    .poll(() => printed.slice(3, 5))
+    .toEqual([
+      '#1 -- housekeeping by the app of Ben: a sealed note',
+      '#2 -- housekeeping by the app of Ben: the erasure of #1',
+    ]);
 });
 
 test('a message hidden by an admin is not printed', () => {
@@ -500,7 +525,9 @@ describe('a service’s log', () => {
     expect(printed.splice(0)).toEqual([expect.stringContaining('listens at'), '-- peer_2 leads']);
     expect(asked).toEqual([]);
     terminal.showFinal(log);
-    expect(printed.join()).toMatch(type === LIST ? /Boathouse/ : /#1 /);
+    // Only /log has housekeeping.
+    if (printed.length === 0) terminal.handleLine('/log 20');
+    await expect.poll(() => printed.join()).toMatch(type === LIST ? /Boathouse/ : /#1 /);
   });
 });
 

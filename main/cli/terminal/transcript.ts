@@ -1,12 +1,17 @@
 /** Prints the conversation: final entries, messages that stay pending for a while, and history. */
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import {
+  housekeepingAmong,
+  isDeletedAsHousekeeping,
+  type RecordFinder,
+} from '../../../shared/record/housekeeping.ts';
 import { payloadOf, type DecodedMessage } from '../../../shared/record/payload.ts';
 import { hasList } from '../../../shared/record/record.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ListResult } from '../../peer/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { type ChatView, chatViewOf, ENTRY, isBookkeeping } from './chat-view.ts';
+import { type ChatView, chatViewOf, ENTRY, HIDDEN, isBookkeeping } from './chat-view.ts';
 import type { Screen } from './command.ts';
 import { EntryFormatter } from './entry-formatter.ts';
 import type { TerminalListsAndTopics } from './lists-and-topics.ts';
@@ -34,6 +39,8 @@ export class TerminalTranscript {
   readonly #pending = new Map<MessageId, NodeJS.Timeout>();
   /** Topics announced for messages that are not final yet. */
   readonly #topicAssignments: TopicAssignments = {};
+  /** Set while final entries wait for the lookup of a deletion's target. Later ones queue behind them. */
+  #printing: Promise<void> | null = null;
 
   constructor(
     { isInteractive, print }: Screen,
@@ -52,23 +59,42 @@ export class TerminalTranscript {
   printFinal(entries: readonly Entry[]): void {
     const peer = this.#peer();
     if (peer === null) return;
-    const viewOf = this.#viewer(peer);
-    for (const entry of entries) {
-      clearTimeout(this.#pending.get(entry.id));
-      this.#pending.delete(entry.id);
-      this.#printEntry(entry, peer, this.#topicAssignments, viewOf(entry));
-      this.#printOptions(entry, peer);
+    for (const { id } of entries) {
+      clearTimeout(this.#pending.get(id));
+      this.#pending.delete(id);
     }
+    const print = (housekeeping: ReadonlySet<Entry>): void => {
+      const viewOf = this.#viewer(peer, housekeeping);
+      for (const entry of entries) {
+        this.#printEntry(entry, peer, this.#topicAssignments, viewOf(entry));
+        this.#printOptions(entry, peer);
+      }
+    };
+    const housekeeping = housekeepingAmong(entries, finderOf(peer));
+    if (this.#printing === null && !(housekeeping instanceof Promise)) return print(housekeeping);
+    const printing = Promise.all([housekeeping, this.#printing]).then(([found]) => {
+      if (this.#printing === printing) this.#printing = null;
+      return print(found);
+    });
+    this.#printing = printing;
   }
 
   printPendingLater(message: DecodedMessage): void {
-    const { id } = message;
-    if (this.#pending.has(id) || message.payload.kind === 'topic-assignment') return;
-    if (this.#isInteractive && isBookkeeping(message.payload)) return;
-    const timer = setTimeout(() => {
-      this.#print(`#… ${this.#formatter.messageLine(message)} (not final yet)`);
-    }, PENDING_DELAY_MS);
+    const { id, payload } = message;
+    if (this.#pending.has(id) || payload.kind === 'topic-assignment' || payload.kind === 'opaque')
+      return;
+    if (this.#isInteractive && isBookkeeping(payload)) return;
+    const timer = setTimeout(() => void this.#printPending(message), PENDING_DELAY_MS);
     this.#pending.set(id, timer);
+  }
+
+  async #printPending(message: DecodedMessage): Promise<void> {
+    const [{ id, payload }, peer] = [message, this.#peer()];
+    if (payload.kind === 'deletion' && peer !== null) {
+      const isHousekeeping = await isDeletedAsHousekeeping(payload.message, finderOf(peer));
+      if (isHousekeeping || !this.#pending.has(id)) return;
+    }
+    this.#print(`#… ${this.#formatter.messageLine(message)} (not final yet)`);
   }
 
   /** Prints the end of the history at the start. `commit` is that of the `ready` event. */
@@ -89,7 +115,12 @@ export class TerminalTranscript {
     const { commit, members } = peer.status();
     this.#names.update(members);
     const entries = await peer.history.entries(Math.max(1, commit - count + 1), count);
-    await this.#printPast(entries, peer, () => ENTRY);
+    const housekeeping = await housekeepingAmong(entries, finderOf(peer));
+    await this.#printPast(entries, peer, (entry) =>
+      housekeeping.has(entry)
+        ? { kind: 'notice', text: this.#formatter.housekeepingText(entry) }
+        : ENTRY,
+    );
   }
 
   /** Prints the last lines of the conversation. */
@@ -99,7 +130,7 @@ export class TerminalTranscript {
     const last = upTo ?? peer.status().commit;
     const from = Math.max(1, last - count - HIDDEN_ENTRIES_MAX + 1);
     const entries = await peer.history.entries(from, last - from + 1);
-    const viewOf = this.#viewer(peer);
+    const viewOf = this.#viewer(peer, await housekeepingAmong(entries, finderOf(peer)));
     const lastOmitted =
       entries.filter((entry) => viewOf(entry).kind !== 'hidden').at(-count - 1)?.seq ?? 0;
     await this.#printPast(
@@ -109,11 +140,12 @@ export class TerminalTranscript {
     );
   }
 
-  #viewer(peer: Peer): Viewer {
-    if (!this.#isInteractive) return () => ENTRY;
+  #viewer(peer: Peer, housekeeping: ReadonlySet<Entry>): Viewer {
+    if (!this.#isInteractive) return (entry) => (housekeeping.has(entry) ? HIDDEN : ENTRY);
     const { members } = peer.status();
     this.#names.update(members);
-    return (entry) => chatViewOf(entry, peer, members, this.#names);
+    return (entry) =>
+      housekeeping.has(entry) ? HIDDEN : chatViewOf(entry, peer, members, this.#names);
   }
 
   /** Lists are printed with their current results. */
@@ -142,6 +174,11 @@ export class TerminalTranscript {
     if (view.kind === 'notice') this.#print(`#${entry.seq} -- ${view.text}`);
     else if (view.kind === 'entry' && line !== null) this.#print(line);
   }
+}
+
+/** A peer that is closing finds nothing. */
+function finderOf({ history }: Peer): RecordFinder {
+  return (id) => history.find(id).catch(() => null);
 }
 
 function isList({ body, kind }: Entry): boolean {

@@ -66,7 +66,8 @@ export class ConversationQueries {
   async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<ResponseTo<'getSeqGap'>> {
     const length = Math.max(0, to - from + 1);
     const { history } = await this.#deps.peerHandle.whenRunning();
-    return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
+    const entries = await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX));
+    return explainSeqGap(entries, length, (id) => history.find(id));
   }
 
   /** Leaves out the messages of blocked members. A page is filled up with older hits, because a short page tells the caller that it is the last. */

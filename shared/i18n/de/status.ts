@@ -17,6 +17,7 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
   election: ['Wahl der Leitung', 'Wahlen der Leitung'],
   voters: ['Änderung der Stimmberechtigten', 'Änderungen der Stimmberechtigten'],
   features: ['Angabe, was eine App lesen kann', 'Angaben, was eine App lesen kann'],
+  housekeeping: ['automatischen Eintrag einer App', 'automatische Einträge von Apps'],
   other: ['anderen Eintrag', 'andere Einträge'],
 };
 

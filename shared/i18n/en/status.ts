@@ -16,6 +16,7 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
   election: ['choice of a leader', 'choices of a leader'],
   voters: ['change of who has a vote', 'changes of who has a vote'],
   features: ['note of what an app can read', 'notes of what an app can read'],
+  housekeeping: ['automatic entry of an app', 'automatic entries of apps'],
   other: ['other entry', 'other entries'],
 };
 
