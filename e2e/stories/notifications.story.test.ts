@@ -1,5 +1,5 @@
 /** What an app's notifications show while messages come, change and are read. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
 import { eventListOf } from '../../shared/i18n/event-text.ts';
 import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
@@ -46,6 +46,46 @@ test('a new event tells its time before its agenda', async () => {
   valueOf(await messages.sendList({ ...eventListOf(0), text: 'Meeting\n\nBoats', schedule }));
   await until(() => expect(ben.texts('Club')).toEqual(['Meeting\n\nBoats']));
   await untilShowing(ben, expect.stringMatching(/^Ada: Meeting · .*2127 · Hall\n\nBoats$/));
+});
+
+test('a series in Berlin has its reader’s dates in Los Angeles, wherever a notice shows', async () => {
+  vi.stubEnv('TZ', 'America/Los_Angeles');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { ada, ben, messages } = await club();
+  const { lists } = peerIn(ada, 'Club');
+  // Tuesday at 7 in Berlin is Monday at 22 in Los Angeles.
+  const first = { isAllDay: false, start: Date.UTC(2127, 0, 14, 6), end: null, place: '' };
+  const schedule = {
+    ...first,
+    rule: { every: 'month-weekday', zone: 'Europe/Berlin', last: null },
+  };
+  const message = valueOf(await messages.sendList({ ...eventListOf(0), text: 'Swim', schedule }));
+  await untilShowing(
+    ben,
+    expect.stringMatching(/Mon.* 13 Jan.* on the second Tuesday \(time zone Europe\/Berlin\)$/),
+  );
+  const moved = { ...first, start: Date.UTC(2127, 0, 15, 6), place: 'Lake' };
+  for (const [change, words] of [
+    [
+      () => lists.moveEvent({ message, occurrence: 1, schedule: moved }),
+      /^Mon,? 13 Jan 2127 is moved to Tue,? 14 Jan 2127, 22:00 · new place$/,
+    ],
+    [() => lists.cancelEvent({ message, occurrence: 2 }), /^Cancelled: Mon,? 10 Feb 2127, 22:00$/],
+    [
+      () => lists.cancelEvent({ message, occurrence: 4, endsSeries: true }),
+      /^The series ends with Mon,? 10 Mar 2127$/,
+    ],
+  ]) {
+    ben.read('Club');
+    await untilShowing(ben);
+    valueOf(await change());
+    await ada.untilSettled('Club');
+    await until(() => expect(ben.card('Club').newest.text).toMatch(words));
+    const { text } = ben.card('Club').newest;
+    await untilShowing(ben, `Ada: ${text}`);
+    const found = await ben.request('searchAllGroups', { query: '2127', limit: 10 });
+    expect(found.messages.map((hit) => hit.text)).toContain(text);
+  }
 });
 
 test.each(['unread', 'read'])(

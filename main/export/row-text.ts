@@ -34,7 +34,7 @@ export function exportedFileLabel(row: Row): string {
 /** A row's text, or its placeholder. */
 export function exportedRowText(row: Row, names: Names): string {
   const file = exportedFileLabel(row);
-  if (row.kind === 'text' && file !== '') return row.text === '' ? file : `${file}\n${row.text}`;
+  if (row.kind === 'text') return [file, row.text].filter((part) => part !== '').join('\n');
   return rowAsText(row, (who) => exportedName(names, who), sanitizeLine);
 }
 

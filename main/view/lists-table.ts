@@ -3,7 +3,7 @@
  * is recomputed from its steps on every read, because an author can delete an added option, which is then treated as never added.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { Seq } from '../../shared/model.ts';
+import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isAddition } from '../../shared/record/record.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -79,6 +79,17 @@ export class ListsTable {
     });
   }
 
+  /** The change that a reply to `list` is the notice of; null for any other reply. Its author writes it right after the notice. */
+  changeAnnouncedBy(
+    { id, seq }: Pick<Row, 'id' | 'seq'>,
+    author: Uint8Array,
+    list: MessageId,
+  ): Extract<ListChange, { kind: 'schedule' }> | null {
+    const text = this.#sql.next.get(author, idBytes(list), seq) as string | undefined;
+    const step = text === undefined ? null : (JSON.parse(text) as ListChange);
+    return step?.kind === 'schedule' && step.notice === id ? step : null;
+  }
+
   /** The row indexes of all lists that are neither deleted nor hidden, the newest first. */
   rowIndexes(): readonly RowIndex[] {
     return this.#sql.rowIndexes.all() as RowIndex[];
@@ -116,6 +127,11 @@ function prepare(db: SqlDatabase) {
       .prepare(
         `SELECT step, seq FROM steps WHERE list = ? AND seq <= ? AND (? OR NOT instr(step, '"kind":"pick"'))
          UNION ALL SELECT step, seq FROM gone WHERE seq > ? AND seq <= ? ORDER BY seq`,
+      )
+      .pluck(),
+    next: db
+      .prepare(
+        'SELECT step FROM steps WHERE author = ? AND list = ? AND seq > ? ORDER BY seq LIMIT 1',
       )
       .pluck(),
     rowIndexes: db

@@ -84,6 +84,9 @@ export class RowWriter {
       } else {
         const apply = () => this.#applyChange(update, entryAt(update.seq));
         for (const rowIndex of this.#rowsChangedBy(update, apply)) changed.add(rowIndex);
+        const notice = update.kind === 'schedule' ? update.notice : null;
+        const noticeRow = notice === null ? null : this.rowIndexOfMessage(idBytes(notice));
+        if (noticeRow !== null) changed.add(noticeRow);
       }
     }
     return changed;

@@ -7,9 +7,10 @@ import { sql, type SqlDatabase } from '#platform/sql';
 import { titleOfOccurrence } from '../../shared/i18n/event-text.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
+import type { CalendarEvent } from '../../shared/record/schedule.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
-import { isCurrentList } from '../../shared/view/events.ts';
+import { announcedChangeOf, isCurrentList } from '../../shared/view/events.ts';
 import { rowHiddenBy } from '../../shared/view/fold-pending.ts';
 import {
   EMPTY_FOLD_STATE,
@@ -97,6 +98,8 @@ export class ViewDatabase {
   readonly #writer: RowWriter;
   readonly #carried: CarriedTimes | null;
   #state: StoredFoldState;
+  /** The event of the notice that was read last, so that a run of notices folds its steps once. */
+  #announced: { readonly key: string; readonly event: CalendarEvent | undefined } | null = null;
   /** Rows written in the open transaction. */
   #written = 0;
 
@@ -449,10 +452,22 @@ export class ViewDatabase {
     if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
     const changes = this.#tables.changes.of(row.id, stored[4]);
-    return rowAfter(
-      row,
-      row.list ? [...changes, ...this.#tables.lists.of(row, upTo, steps)] : changes,
-    );
+    const { lists } = this.#tables;
+    if (row.list) return rowAfter(row, [...changes, ...lists.of(row, upTo, steps)]);
+    const change = row.replyTo && lists.changeAnnouncedBy(row, stored[4], row.replyTo);
+    if (!change) return rowAfter(row, changes);
+    const announces = announcedChangeOf(change, this.#eventOf(change.message));
+    return rowAfter({ ...row, announces }, changes);
+  }
+
+  #eventOf(list: MessageId): CalendarEvent | undefined {
+    const key = `${list} ${this.seq}`;
+    if (this.#announced?.key !== key) {
+      const stored = this.#sql.find.get(idBytes(list)) as StoredRow | undefined;
+      const row = stored && this.#read(stored, this.seq, 'without-picks');
+      this.#announced = { key, event: row?.kind === 'text' ? row.list?.event : undefined };
+    }
+    return this.#announced.event;
   }
 
   /** Verifies a text's signature, unless that has been done. */

@@ -3,15 +3,23 @@ import type { Text } from '../record/contents.ts';
 import type { List, ListOption, NewList } from '../record/list.ts';
 import {
   agendaOf,
+  type AnnouncedChange,
   type AppliedChange,
   type Rule,
   type Schedule,
   titleOf,
   withAgenda,
 } from '../record/schedule.ts';
+import { DAY_MS } from '../util/durations.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import { isKnownZone, wallTimeOf } from '../util/zones.ts';
-import { firstWallOf, isSeries, regularSchedule, weekOfMonth } from '../view/recurrence.ts';
+import {
+  firstWallOf,
+  isSeries,
+  regularSchedule,
+  type Series,
+  weekOfMonth,
+} from '../view/recurrence.ts';
 import { finalOccurrenceOf, outermostOf } from '../view/series.ts';
 import { shiftToLocal, utcFormatOf } from './date-formats.ts';
 import { events as german } from './de/events.ts';
@@ -49,6 +57,7 @@ export function optionLabelOf(list: List, option: ListOption): string {
   return answer === null ? sanitizeLine(option.label) : t.events.answers[answer];
 }
 
+const SEPARATOR = ' · ';
 const DAY = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
 const DAY_AND_TIME = { ...DAY, hour: 'numeric', minute: '2-digit' } as const;
 
@@ -93,11 +102,23 @@ export function describeInterval(every: Rule['every'], first: number): string {
     : words(utcFormatOf({ weekday: 'long' }).format(first), weekOfMonth(first));
 }
 
+/** Whether a series' clock reads otherwise than this device's, at its start or in a later season. */
+function isOnOtherClock({ isAllDay, rule, start }: Series): boolean {
+  const seasons = [0, 1, 2, 3].map((quarters) => start + quarters * 91 * DAY_MS);
+  return !isAllDay && seasons.some((at) => wallTimeOf(at, rule.zone) !== shiftToLocal(at));
+}
+
 /** “Weekly until Tue, 29 Jun 2027”; empty for an event that doesn't repeat. `endsWith` is that of a record which ends the series. */
 export function describeRule(schedule: Schedule, where: ReadWhere, endsWith?: Schedule): string {
   if (!isSeries(schedule)) return '';
   const last = endsWith ?? finalOccurrenceOf(schedule);
-  const interval = describeInterval(schedule.rule.every, firstWallOf(schedule));
+  const { every, zone } = schedule.rule;
+  const words = describeInterval(every, firstWallOf(schedule));
+  // The dates beside the rule are the reader's, and may fall on another weekday.
+  const interval =
+    where === 'here' && isOnOtherClock(schedule)
+      ? t.events.series.inZone(words, isKnownZone(zone) ? zone.replaceAll('_', ' ') : 'UTC')
+      : words;
   return last === null
     ? interval
     : t.events.series.until(interval, describeEventDay(last, zoneOf(schedule.rule, where)));
@@ -118,7 +139,7 @@ export function describeSchedule(
 }
 
 function lineOf(parts: readonly string[]): string {
-  return parts.filter((part) => part !== '').join(' · ');
+  return parts.filter((part) => part !== '').join(SEPARATOR);
 }
 
 /** A list's title, followed by its day if it is an occurrence of a series. */
@@ -138,18 +159,34 @@ export function describeScheduleChange(
   const time = describeEventTime(schedule, where, event.rule);
   if (isCancelled) return cancelled(schedule.rule ? t.events.series.all : time);
   if (endsWith !== undefined) return ends(describeEventDay(endsWith, zone));
-  const from = occurrence && isSeries(event) && (before ?? regularSchedule(event, occurrence));
+  const from = occurrence && (before ?? (isSeries(event) && regularSchedule(event, occurrence)));
   const target = lineOf([time, placeLineOf(schedule)]);
   return from ? movedOne(describeEventDay(from, zone), target) : moved(target);
 }
 
+/** A text with what a row knows beyond it. */
+export interface ReadText extends Pick<Text, 'text'> {
+  readonly announces?: AnnouncedChange;
+  readonly isEdited?: true;
+}
+
+/** A text as this device shows it. The first line of an event's notice is worded anew, in the reader's zone and language. */
+export function readerTextOf({ announces, isEdited, text }: ReadText): string {
+  if (announces === undefined || isEdited) return text;
+  const [written = '', ...addressees] = text.split('\n');
+  // Only the written line says whether the place is new.
+  const place = written.includes(SEPARATOR) ? t.events.notices.newPlace : '';
+  const schedule = { ...announces.schedule, place };
+  return [describeScheduleChange({ ...announces, schedule }, schedule, 'here'), ...addressees].join(
+    '\n',
+  );
+}
+
 /** A message's text where it stands without its card: an event's title is followed by its time and place, or by its cancellation. */
-export function textWithSchedule(
-  { list, text }: Pick<Text, 'list' | 'text'>,
-  where: ReadWhere,
-): string {
+export function textWithSchedule(content: Pick<Text, 'list'> & ReadText, where: ReadWhere): string {
+  const { list, text } = content;
   const event = list?.event;
-  if (event === undefined) return text;
+  if (event === undefined) return where === 'here' ? readerTextOf(content) : text;
   const schedule = event.isCancelled ? t.events.cancelled : describeSchedule(event, where);
   return withAgenda(`${titleOf(text)} · ${schedule}`, agendaOf(text));
 }

@@ -16,12 +16,19 @@ import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
 import { isSeries } from '../view/recurrence.ts';
 import { dayIn, inOrder, listAt } from '../view/series.ts';
-import { answerOf, describeSchedule, optionLabelOf } from './event-text.ts';
+import {
+  answerOf,
+  describeSchedule,
+  optionLabelOf,
+  type ReadText,
+  readerTextOf,
+} from './event-text.ts';
 import { t } from './texts.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
-export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
-  if (text !== '' || file === undefined) return text;
+export function messageSummaryOf(content: Pick<Text, 'file'> & ReadText): string {
+  const { file, text } = content;
+  if (text !== '' || file === undefined) return readerTextOf(content);
   if (isVoice(file)) return t.voice.title;
   const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
   if (title !== null) return t.archive.named(title);

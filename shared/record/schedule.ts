@@ -75,6 +75,9 @@ export interface AppliedChange extends Omit<ScheduleChange, 'message'> {
   readonly before?: Schedule;
 }
 
+/** What a notice tells of, so that each reader gets it in their own zone. It has no place, because a notice can outlast its event's deletion. */
+export type AnnouncedChange = Omit<AppliedChange, 'author'>;
+
 type Exception = Pick<ScheduleChange, 'isCancelled' | 'schedule'>;
 
 /** An event at one point of the conversation. */

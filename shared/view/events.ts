@@ -1,8 +1,13 @@
 /** The rules of events. A schedule never affects who is on the list. Pure. */
 import type { PersonKey } from '../model.ts';
 import type { List } from '../record/list.ts';
-import type { AppliedChange, CalendarEvent, Schedule } from '../record/schedule.ts';
-import { isSeries, regularWallOf, type Series } from './recurrence.ts';
+import type {
+  AnnouncedChange,
+  AppliedChange,
+  CalendarEvent,
+  Schedule,
+} from '../record/schedule.ts';
+import { isSeries, regularSchedule, regularWallOf, type Series } from './recurrence.ts';
 import type { ListEvent } from './seats.ts';
 import { comingOccurrences, endedAt, finalOccurrenceOf, isOver } from './series.ts';
 
@@ -94,6 +99,32 @@ function endedByNumber(series: CalendarEvent & Series, last: number | null) {
   if (last === null || last >= (series.rule.last ?? Infinity)) return series;
   const kept = Object.entries(series.exceptions ?? {}).filter(([number]) => Number(number) <= last);
   return { ...series, exceptions: Object.fromEntries(kept), rule: { ...series.rule, last } };
+}
+
+/** A change as its notice tells of it: with the effect that it has had if `event` still knows that, or else as its author has written it. */
+export function announcedChangeOf(
+  written: AnnouncedChange,
+  event?: CalendarEvent,
+): AnnouncedChange {
+  const applied = event?.changes.findLast(({ notice }) => notice === written.notice);
+  const { endsWith, isCancelled, notice, occurrence, schedule } = applied ?? written;
+  const before =
+    applied &&
+    occurrence &&
+    isSeries(event) &&
+    (applied.before ?? regularSchedule(event, occurrence));
+  return {
+    isCancelled,
+    notice,
+    schedule: withoutPlace(schedule),
+    ...(occurrence && { occurrence }),
+    ...(before && { before: withoutPlace(before) }),
+    ...(endsWith && { endsWith: withoutPlace(endsWith) }),
+  };
+}
+
+function withoutPlace(schedule: Schedule): Schedule {
+  return { ...scheduleOf(schedule), place: '' };
 }
 
 /** Whether a list belongs in an overview: an event until it is cancelled or over, any other list until it is closed. */

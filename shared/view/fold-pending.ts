@@ -9,6 +9,7 @@ import {
   rowAfter,
   topicAfter,
 } from './changes.ts';
+import { announcedChangeOf } from './events.ts';
 import type { PendingMessage } from './pending-message.ts';
 import type { MessageRowContent, Row, ThreadPlace } from './row.ts';
 
@@ -65,6 +66,10 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   let joinedSinceLastRow: PersonKey[] = [];
   const pendingCalls = new Map<MessageId | null, readonly PendingCall[]>();
   const calls = new Set<number>();
+  const schedulesByNotice = new Map<
+    MessageId | null,
+    PayloadOfKind<'schedule'> & Pick<Row, 'author'>
+  >();
   const callsSinceLastRow: PendingCall[] = [];
   for (const message of messages) {
     const { payload } = message;
@@ -81,6 +86,9 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         if (!calls.has(payload.call)) callsSinceLastRow.push({ ...message, ...payload });
         calls.add(payload.call);
         break;
+      case 'schedule':
+        schedulesByNotice.set(payload.notice, { ...payload, author: message.author });
+        break;
       case 'admission':
         if (payload.invite.device === undefined && !admitted.has(payload.joiner))
           joinedSinceLastRow.push(personKeyFrom(payload.joiner));
@@ -96,8 +104,13 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   const rows = rowSources.map(([message, payload]) => {
     const ownChanges = changes.get(message.id);
     const known = ownChanges === undefined ? unchangedRows.get(message) : undefined;
-    const row = known ?? pendingRowOf(message, payload, ownChanges ?? []);
-    if (ownChanges === undefined) unchangedRows.set(message, row);
+    const plain = known ?? pendingRowOf(message, payload, ownChanges ?? []);
+    if (ownChanges === undefined) unchangedRows.set(message, plain);
+    const change = schedulesByNotice.get(message.id);
+    const row =
+      change?.author === plain.author && plain.kind === 'text' && plain.replyTo === change.message
+        ? { ...plain, announces: announcedChangeOf(change) }
+        : plain;
     if (row.threadRoot === undefined && row.staysInThread === undefined) return row;
     const placed = belowParent(row, answers.get(row.threadRoot ?? ''));
     answers.set(row.id, placed);

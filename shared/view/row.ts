@@ -5,6 +5,7 @@
 import type { EpochPair, MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
+import type { AnnouncedChange } from '../record/schedule.ts';
 import type { MemberLeftEvent } from './seats.ts';
 
 /** A row's 1-based index in the conversation. */
@@ -104,6 +105,8 @@ export type MessageRowContent =
       readonly linkPreview?: LinkPreview;
       /** A screen-sized WebP, shown while the picture's file is missing. */
       readonly reducedPicture?: Uint8Array;
+      /** Set if the text is the notice of an event's change. */
+      readonly announces?: AnnouncedChange;
     })
   | PayloadOfKind<'erased' | 'unknown'>
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */

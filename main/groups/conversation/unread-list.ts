@@ -10,6 +10,7 @@ import {
 } from '../../../shared/notifications.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isShown } from '../../../shared/view/concealment.ts';
+import { announcedChangeOf } from '../../../shared/view/events.ts';
 import type { FoldedPending, PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { passesFilter, type Row } from '../../../shared/view/row.ts';
@@ -143,7 +144,8 @@ export class UnreadList {
       if (!isMention && !(unread.has(id) && passesFilter(filter, row))) return [];
       const isNew = this.#isNew(row, isMention);
       const wasSentWhileOffline = writtenAt <= this.#missedUntil && !(isMention && row.isEdited);
-      const text = textWithSchedule(row, 'here') || messageSummaryOf(row);
+      const text =
+        textWithSchedule(withEventOf(row, found, pending), 'here') || messageSummaryOf(row);
       return {
         id,
         author,
@@ -171,6 +173,18 @@ export class UnreadList {
     const isOld = this.#stored.has(row.id) || ('seq' in row && row.seq <= this.#listedTo);
     return !isOld || (isMention && row.isEdited === true && this.#isLoaded);
   }
+}
+
+/** A pending notice learns from its event which date is moved. */
+function withEventOf(
+  row: (Row | PendingMessageRow) & { readonly kind: 'text' },
+  found: readonly Row[],
+  { changes }: FoldedPending,
+): typeof row {
+  const final = row.announces && !('seq' in row) && found.find(({ id }) => id === row.replyTo);
+  const parent = final && rowAfter(final, changes.get(final.id) ?? []);
+  if (!row.announces || !parent || parent.kind !== 'text') return row;
+  return { ...row, announces: announcedChangeOf(row.announces, parent.list?.event) };
 }
 
 /** The threads that pending messages make a person follow. */

@@ -2,6 +2,7 @@
  * Reads one open group's messages for a list across groups. Final rows come from the view database, and pending
  * records are applied on top, so an edit or a deletion counts without a quorum. Nothing is cached.
  */
+import { readerTextOf } from '../../../shared/i18n/event-text.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ListedMessage } from '../../../shared/ipc/overview.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
@@ -132,7 +133,7 @@ export async function searchInGroup(
       group,
       names,
       row,
-      marks.length === 0 ? null : plainHitOf(row, marks, parsedSearch),
+      marks.length === 0 ? null : plainHitOf(row, marks, parsedSearch, readerTextOf(row)),
     );
   const messages = shownTextsIn(group, rows).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.

@@ -1,6 +1,7 @@
 /** Announces new messages to screen readers. */
 import { useEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { type ReadText, readerTextOf } from '../../../shared/i18n/event-text.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainOwnText } from '../../../shared/markup/plain-text.ts';
@@ -75,7 +76,8 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
 }
 
 /** What a sighted user sees of a message: its attachment, and its own words without markup. */
-function spokenContentOf({ file, text }: AnnouncedMessage): string {
+function spokenContentOf(message: AnnouncedMessage): string {
+  const [{ file }, text] = [message, readerTextOf(message)];
   const attachment = file === undefined ? '' : messageSummaryOf({ file, text: '' });
   const words = plainOwnText(truncateToLength(text, ANNOUNCED_LENGTH)).trim();
   return [attachment, words].filter((part) => part !== '').join(', ');
@@ -115,6 +117,6 @@ function personalNewsSince(
   return news;
 }
 
-interface AnnouncedMessage extends Pick<Text, 'file' | 'program' | 'text'> {
+interface AnnouncedMessage extends Pick<Text, 'file' | 'program'>, ReadText {
   readonly author: PersonKey;
 }

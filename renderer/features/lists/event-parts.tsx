@@ -6,6 +6,7 @@ import {
   describeSchedule,
   describeScheduleChange,
   placeLineOf,
+  readerTextOf,
 } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
@@ -128,7 +129,9 @@ export function ReplyText({
     ({ author, notice }) => notice === reply.id && author === reply.author,
   );
   if (event === undefined || change === undefined || reply.content.isEdited === true)
-    return <MessageText {...written} />;
+    return (
+      <MessageText {...written} text={readerTextOf({ ...reply.content, text: written.text })} />
+    );
   // A place is no markup.
   return (
     <div className="text">

@@ -4,6 +4,7 @@
  */
 import { CalendarDays, X } from 'lucide-react';
 import { type KeyboardEvent, lazy, type RefObject, useEffect, useId, useMemo } from 'react';
+import { readerTextOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -241,7 +242,10 @@ function HitText(props: { readonly hit: AnyHit; readonly query: string }) {
   const { marks, row } = props.hit;
   const words = useChat((state) => (row.kind === 'text' ? '' : describeRow(state.status, row)));
   const plain = useMemo(
-    () => (row.kind === 'text' ? plainHitOf(row, marks, parseSearch(props.query)) : null),
+    () =>
+      row.kind === 'text'
+        ? plainHitOf(row, marks, parseSearch(props.query), readerTextOf(row))
+        : null,
     [marks, props.query, row],
   );
   if (plain === null) return <span className="hit-text">{words}</span>;

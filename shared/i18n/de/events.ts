@@ -34,6 +34,7 @@ export const events = {
         'month-last-weekday': (weekday: string) => `Monatlich am letzten ${weekday}`,
         'month-last-day': 'Monatlich am letzten Tag',
       },
+      inZone: (interval: string, zone: string) => `${interval} (Zeitzone ${zone})`,
       until: (interval: string, day: string) => `${interval} bis ${day}`,
       everyTime: 'Bin jedes Mal dabei',
       all: 'alle Termine',

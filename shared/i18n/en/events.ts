@@ -34,6 +34,7 @@ export const events = {
         'month-last-weekday': (weekday: string) => `Monthly on the last ${weekday}`,
         'month-last-day': 'Monthly on the last day',
       },
+      inZone: (interval: string, zone: string) => `${interval} (time zone ${zone})`,
       until: (interval: string, day: string) => `${interval} until ${day}`,
       everyTime: 'Going every time',
       all: 'all dates',
