@@ -119,6 +119,19 @@ test('a ring can be answered while a dialog is open', async () => {
   expect(names).toContain('declineCall');
 });
 
+test('the first call’s question holds the ring until the call has started', async () => {
+  await phone.show('call-ring');
+  await tap(t.calls.answer);
+  await tap('Continue');
+  const asked = () =>
+    phone.page.evaluate(() =>
+      window.fake.requests
+        .filter(({ name }) => name === 'holdRing' || name === 'startCall')
+        .map(({ args, name }) => args.isOn ?? name),
+    );
+  await expect.poll(asked).toEqual([true, 'startCall', false]);
+});
+
 test('a ring’s two buttons stay side by side', async () => {
   await phone.show('call-ring', 'de');
   const buttons = phone.page.locator('.call-line button');
