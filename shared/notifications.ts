@@ -5,7 +5,7 @@
 import { type AnnouncementScope, isAnnouncement } from './announcements.ts';
 import { t } from './i18n/texts.ts';
 import { plainOwnText } from './markup/plain-text.ts';
-import { truncateToLength } from './markup/truncate.ts';
+import { beginningOf } from './markup/spoilers.ts';
 import { isMentioned } from './mentions.ts';
 import type { Mention, MessageId, PersonKey } from './model.ts';
 import { type NotificationLevel, notifies } from './mute.ts';
@@ -108,6 +108,6 @@ export function notificationsFor(
 
 /** The beginning of a text, without its markup. */
 export function previewOf(text: string): string {
-  const beginning = truncateToLength(withDateLineBelowTitle(text), PREVIEW_LENGTH);
+  const beginning = beginningOf(withDateLineBelowTitle(text), PREVIEW_LENGTH);
   return bidiIsolate(plainOwnText(beginning).trim());
 }

@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { sampleMessages, whatsAppExport, zipOf } from '../../shared/archive/testing/exports.ts';
 import { LAB_DAYS, slackZip } from '../../shared/archive/testing/slack-exports.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { asSpoiler, CONCEALED } from '../../shared/markup/spoilers.ts';
+import { CONCEALED } from '../../shared/markup/spoilers.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
@@ -250,7 +250,7 @@ test('a double click on Send does not reach the microphone that replaces it', as
   expect(await presses.jsonValue()).toEqual([t.composer.send]);
 });
 
-test('a headless peer reads a spoiler between bars, and its own bars and dashes stay plain', async () => {
+test('a headless peer reads a spoiler between bars, and writes one so', async () => {
   const made = await app.page.evaluate(async () => {
     const { selected } = await window.lockstep.getApp({});
     return window.lockstep.makeInvite({ group: selected ?? '', until: 0, uses: 1 });
@@ -258,10 +258,14 @@ test('a headless peer reads a spoiler between bars, and its own bars and dashes 
   const invite = made.value.link;
   cy = await cluster.startPeer(1, ['--name', 'Cy'], { joinBy: ['--invite', invite] });
   cy.send({ cmd: 'send', text: '- a ||b|| c\n- d' });
-  await app.conversation.getByText('- a ||b|| c').waitFor();
+  await app.conversation
+    .getByRole('article')
+    .filter({ hasText: '- d' })
+    .getByRole('button', { name: t.formatting.reveal })
+    .waitFor();
   await app.composer.fill('||No||');
   await app.composer.press('Enter');
-  await cy.until('the spoiler', () => cy.texts().includes(asSpoiler('No')));
+  await cy.until('the spoiler', () => cy.texts().includes('||No||'));
 });
 
 function importZip(name: string, content: string | Uint8Array): Promise<void> {

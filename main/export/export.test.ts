@@ -1,6 +1,7 @@
 /** Exports: the content of each format, and tamper detection in the JSON format. */
 import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import { asSpoiler } from '../../shared/markup/spoilers.ts';
+import { typedLines } from '../../shared/markup/testing/typed-lines.ts';
 import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import {
@@ -407,6 +408,34 @@ test('an HTML export covers a spoiler until its box is checked', async () => {
     /<label class="spoiler"><input type="checkbox" [^>]+><span>&lt;he&gt;<\/span>/,
   );
   expect(page).toContain('.spoiler :not(:checked) + span { visibility: hidden; }');
+});
+
+async function exportsOf(...contents: object[]): Promise<{ page: string; text: string }> {
+  const texts = contents.map((content, at) => {
+    return { ...base, rowIndex: at + 1, seq: at + 1, writtenAt: noon, kind: 'text', ...content };
+  });
+  const source = sourceOf({
+    rowCount: texts.length,
+    readRows: async (from, to) => texts.slice(from - 1, to),
+  });
+  return { page: await textOf(webPageOf(source)), text: await textOf(plainTextOf(source)) };
+}
+
+test('both exports have every single sign that was typed', async () => {
+  for (const line of typedLines(300)) {
+    const { page, text } = await exportsOf({ text: line });
+    const html = /<div class="text">(.*?)<\/div>/.exec(page)?.[1];
+    expect(html.replaceAll(/<[^>]+>/g, '').replaceAll('&quot;', '"')).toBe(line);
+    expect(text).toContain(line);
+  }
+});
+
+test('a program’s #1 is no link, and its text is exported without invisible characters', async () => {
+  const program = { program: 'CI', text: '#1 #\u20602: echo $\u2063x$\u2063' };
+  const { page, text } = await exportsOf(program);
+  expect(page).toContain('<p>#1 #2: echo $x$</p>');
+  expect(text).toContain('#1 #2: echo $x$');
+  expect((await exportsOf({ text: '#1' })).page).toContain('<p><a href="#n1">#1</a></p>');
 });
 
 test('a text export has no terminal controls or bidirectional overrides', async () => {

@@ -1,8 +1,7 @@
 /** Renders a message's text as static HTML, with the same markup as in the app. */
 import { t } from '../../shared/i18n/texts.ts';
 import { texOf } from '../../shared/markup/formulas.ts';
-import { parseText } from '../../shared/markup/parse-text.ts';
-import { withReferences } from '../../shared/markup/references.ts';
+import { nodesOfMessage } from '../../shared/markup/program-text.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
 import { typeset } from '../../shared/markup/typeset.ts';
 import type { PersonKey } from '../../shared/model.ts';
@@ -39,11 +38,8 @@ export function rowLinkHtml(names: Names, row: Row): string {
   return seq === NO_SEQ ? name : `<a href="#n${seq}">${name}, #${seq}</a>`;
 }
 
-export function markupToHtml({
-  mentions = [],
-  text,
-}: Pick<Extract<Row, { readonly kind: 'text' }>, 'mentions' | 'text'>): string {
-  return withReferences(parseText(text), mentions).map(htmlOf).join('');
+export function markupToHtml(message: Parameters<typeof nodesOfMessage>[0]): string {
+  return nodesOfMessage(message).map(htmlOf).join('');
 }
 
 function htmlOf(node: TextNode): string {
@@ -57,6 +53,8 @@ function htmlOf(node: TextNode): string {
       return `<a href="#n${seq}">${inner}</a>`;
     case 'mention':
       return `<b dir="auto">${inner}</b>`;
+    case 'sign':
+      return `<span class="sign">${inner}</span>`;
     case 'spoiler':
       // The page has no scripts; its style sheet shows the words while the box is checked.
       return `<label class="spoiler"><input type="checkbox" aria-label="${t.formatting.reveal}"><span>${inner}</span></label>`;

@@ -1,6 +1,7 @@
 /** The text of a row, shared by the export formats. Pure, except for the time zone. */
 import { resultLines, rowAsText } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { withoutInvisibleEscapes } from '../../shared/markup/program-text.ts';
 import type { PersonKey, TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
@@ -34,7 +35,10 @@ export function exportedFileLabel(row: Row): string {
 /** A row's text, or its placeholder. */
 export function exportedRowText(row: Row, names: Names): string {
   const file = exportedFileLabel(row);
-  if (row.kind === 'text') return [file, row.text].filter((part) => part !== '').join('\n');
+  if (row.kind === 'text') {
+    const text = row.program === undefined ? row.text : withoutInvisibleEscapes(row.text);
+    return [file, text].filter((part) => part !== '').join('\n');
+  }
   return rowAsText(row, (who) => exportedName(names, who), sanitizeLine);
 }
 

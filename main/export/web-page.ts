@@ -42,6 +42,7 @@ table { display: block; overflow-x: auto; border-collapse: collapse; }
 th, td { padding: 2px 8px; border: 1px solid var(--line); text-align: start; overflow-wrap: normal; }
 blockquote { padding-inline-start: 12px; border-inline-start: 2px solid var(--line); color: var(--quiet); }
 .text p { unicode-bidi: plaintext; }
+.sign { color: var(--quiet); }
 .spoiler { position: relative; border-radius: 4px; background: var(--line); }
 .spoiler input { position: absolute; opacity: 0; }
 .spoiler:has(:focus-visible) { outline: 2px solid; }
@@ -64,9 +65,9 @@ a { color: light-dark(#2f6f5e, #7cc4ae); }
 
 /** As in the app, a formula's box clips it, because TeX can move its parts over other messages. */
 const FORMULA_STYLE = `<style>${TEMML_STYLE}
-.formula { display: inline-flex; max-width: 100%; max-height: 30em; padding-inline: 1px; overflow: auto hidden; contain: paint;
+.formula { display: inline-flex; max-width: 100%; max-height: 30em; padding: 0.5em 1px 0; margin-top: -0.5em; overflow: auto hidden; contain: paint;
   font-size: 1.1em; white-space: normal; overflow-wrap: normal; counter-reset: tmlEqnNo; }
-.formula.display { display: flex; padding-block: 6px; overflow: auto; }
+.formula.display { display: flex; padding-block: 6px; margin-top: 0; overflow: auto; }
 .formula math { font-family: 'Cambria Math', 'STIX Two Math', STIXTwoMath-Regular, 'Latin Modern Math', 'DejaVu Math TeX Gyre', 'Noto Sans Math', serif; }
 </style>
 `;

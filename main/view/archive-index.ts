@@ -5,7 +5,7 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { ArchivedMessage } from '../../shared/archive/archive.ts';
 import { ARCHIVE_ENDING, archiveTitleIn } from '../../shared/files/archive-name.ts';
-import { concealSpoilers } from '../../shared/markup/spoilers.ts';
+import { concealMarkedSpoilers } from '../../shared/markup/spoilers.ts';
 import type { MessageId, PersonKey, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
@@ -178,7 +178,7 @@ export class ArchiveIndex {
       from + at,
       time,
       author,
-      concealSpoilers(text),
+      concealMarkedSpoilers(text),
     ]);
     const addText = this.#db.prepare(`INSERT INTO archive_${number}_texts VALUES (?, ?, ?, ?)`);
     for (const text of texts) addText.run(text);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { messagePreviewOf, previewParts } from './preview.ts';
 
 test.each([
-  ['> Meet at the **station**.\n> _Half_ past two', 'Meet at the station. Half past two'],
+  ['> Meet at the **station**.\n> _Half_ past two', 'Meet at the station. _Half_ past two'],
   ['> Who drives?\nI do', 'I do'],
   ['1. bread\n2. `milk`', '1. bread 2. milk'],
   ['```js\nlet a;\n```', 'let a;'],

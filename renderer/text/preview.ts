@@ -1,7 +1,7 @@
 /** One-line message previews, for lists and quotes. Pure. */
 import type { Mention } from '../../shared/model.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import { truncateToLength } from '../../shared/markup/truncate.ts';
+import { beginningOf } from '../../shared/markup/spoilers.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { plainOwnText } from '../../shared/markup/plain-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
@@ -20,7 +20,7 @@ export interface PreviewPart {
 }
 
 export function messagePreviewOf(text: string): string {
-  return sanitizeLine(plainOwnText(truncateToLength(text, LENGTH)));
+  return sanitizeLine(plainOwnText(beginningOf(text, LENGTH)));
 }
 
 /**
@@ -34,7 +34,7 @@ export function previewParts(text: string): readonly PreviewPart[] {
     name,
     who: null,
   }));
-  const nodes = withReferences(parseText(truncateToLength(text, LENGTH)), mentions);
+  const nodes = withReferences(parseText(beginningOf(text, LENGTH)), mentions);
   for (const part of isolatedPartsIn(nodes)) {
     const found = line.indexOf(part.text, at);
     if (part.text === '' || found === -1) continue;

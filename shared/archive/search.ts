@@ -1,5 +1,5 @@
 /** Searches an archive with the syntax of the conversation's search: words, `from:`, `before:` and `after:`. Pure. */
-import { concealSpoilers } from '../markup/spoilers.ts';
+import { concealMarkedSpoilers } from '../markup/spoilers.ts';
 import { matchSearchTerms, nameMatches, type ParsedSearch } from '../view/search-text.ts';
 import type { ArchivedMessage } from './archive.ts';
 
@@ -29,7 +29,7 @@ export async function searchArchive(
     }
     if ((before !== null && time >= before) || (after !== null && time < after)) continue;
     if ((from.length > 0 && !isFrom(author)) || (has.length > 0 && !hadAttachment)) continue;
-    if (words.length === 0 || matchSearchTerms(concealSpoilers(text), search).hasAll)
+    if (words.length === 0 || matchSearchTerms(concealMarkedSpoilers(text), search).hasAll)
       hits.push(index);
   }
   return hits;

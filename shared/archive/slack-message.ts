@@ -15,7 +15,11 @@ const LOGGED_CHANGE = /^message_(?:changed|deleted)$/;
 /** A URL, with the brackets in which it follows its label. */
 const URLS = / \((https?:\/\/\S+)\)(?!\w)|https?:\/\/[^\s`]+/gi;
 const FILE_URL =
-  /^https?:\/\/(?:(?:(?:files[\w-]*|hooks)\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/(?:docs|files(?:-\w+)?)\/)|xox[a-z]-/i;
+  /^https?:\/\/(?:(?:(?:files[\w-]*|hooks)\.slack(?:-gov)?|slack-files)\.com\/|[\w.-]+\.slack(?:-gov)?\.com\/(?:docs|files(?:-\w+)?)\/)/i;
+
+/** After its prefix, a token has numbers and a long secret. A browser's cookie and the oldest tokens have only the secret. */
+const TOKENS =
+  /(?:xoxe\.)?(?:(?:xox[a-z]|xapp)-(?=\d)(?:[A-Z\d]{1,20}-){0,4}(?:\d{9}|[a-zA-Z\d]{20})[\w%-]*|xox[adr]-[\w%+/=-]{30,})/g;
 
 /** Null for a message that shows nothing. */
 export function contentOfSlackMessage(
@@ -83,7 +87,9 @@ function isLinkPreview({ from_url, is_msg_unfurl, is_share, original_url }: Json
 /** The URL of a file in Slack may hold a token that opens all files of the workspace. People also paste tokens, and the URLs of hooks. */
 function withoutFileUrls(text: string): string {
   return text
-    .replaceAll(URLS, (found, labelled?: string) => (FILE_URL.test(labelled ?? found) ? '' : found))
-    .replaceAll(/\bxox[a-z]-[\w%-]+/g, '')
+    .replaceAll(URLS, (found, labelled?: string) =>
+      FILE_URL.test(labelled ?? found) || found.search(TOKENS) !== -1 ? '' : found,
+    )
+    .replaceAll(TOKENS, '')
     .trimEnd();
 }

@@ -86,6 +86,24 @@ test('folders whose names are in a legacy encoding stay apart, and are not taken
   expect(channels.map(({ kind }) => kind)).toEqual(['unlisted', 'unlisted']);
 });
 
+const SECRET = 'abc1'.repeat(6);
+
+test.each([
+  `xoxb-${'1'.repeat(12)}-${'2'.repeat(13)}-${SECRET}`,
+  `xoxp-${'1'.repeat(10)}-${'2'.repeat(10)}-${'3'.repeat(10)}-abc123`,
+  `xoxe.xoxp-1-${SECRET}`,
+  `xoxa-2-${SECRET}`,
+  `xapp-1-A012BC-${'1'.repeat(13)}-${SECRET}`,
+  `xoxd-${SECRET}%2F${SECRET}%3D`,
+])('the token %s is removed', async (token) => {
+  expect(await linesOfDay(slackMessage(0, `Use ${token}.`))).toEqual(['Ada Byron: Use .']);
+});
+
+test.each(['xoxo-Mia', 'xoxo-2024-summerparty', 'https://a.example/xoxo-gossip-girl'])(
+  '%s is no token',
+  async (text) => expect(await linesOfDay(slackMessage(0, text))).toEqual([`Ada Byron: ${text}`]),
+);
+
 test('no URL of a file and no token comes along', async () => {
   const url = 'https://files.slack.com/files-pri/T1-F1/a.png?t=xoxe-1-2';
   const link = { type: 'link', url, text: 'this' };
@@ -97,7 +115,7 @@ test('no URL of a file and no token comes along', async () => {
       }),
       slackMessage(2, '', { blocks: [{ type: 'rich_text', elements: [{ elements: [link] }] }] }),
       slackMessage(3, 'Plot', { attachments: [{ image_url: url }], files: [{ title: url }] }),
-      slackMessage(4, '<https://proxy.example/?u=a%3Ft%3Dxoxe-1-2|Mirror>'),
+      slackMessage(4, `<https://proxy.example/?u=a%3Ft%3Dxoxe-1-${SECRET}|Mirror>`),
     ),
   ).toEqual([
     'Ada Byron: See this,  and ``',
@@ -163,7 +181,7 @@ test('pasted tokens and hooks stay out, and a mention has the name that only the
   const elements = [{ type: 'usergroup', usergroup_id: 'S1' }];
   const blocks = [{ type: 'rich_text', elements: [{ type: 'rich_text_section', elements }] }];
   const lines = await linesOfDay(
-    slackMessage(0, 'Use xoxb-123-abc or <https://hooks.slack.com/services/T1/B1/abc>'),
+    slackMessage(0, `Use xoxb-123-${SECRET} or <https://hooks.slack.com/services/T1/B1/abc>`),
     slackMessage(1, '<!subteam^S1|@devs>', { blocks }),
   );
   expect(lines.join()).toMatch(/Use +or.*@devs/s);

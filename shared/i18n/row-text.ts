@@ -3,7 +3,7 @@ import type { CallSummary } from '../calls/call-summary.ts';
 import { archiveTitleIn } from '../files/archive-name.ts';
 import { isVoice } from '../files/attachment.ts';
 import { plainText } from '../markup/plain-text.ts';
-import { truncateToLength } from '../markup/truncate.ts';
+import { beginningOf } from '../markup/spoilers.ts';
 import type { PersonKey } from '../model.ts';
 import { windowNamesOf } from '../names.ts';
 import { personKeyOf } from '../persons.ts';
@@ -95,7 +95,7 @@ const QUESTION_LENGTH = 100;
 
 /** The text of a notification about the list with this question. */
 export function describeListNotification(event: SeatEvent, question: string): string {
-  const about = sanitizeLine(plainText(truncateToLength(question, QUESTION_LENGTH)));
+  const about = sanitizeLine(plainText(beginningOf(question, QUESTION_LENGTH)));
   if (!('label' in event)) return t.lists.turns[event.kind](about);
   const seat = event.label === '' ? about : `${about} – ${sanitizeLine(event.label)}`;
   return event.kind === 'seated'

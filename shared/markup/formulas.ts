@@ -40,6 +40,10 @@ const DOUBTS = [
   /(?![a-zA-Z\p{sc=Greek}\p{sc=Common}])\p{L}/u,
   // Typesetting would drop the space in `10 for`, `kids, adults` or `5 a 10`.
   /\p{L}{2}[,.:]?\s+\p{L}{2}|[\p{L}\d]\s+(?:\d|\p{L}{2})|\p{L}{2}\s+\p{L}/u,
+  // A shell's expansion, `${a} 5$` or `$(pwd) 5$`, and an underscore that starts no subscript.
+  /^(?:\{\w+\}|\([a-z]{2,}\))\s|\s_|_\s/,
+  // A sum of prices with a unit or a word: `$10/mo = 120$`, `$5 + tax = 6$`.
+  new RegExp(String.raw`^(?=.*\d$)${NUMBER}(?:/\p{L}{2}|\s.*\s\p{L}{3,}\s)`, 'u'),
   // A range of thousands, or an exchange rate: `$5k-10k$`, `$1 = 1.35$`.
   new RegExp(String.raw`^${NUMBER}\s*(?:[=≈]|[=-]>)\s*${NUMBER}$`),
   new RegExp(String.raw`^${NUMBER}[kKM]?\s*[-–/]\s*${NUMBER}[kKM]$`),
@@ -108,16 +112,6 @@ export function replaceFormulas(line: string, replace: (source: string) => strin
     at = end;
   }
   return replaced + line.slice(at);
-}
-
-/** A shell's prompt or variable, or a pair of signs that might have been a formula. */
-const DOUBTFUL_DOLLAR =
-  /^\s*\$ |(?<![\p{L}\d])\$[a-zA-Z_{(@?*#]|\$\{|\$[^\s$][^$]*(?<!\s)\$(?!\d)/u;
-
-/** Whether single `*`, `_` and `~` are no markup in this line, because it may be a shell line or a formula that is shown as typed. */
-export function keepsSingleMarks(line: string): boolean {
-  if (!line.includes('$')) return false;
-  return DOUBTFUL_DOLLAR.test(replaceFormulas(line.replaceAll(/`[^`]*`/g, ' '), () => ' '));
 }
 
 function isPlainMath(tex: string): boolean {

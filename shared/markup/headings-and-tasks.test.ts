@@ -1,7 +1,6 @@
 /** Which lines are headings and task items, and that comments in pasted code stay as typed. */
 import { parseText } from './parse-text.ts';
 import { copiedText, plainText } from './plain-text.ts';
-import { storedText } from './typed-text.ts';
 import { expect, test } from 'vitest';
 
 test.each([
@@ -18,8 +17,8 @@ test.each([
   ['> ## Plan', 'Plan'],
   ['## Setup\n```sh\n## Build\nnpm ci\n```\n## Use', 'Setup\n## Build\nnpm ci\nUse'],
   ['- [ ] boats\n  * [x] **oars**\n2. [X] map', '☐ boats\n  ☑ oars\n2. ☑ map'],
-  [storedText('- [ ] boats\n- [x] oars'), '☐ boats\n☑ oars'],
-  [storedText('## The ||end||\n- [ ] ||cake||'), 'The [Spoiler]\n☐ [Spoiler]'],
+  ['- [ ] boats\n- [x] oars', '☐ boats\n☑ oars'],
+  ['## The ||end||\n- [ ] ||cake||', 'The [Spoiler]\n☐ [Spoiler]'],
 ])('%j reads %j', (text, plain) => {
   expect(plainText(text)).toBe(plain);
 });

@@ -4,7 +4,7 @@
  * delimiters count only at word boundaries, and a link's label cannot pose as a URL.
  */
 import { TEXT_BYTES_MAX } from '../model.ts';
-import { BLOCK_CANDIDATE, formulaEndAt, isBlockFormula, keepsSingleMarks } from './formulas.ts';
+import { BLOCK_CANDIDATE, formulaEndAt, isBlockFormula } from './formulas.ts';
 import { headingLevelAt, TASK } from './headings.ts';
 import {
   cellCountOf,
@@ -152,14 +152,36 @@ inline.ruler.before('backticks', 'formula', (state, silent) => {
   return true;
 });
 
-inline.State = class extends inline.State {
-  #keepsSingleMarks: boolean | undefined;
+/** The delimiter code of a single `~`, which must not pair with `~~`. */
+const SINGLE_TILDE = -1;
 
+inline.ruler.after('strikethrough', 'single-tilde', (state, silent) => {
+  if (silent || state.src[state.pos] !== '~') return false;
+  const { can_close: close, can_open: open } = state.scanDelims(state.pos, true);
+  state.push('text', '', 0).content = '~';
+  const token = state.tokens.length - 1;
+  state.delimiters.push({ marker: SINGLE_TILDE, length: 0, token, end: -1, open, close });
+  state.pos += 1;
+  return true;
+});
+
+// A link's label has no tilde, so only the outermost delimiters count.
+inline.ruler2.after('strikethrough', 'single-tilde', ({ delimiters, tokens }) => {
+  const strike = (at: number, nesting: 1 | -1): void => {
+    const token = tokens[delimiters[at]?.token ?? -1];
+    if (token) Object.assign(token, { type: 's', tag: 's', nesting, markup: '~', content: '' });
+  };
+  for (const [at, { end, marker }] of delimiters.entries()) {
+    if (marker !== SINGLE_TILDE || end === -1) continue;
+    strike(at, 1);
+    strike(end, -1);
+  }
+});
+
+inline.State = class extends inline.State {
   /** 2*3*4, __init__.py and *.ts stay as typed. */
   override scanDelims(start: number) {
     const { length } = super.scanDelims(start, false);
-    if (length === 1 && (this.#keepsSingleMarks ??= keepsSingleMarks(this.src)))
-      return { can_open: false, can_close: false, length };
     return {
       can_open: [OPENING, OPENING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),
       can_close: [CLOSING, CLOSING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),

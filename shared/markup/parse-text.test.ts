@@ -13,6 +13,7 @@ function show(nodes: readonly TextNode[]): string {
   return nodes
     .map((node) => {
       if (typeof node === 'string') return node;
+      if (node.tag === 'sign') return `‹${show(node.children)}›`;
       const extra = node.href ?? node.language ?? '';
       return `${node.tag}${extra === '' ? '' : `[${extra}]`}(${show(node.children)})`;
     })
@@ -32,16 +33,18 @@ describe('inline formatting', () => {
   test.each([
     ['plain', 'p(plain)'],
     ['', ''],
-    ['**b** *i* _i_ ~~s~~ `c`', 'p(strong(b) em(i) em(i) s(s) code(c))'],
-    ['(*i*), "**b**": x', 'p((em(i)), "strong(b)": x)'],
+    ['**b** *i* _i_ ~~s~~ `c`', 'p(strong(b) ‹*›em(i)‹*› ‹_›em(i)‹_› s(s) code(c))'],
+    ['~s~ ~~a ~b~ c~~ ~5 or ~6', 'p(‹~›s(s)‹~› s(a ‹~›s(b)‹~› c) ~5 or ~6)'],
+    ['_**both**_', 'p(‹_›em(strong(both))‹_›)'],
+    ['(*i*), "**b**": x', 'p((‹*›em(i)‹*›), "strong(b)": x)'],
     ['这是**重要**的，~~不~~行', 'p(这是strong(重要)的，s(不)行)'],
     ['**明日**、10時です', 'p(strong(明日)、10時です)'],
     ['**중요**합니다', 'p(strong(중요)합니다)'],
     ['宽*高*深 2**3**4', 'p(宽*高*深 2**3**4)'],
     ['***both***', 'p(em(strong(both)))'],
-    ['**b *i***', 'p(strong(b em(i)))'],
-    ['*i **b***', 'p(em(i strong(b)))'],
-    ['*say `x`*', 'p(em(say code(x)))'],
+    ['**b *i***', 'p(strong(b ‹*›em(i)‹*›))'],
+    ['*i **b***', 'p(‹*›em(i strong(b))‹*›)'],
+    ['*say `x`*', 'p(‹*›em(say code(x))‹*›)'],
     ['`` a`b ``', 'p(code(a`b))'],
     ['one\ntwo', 'p(one\ntwo)'],
     ['- **a**\n- b', 'item(- strong(a))item(- b)'],
@@ -69,7 +72,7 @@ describe('links', () => {
     [`see ${url}.`, `p(see ${a}.)`],
     [`(${url}), <${url}>`, `p((${a}), <${a}>)`],
     [`**${url}**`, `p(strong(${a}))`],
-    [`~~${url}~~ _${url}_`, `p(s(${a}) em(${a}))`],
+    [`~~${url}~~ _${url}_`, `p(s(${a}) ‹_›em(${a})‹_›)`],
     [`${url}#${invitation}!`, `p(a[${url}#${invitation}](${url}#${invitation})!)`],
     ['https://ann@a.example/', 'p(a[https://ann@a.example/](https://ann@a.example/))'],
     ['https://a.example/b_(c)_d_', 'p(a[https://a.example/b_(c)_d_](https://a.example/b_(c)_d_))'],
@@ -192,9 +195,10 @@ describe('nothing that was written is lost', () => {
   /** Reconstructs the source, except for whitespace, quote markers and the number of backticks. */
   const typed = (nodes: readonly TextNode[]): string =>
     nodes
-      .map((node) => {
+      .map((node, at) => {
         if (typeof node === 'string') return node;
         const inner = typed(node.children);
+        if (nodes[at - 1]?.tag === 'sign' && nodes[at + 1]?.tag === 'sign') return inner;
         switch (node.tag) {
           case 'strong':
             return `**${inner}**`;
@@ -202,6 +206,8 @@ describe('nothing that was written is lost', () => {
             return `*${inner}*`;
           case 's':
             return `~~${inner}~~`;
+          case 'spoiler':
+            return `||${inner}||`;
           case 'a':
             if (node.href === inner || node.href === `https://${inner}`) return inner;
             return `[${inner}](${node.href ?? ''})`;
@@ -217,9 +223,26 @@ describe('nothing that was written is lost', () => {
         }
       })
       .join('');
-  const essence = (text: string) => text.replaceAll(/[\s>`]/g, '').replaceAll('_', '*');
+  const essence = (text: string) => text.replaceAll(/[\s>`]/g, '');
   const words = fc.constantFrom(
-    ...['a', 'b.c', ' ', '  ', '\n', '\n\n', '*', '**', '***', '_', '__', '~~', '`', '```', '``'],
+    ...[
+      'a',
+      'b.c',
+      ' ',
+      '  ',
+      '\n',
+      '\n\n',
+      '*',
+      '**',
+      '***',
+      '_',
+      '__',
+      '~',
+      '~~',
+      '`',
+      '```',
+      '``',
+    ],
     ...[
       '> ',
       '>',

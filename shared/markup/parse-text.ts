@@ -1,9 +1,9 @@
 /**
- * Parses a message's light markdown into a small syntax tree. Lines, spaces and numbers stay as typed; only delimiters
- * that become formatting are removed. Input may be hostile: nesting is limited and parsing takes linear time.
+ * Parses a message's light markdown into a small syntax tree. Lines, spaces, numbers and single marks stay as typed; only other
+ * delimiters that become formatting are removed. Input may be hostile: nesting is limited and parsing takes linear time.
  */
 import { hrefOf, isOpenable, markdown, newParseEnv, type ParseEnv } from './markdown.ts';
-import { CONCEALED, hasSpoiler, splitAtSpoilers } from './spoilers.ts';
+import { CONCEALED, splitAtSpoilers, withSpoilerMarks } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 import type { Token } from 'markdown-it';
@@ -22,12 +22,13 @@ const PLACEHOLDER = '\u2063';
 export function parseText(text: string): readonly TextNode[] {
   if (text === '') return [];
   if (PLAIN.test(text)) return [{ tag: 'p', children: [text] }];
-  return (hasSpoiler(text) ? parseWithSpoilers : parseBlocks)(text, newParseEnv());
+  const runs = splitAtSpoilers(withSpoilerMarks(text));
+  const env = newParseEnv();
+  return runs.length > 1 ? parseWithSpoilers(runs, env) : parseBlocks(text, env);
 }
 
 /** Each spoiler's content is parsed separately, so that markup which starts outside a spoiler cannot extend into it and reveal it. */
-function parseWithSpoilers(text: string, env: ParseEnv): readonly TextNode[] {
-  const runs = splitAtSpoilers(text);
+function parseWithSpoilers(runs: readonly string[], env: ParseEnv): readonly TextNode[] {
   const hidden = runs.filter((_, index) => index % 2 === 1).values();
   const nextSpoiler = (): TextNode => ({
     tag: 'spoiler',
@@ -70,10 +71,21 @@ function toNodes(tokens: ArrayIterator<Token>): readonly TextNode[] {
     const isMark = token.nesting !== 0 && !token.block && token.tag !== 'a';
     if (isMark && token.level >= MARKS_MAX) appendNode(nodes, token.markup);
     else if (token.nesting === -1) break;
-    else if (token.nesting === 1) appendNode(nodes, toElement(token, toNodes(tokens)));
+    else if (token.nesting === 1) nodes.push(...withSigns(token, toNodes(tokens)));
     else for (const node of toLeafNodes(token)) appendNode(nodes, node);
   }
   return nodes;
+}
+
+/** The element that `token` opens, between its marks if they are single. Those of `***both***` are not. */
+function withSigns(token: Token, children: readonly TextNode[]): readonly TextNode[] {
+  const element = toElement(token, children);
+  const [first] = children;
+  const isAroundStrong =
+    children.length === 1 && typeof first === 'object' && first.tag === 'strong';
+  if (!/^[*_~]$/.test(token.markup) || (token.markup === '*' && isAroundStrong)) return [element];
+  const sign: TextNode = { tag: 'sign', children: [token.markup] };
+  return [sign, element, sign];
 }
 
 function toElement(token: Token, children: readonly TextNode[]): TextNode {

@@ -1,5 +1,7 @@
 /** A message as plain text without markup, with the same lines as on screen. Spoilers are concealed. Pure. */
+import { hrefOf } from './markdown.ts';
 import { parseText } from './parse-text.ts';
+import { withoutInvisibleEscapes } from './program-text.ts';
 import { CONCEALED } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 
@@ -24,6 +26,20 @@ export function plainText(text: string): string {
 /** Plain text for the clipboard: a table or a checkbox is copied as its source, so that it can be pasted again. */
 export function copiedText(text: string): string {
   return textOf(withSources(parseText(text)));
+}
+
+/** A program's message for the clipboard. Its markup is ours and not the program's, so it is left out, and a link's URL follows its label. */
+export function copiedProgramText(text: string): string {
+  return withoutInvisibleEscapes(textOf(withUrls(withSources(parseText(text)))));
+}
+
+function withUrls(nodes: readonly TextNode[]): readonly TextNode[] {
+  return nodes.map((node) => {
+    if (typeof node === 'string') return node;
+    if (node.href === undefined) return { ...node, children: withUrls(node.children) };
+    const label = textOf(node.children);
+    return hrefOf(label) === node.href ? label : `${label} (${node.href})`;
+  });
 }
 
 function withSources(nodes: readonly TextNode[]): readonly TextNode[] {

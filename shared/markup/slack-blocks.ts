@@ -37,8 +37,9 @@ export function linesOfMessage(message: unknown, names: SlackNames): readonly Sl
 function attachmentLines(attachment: JsonFields, names: SlackNames): readonly SlackLine[] {
   const { actions, author_link, author_name, blocks, fallback, fields, footer } = attachment;
   const { image_url, mrkdwn_in, pretext, text, title, title_link } = attachment;
+  const formatted = new Set<unknown>(Array.isArray(mrkdwn_in) ? mrkdwn_in : []);
   const parse = (value: unknown, field = ''): readonly SlackLine[] =>
-    parseMrkdwn(stringOf(value), names, Array.isArray(mrkdwn_in) && mrkdwn_in.includes(field));
+    parseMrkdwn(stringOf(value), names, formatted.has(field));
   const heading = (value: unknown, url: unknown): readonly SlackLine[] =>
     stringOf(url) === '' || stringOf(value) === '' ? parse(value) : linkLines(url, value);
   const body = [

@@ -1,15 +1,19 @@
+import SHORTCODES from 'emojibase-data/en/shortcodes/iamcal.json' with { type: 'json' };
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseText } from './parse-text.ts';
-import { withReferences } from './references.ts';
+import { copiedProgramText } from './plain-text.ts';
 import { markupOfMrkdwn, markupOfSlackMessage, plainTextOfSlackMessage } from './slack-markup.ts';
 import type { TextNode } from './text-node.ts';
 
 const names = (id: string) => ({ U1: 'Ada', C1: 'lab' })[id];
 
 test.each([
-  ['*bold* _italic_ ~struck~ `a*b*`', '**bold** _italic_ ~~struck~~ `a*b*`'],
-  ['*Alert:* _one *two* three_', '**Alert:** _one_ **_two_** _three_'],
+  ['*bold* _italic_ ~struck~ `a*b*`', '**bold** italic ~~struck~~ `a*b*`'],
+  ['*Alert:* _one *two* three_', '**Alert:** one **two** three'],
+  ['*:red_circle: down* _:x:_ :our_own_logo:', '**🔴 down** ❌ :our_own_logo:'],
+  ['Build #417: `ls` **x** *is* $x$', 'Build #417: `ls` `**x**` **is** `$x$`'],
+  ['# Plan\n- [ ] ||x|| at https://a.example', '`#` Plan\n- `[ ]` `||x||` at https://a.example'],
   ['a &lt; b &amp;&amp; c &amp;gt; d, 1 <2> 3', 'a < b && c &gt; d, 1 <2> 3'],
   ['<https://a.example/?a=1&amp;b=2|The plan>', '[The plan](https://a.example/?a=1&b=2)'],
   ['<https://a.example|bank.example>', 'bank.example (https://a.example)'],
@@ -36,18 +40,22 @@ test.each([
   expect(markupOfMrkdwn(mrkdwn, names)).toBe(markup);
 });
 
-/** What the window shows; any formatting shows as its tag. */
+test('every name of an emoji becomes that emoji', () => {
+  const missed = Object.entries(SHORTCODES).flatMap(([hexcode, codes]) => {
+    const emoji = String.fromCodePoint(...hexcode.split('-').map((hex) => parseInt(hex, 16)));
+    return [codes].flat().filter((name) => !markupOfMrkdwn(`a :${name}:`).startsWith(`a ${emoji}`));
+  });
+  expect(missed).toEqual([]);
+});
+
+/** What the window shows. Formatting that changes the characters shows as its tag. */
 function shown(markup: string): string {
   const textOf = (node: TextNode): string => {
     if (typeof node === 'string') return node;
     const text = node.children.map(textOf).join('');
-    const isPlain = node.tag === 'p' || node.tag === 'item' || /^`+$/.test(text);
-    return isPlain ? text : `<${node.tag}>${text}`;
+    return /^(?:p|item|code|em|s|sign|a)$/.test(node.tag) ? text : `<${node.tag}>${text}`;
   };
-  return withReferences(parseText(markup), [])
-    .map(textOf)
-    .join('\n')
-    .replaceAll(/[\u2060\u2063]/g, '');
+  return parseText(markup).map(textOf).join('\n');
 }
 
 test.each([
@@ -55,15 +63,21 @@ test.each([
   '$x^2$ and \\(y\\)',
   '$$\nx^2\n$$',
   'a | b\n--|--\n1 | 2',
+  'a |\n---\n1 |',
   '## Plan\n- [ ] one',
   'Build #12',
-  '||\u2063secret',
+  '[a b](https://a.example)',
+  'test -f a||exit 1\nmake||true',
 ])('%j is plain in Slack, and stays plain', (text) => {
-  expect(shown(markupOfMrkdwn(text))).toBe(text.replace('\u2063', ''));
+  expect(shown(markupOfMrkdwn(text))).toBe(text);
 });
 
-test('a plain_text object shows every character', () => {
-  const unit = fc.constantFrom(...'**__~~``$$\\()[]|>#- a1宽'.split(''), '\nb');
+test('a program cannot send invisible marks', () => {
+  expect(markupOfMrkdwn('a || \u2063b ||\u2063\u2063 #\u20601')).toBe('a || b || #1');
+});
+
+test('a plain_text object shows every character, and no other', () => {
+  const unit = fc.constantFrom(...'**__~~``$$\\()[]||>#- a1宽'.split(''), '\nb', '||', '```');
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 14 }), (middle) => {
       const text = `${middle}.`;
@@ -143,3 +157,13 @@ test.each([
   { text: {} },
   { blocks: [null, { type: 'table', rows: 1 }], attachments: [[]] },
 ])('%j shows nothing', (message) => expect(markupOfSlackMessage(message)).toBe(''));
+
+test('a program’s message is copied as Slack shows it, also with the escapes of a released build', () => {
+  const markup = markupOfMrkdwn('*Run* echo $x$ **y** <https://a.example|Log> https://b.example');
+  expect(copiedProgramText(markup)).toBe(
+    'Run echo $x$ **y** Log (https://a.example) https://b.example',
+  );
+  expect(copiedProgramText('ls \u2060*\u2060a\u2060*\u2060 $\u2063x #\u20601')).toBe(
+    'ls *a* $x #1',
+  );
+});

@@ -1,22 +1,27 @@
 /**
- * Converts Slack's messages to the stored form of ours. Our markup has no escapes, so where the parser would format text that is
- * plain in Slack, an invisible character stops it. The result must not pass through `storedText`. Pure.
+ * Converts Slack's messages to our markup. It has no escapes, so where the parser would hide or change characters that are plain in
+ * Slack, their word or line is written as code. Pure.
  */
 import { parseText } from './parse-text.ts';
+import { withoutInvisibleEscapes } from './program-text.ts';
 import { linesOfMessage } from './slack-blocks.ts';
 import { parseMrkdwn, type SlackLine, type SlackNames, type SlackSpan } from './slack-mrkdwn.ts';
+import { withSpoilerMarks } from './spoilers.ts';
 import type { TextNode } from './text-node.ts';
 
-const WORD_JOINER = '\u2060';
-/** No formula contains this character. After `||` it would open a spoiler. */
-const SEPARATOR = '\u2063';
-const GUARDS = /[\u2060\u2063]/g;
-
+/** Italics are dropped: our mark for them stays visible, and Slack shows none. */
 const DELIMITERS = [
   ['*', '**'],
   ['~', '~~'],
-  ['_', '_'],
 ] as const;
+
+/** The parser hides or changes nothing within a line that has none of these. */
+const MARKUP = /\*\*|~~|\|\||[`$]|\\[([]|\]\(|\[[ xX]\]/;
+
+/** What could begin a quote, a heading, a code block or a formula of several lines. */
+const BLOCK_START = /^ *(?:>+(?:\s|$)|#+\s|\$\$|\\\[|`{3,}[^`]*$)/;
+
+const TABLE_RULE = /^[ \t]*[|:-][ \t|:-]+$/;
 
 const noNames: SlackNames = () => undefined;
 
@@ -40,45 +45,70 @@ export function plainTextOfSlackMessage(message: unknown, names: SlackNames): st
 }
 
 function markupOf(lines: readonly SlackLine[]): string {
-  return joinLines(lines, lineMarkup).replaceAll(`||${SEPARATOR}`, '||');
+  return withoutInvisibleEscapes(joinLines(lines, lineMarkup));
 }
 
+/** `write` also gets the line above, as it was written. */
 function joinLines(
   lines: readonly SlackLine[],
-  write: (spans: readonly SlackSpan[]) => string,
+  write: (spans: readonly SlackSpan[], above: string) => string,
 ): string {
-  const written = lines.map((line) => {
-    if ('spans' in line) return (line.kind === 'quote' ? '> ' : '') + write(line.spans);
-    if (line.kind === 'markdown') return line.text;
-    const fence = backticksAround(line.text, 3);
-    return `${fence}\n${line.text}\n${fence}`;
-  });
+  const written: string[] = [];
+  for (const line of lines) {
+    if ('spans' in line)
+      written.push((line.kind === 'quote' ? '> ' : '') + write(line.spans, written.at(-1) ?? ''));
+    else if (line.kind === 'markdown') written.push(line.text);
+    else {
+      const fence = backticksAround(line.text, 3);
+      written.push(`${fence}\n${line.text}\n${fence}`);
+    }
+  }
   return written.join('\n').trimEnd().replace(/^\n+/, '');
 }
 
-/** The first spelling that shows the right characters. The last one gives up styles, as our markup has none inside a word. */
-function lineMarkup(allSpans: readonly SlackSpan[]): string {
-  const spans = merged(allSpans);
-  const expected = spans
-    .map((span) => (isLabelledLink(span) ? span.text : spelledOut(span)))
-    .join('');
-  const spell = (delimiters: Delimiters, guard: (text: string) => string): string =>
-    withGuardedStart(delimited(spans, delimiters, (span) => spanMarkup(span, guard)));
-  const isFaithful = (line: string): boolean =>
-    shownText(parseText(line)).replaceAll(GUARDS, '') === expected.replaceAll(GUARDS, '');
-  const unguarded = spell(DELIMITERS, (text) => text);
-  if (isFaithful(unguarded)) return unguarded;
-  const styled = spell(DELIMITERS, guarded);
-  return isFaithful(styled) ? styled : spell([], guarded);
+/** The first spelling that shows the right characters. Later ones give up styles, as our markup has none inside a word. */
+function lineMarkup(allSpans: readonly SlackSpan[], above: string): string {
+  const spans = merged(allSpans.map(withLabelledLinkOnly));
+  const expected = spans.map(({ text }) => text).join('');
+  const tried = new Set<string>();
+  for (const delimiters of [DELIMITERS, []])
+    for (const write of [(text: string) => text, withMarkupAsCode]) {
+      const spelled = delimited(spans, delimiters, (span) => spanMarkup(span, write));
+      const startsBlock =
+        BLOCK_START.test(spelled) || (TABLE_RULE.test(spelled) && above.includes('|'));
+      const line = startsBlock ? spelled.replace(/\S+/, codeSpan) : spelled;
+      if (!tried.has(line) && showsExactly(line, expected)) return line;
+      tried.add(line);
+    }
+  return codeSpan(spans.map(spelledOut).join(''));
 }
 
-/** Joins neighbouring plain spans, so that a guard sees the characters around a sign. */
+function showsExactly(line: string, expected: string): boolean {
+  if (line === expected && !MARKUP.test(line)) return true;
+  // A later line could close a spoiler that this one opens.
+  const closed = `${line}\n||`;
+  return withSpoilerMarks(closed) === closed && shownText(parseText(line)) === expected;
+}
+
+/** A label that could pose as a URL makes no link in our markup. Such a link becomes text with its URL. */
+function withLabelledLinkOnly(span: SlackSpan): SlackSpan {
+  const { url, ...rest } = span;
+  const text = withoutInvisibleEscapes(span.text);
+  const isLabelled =
+    url !== undefined && text !== url && shownText(parseText(`[${text}](${url})`)) === text;
+  return isLabelled
+    ? { ...span, text }
+    : { ...rest, text: withoutInvisibleEscapes(spelledOut(span)) };
+}
+
+/** Joins neighbouring plain spans, so that a word is written as a whole. */
 function merged(spans: readonly SlackSpan[]): readonly SlackSpan[] {
-  const isPlain = (span: SlackSpan): boolean => span.isCode !== true && span.url === undefined;
+  const styleOf = ({ isCode, marks, url }: SlackSpan): string | null =>
+    isCode === true || url !== undefined ? null : marks.replaceAll('_', '');
   const result: SlackSpan[] = [];
   for (const span of spans.filter(({ text }) => text !== '')) {
     const last = result.at(-1);
-    if (last?.marks === span.marks && isPlain(last) && isPlain(span))
+    if (last !== undefined && styleOf(span) !== null && styleOf(last) === styleOf(span))
       result[result.length - 1] = { ...last, text: last.text + span.text };
     else result.push(span);
   }
@@ -108,23 +138,16 @@ function delimited(
   return written.join('');
 }
 
-function spanMarkup(span: SlackSpan, guard: (text: string) => string): string {
-  if (span.isCode === true) return codeSpan(span.text);
-  if (isLabelledLink(span)) return `[${span.text}](${span.url})`;
-  // `#12` would refer to a message of the group.
-  const literal = (text: string): string =>
-    text
-      .split(/(https?:\/\/\S+)/)
-      .map((part, at) =>
-        at % 2 === 1 ? part : guard(part).replaceAll(/[#＃](?=[\d０-９])/g, `$&${WORD_JOINER}`),
-      )
-      .join('');
-  return literal(spelledOut(span));
+function spanMarkup({ isCode, text, url }: SlackSpan, write: (text: string) => string): string {
+  if (isCode === true) return codeSpan(text);
+  return url === undefined ? write(text) : `[${text}](${url})`;
 }
 
-/** A label that could pose as a URL makes no link in our markup. */
-function isLabelledLink({ text, url }: SlackSpan): boolean {
-  return url !== undefined && text !== url && shownText(parseText(`[${text}](${url})`)) === text;
+/** A word that is a URL stays a link. */
+function withMarkupAsCode(text: string): string {
+  return text.replaceAll(/\[ \]|\S+/g, (word) =>
+    MARKUP.test(word) && !/^\(?https?:\/\//.test(word) ? codeSpan(word) : word,
+  );
 }
 
 /** Slack labels a typed address with itself, without the scheme that it has added. */
@@ -133,26 +156,12 @@ function spelledOut({ text, url }: SlackSpan): string {
   return url === text || url.replace(/^https?:\/\//, '') === text ? url : `${text} (${url})`;
 }
 
-/** Nothing invisible stops a backtick, so it becomes code that shows a backtick. */
-function guarded(text: string): string {
-  return text
-    .replaceAll(/(?<![a-zA-Z\d])[*_~]|[*_~](?![a-zA-Z\d])/g, `${WORD_JOINER}$&${WORD_JOINER}`)
-    .replaceAll(/\$|\\[([]/g, `$&${SEPARATOR}`)
-    .replaceAll('[', `[${WORD_JOINER}`)
-    .replaceAll(/`+/g, codeSpan);
-}
-
-/** Guards a line that could begin a quote, a heading, a table's rule or a formula of several lines. */
-function withGuardedStart(line: string): string {
-  const isTableRule = /^[ \t|:-]+$/.test(line) && line.includes('|');
-  return isTableRule || /^ *(?:>+(?:\s|$)|#+\s|\$\$|\\\[|`{3,}[^`]*$)/.test(line)
-    ? WORD_JOINER + line
-    : line;
-}
-
+/** The parser strips one space from each end if both ends have one. */
 function codeSpan(code: string): string {
   const ticks = backticksAround(code, 1);
-  return ticks.length > 1 ? `${ticks} ${code} ${ticks}` : ticks + code + ticks;
+  const isPadded =
+    ticks.length > 1 || (code.startsWith(' ') && code.endsWith(' ') && /[^ ]/.test(code));
+  return isPadded ? `${ticks} ${code} ${ticks}` : ticks + code + ticks;
 }
 
 function backticksAround(code: string, least: number): string {

@@ -22,9 +22,11 @@ export type SlackLine =
 const CONTROL = String.raw`<((?:[@#][A-Z\d]+(?=[|>])|![a-z]|[a-zA-Z][a-zA-Z+.-]{1,20}:(?![\s:]))[^<>\n]*)>`;
 const CONTROLS = new RegExp(CONTROL, 'g');
 const BARE_URL = String.raw`\bhttps?://[^\s<>\x60]*[^\s<>\x60*_~]`;
+const SHORTCODE = String.raw`(?<![a-zA-Z\d]):[\w+-]{1,60}:(?![a-zA-Z\d])`;
+const SHORTCODES_IN_TEXT = new RegExp(SHORTCODE, 'g');
 const UNFORMATTED = new RegExp(`${CONTROL}|(${BARE_URL})`, 'g');
 const FORMATTED = new RegExp(
-  String.raw`${CONTROL}|(${BARE_URL})|\x60([^\x60]+)\x60|(\*+|_+|~+)`,
+  String.raw`${CONTROL}|(${BARE_URL})|\x60([^\x60]+)\x60|${SHORTCODE}|\*+|_+|~+`,
   'g',
 );
 
@@ -63,6 +65,8 @@ function spansOf(line: string, names: SlackNames, tokens: RegExp): SlackSpan[] {
   };
   let at = 0;
   for (const { 0: token, 1: control, 2: url, 3: code, index } of line.matchAll(tokens)) {
+    // The underscores in an emoji's name are no marks.
+    if (token.startsWith(':')) continue;
     pushText(line.slice(at, index));
     at = index + token.length;
     if (control !== undefined) spans.push(controlSpan(control, names));
@@ -139,9 +143,6 @@ const emojiByName = lazy(() => {
 /** Replaces `:name:`. A workspace's own emoji keeps its name, and so does the middle of `1:100:5`. */
 export function withEmoji(text: string): string {
   return text
-    .replaceAll(
-      /(?<![a-zA-Z\d]):([\w+-]{1,60}):(?![a-zA-Z\d])/g,
-      (typed, name: string) => emojiByName().get(name) ?? typed,
-    )
+    .replaceAll(SHORTCODES_IN_TEXT, (typed) => emojiByName().get(typed.slice(1, -1)) ?? typed)
     .replaceAll(/\uFE0F(?=\p{Emoji_Modifier})/gu, '');
 }

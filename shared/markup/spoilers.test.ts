@@ -1,18 +1,14 @@
-import { searchableTextOf } from '../view/search-text.ts';
+import { previewOf } from '../notifications.ts';
+import { plainHitOf } from '../view/plain-hit.ts';
+import { parseSearch, searchableTextOf } from '../view/search-text.ts';
 import { parseText } from './parse-text.ts';
 import { plainOwnText, plainText } from './plain-text.ts';
-import { asSpoiler, concealSpoilers, withoutSpoilerMarks } from './spoilers.ts';
-import { storedText } from './typed-text.ts';
+import { asSpoiler, beginningOf, concealSpoilers, withoutSpoilerMarks } from './spoilers.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 const p = (...children) => ({ tag: 'p', children });
 const spoiler = (...children) => ({ tag: 'spoiler', children });
-
-test('a stored text with plain bars and dashes keeps its look', () => {
-  expect(parseText('a ||b|| c')).toEqual([p('a ||b|| c')]);
-  expect(plainText('- one\n- two')).toBe('- one\n- two');
-});
 
 test.each([
   ['It was ||the butler||.', [p('It was ', spoiler('the butler'), '.')]],
@@ -27,7 +23,7 @@ test.each([
   ],
   ['犯人は||執事||です', [p('犯人は', spoiler('執事'), 'です')]],
 ])('typed spoilers: %j', (typed, nodes) => {
-  expect(parseText(storedText(typed))).toEqual(nodes);
+  expect(parseText(typed)).toEqual(nodes);
 });
 
 test.each([
@@ -37,22 +33,24 @@ test.each([
   '```js\nx ||y|| z',
   'https://example.org/?q=||a||',
   '||||',
-  'Thanks\n- Ada',
-  '- old\n+ new',
-  '-5 degrees\n-7 degrees',
-])('stays as typed: %j', (typed) => {
-  expect(storedText(typed)).toBe(typed);
+  '$||x||$',
+])('no spoiler: %j', (typed) => {
+  expect(concealSpoilers(typed)).toBe(typed);
 });
 
-test('two lines with dashes or stars become bullets', () => {
-  expect(storedText('Bring:\n- milk\n  * oat\nThanks')).toBe('Bring:\n• milk\n  • oat\nThanks');
+test('a marked spoiler stays one beside typed ones, and when it is edited', () => {
+  const old = `• It was ${asSpoiler('he')}`;
+  expect(plainText(`||a ${old}, ||she||`)).toBe('||a • It was [Spoiler], [Spoiler]');
+  expect(withoutSpoilerMarks(old)).toBe('• It was ||he||');
+  expect(plainText(`${withoutSpoilerMarks(asSpoiler('| he |'))}!`)).toBe('[Spoiler]!');
 });
 
-test('an edit keeps the plain bars and dashes of its message, and its spoilers', () => {
-  const old = 'x ||y|| z\n- a\n- b';
-  expect(storedText(`${old}\n- c ||new||`, old)).toBe(`${old}\n- c ${asSpoiler('new')}`);
-  const stored = storedText('It was ||he||');
-  expect(storedText(`${withoutSpoilerMarks(stored)}!`, stored)).toBe(`${stored}!`);
+test('no cut uncovers a typed spoiler', () => {
+  const text = `lake ||${'QQ '.repeat(600)}\n\nQQ|| and so on`;
+  const beginnings = Array.from(text, (_, length) => plainText(beginningOf(text, length)));
+  const hit = plainHitOf({ text }, [[0, 4]], parseSearch('lake'));
+  const shown = [...beginnings, previewOf(text), hit.text, searchableTextOf({ text })];
+  expect(shown.join()).not.toContain('Q');
 });
 
 test('no surrounding markup and no truncation uncovers a spoiler', () => {

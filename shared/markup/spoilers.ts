@@ -1,36 +1,102 @@
 /**
- * Spoilers in a stored message: `||` U+2063, the hidden text, U+2064 `||`. The invisible characters distinguish a spoiler from a
- * literal `||`, which stays plain text. Pure.
+ * Spoilers. A message has them as they were typed, `||words||`. Whether bars make a spoiler depends on the text around them, so code
+ * that cuts a message first converts it to the *marked form*: `||` U+2063, the hidden text, U+2064 `||`, for each line. Archives, and
+ * messages that released builds have stored, are in that form already. Pure.
  */
+import { BLOCK_CANDIDATE, INLINE_CANDIDATE, isBlockFormula, isInlineFormula } from './formulas.ts';
+import { truncateToLength } from './truncate.ts';
 
-export const SPOILER_OPEN = '||\u2063';
+const SPOILER_OPEN = '||\u2063';
 const SPOILER_CLOSE = '\u2064||';
 
 /** A spoiler without its closing mark ends with its line, so truncating a text uncovers nothing. */
-const SPOILER = /\|\|\u2063([^\n\r\u2064]*)(?:\u2064\|{0,2})?/gu;
+const MARKED = /\|\|\u2063([^\n\r\u2064]*)(?:\u2064\|{0,2})?/gu;
+
+/** Code, formulas and URLs, which {@link TYPED} matches in order to skip them. */
+const LITERAL = [
+  // A code block, closed or not.
+  String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`,
+  `(?<block>${BLOCK_CANDIDATE})`,
+  `(?<inline>${INLINE_CANDIDATE})`,
+  String.raw`(?<!\x60)(?<ticks>\x60+)(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
+  String.raw`https?://\S+`,
+].join('|');
+
+/** No whitespace may follow the opening `||`, so `a || b || c` has no spoiler. */
+const TYPED = new RegExp(
+  String.raw`${LITERAL}|\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
+  'gmu',
+);
+
+/** The quote and list markers of a line, and the rest of it. */
+export const LINE_PARTS = /^((?:>+ )*[ \t]*(?:(?:[-*+•]|\d{1,9}[.)]) +)?)([^]*)$/u;
 
 /** Replaces a spoiler where the user cannot reveal it. The word is the same in all languages of the app. */
 export const CONCEALED = '[Spoiler]';
-
-export function hasSpoiler(text: string): boolean {
-  return text.includes(SPOILER_OPEN);
-}
 
 /** Marks each line of `words` as a spoiler. */
 export function asSpoiler(words: string): string {
   return words.replaceAll(/\S(?:[^\n\r]*\S)?/gu, (line) => SPOILER_OPEN + line + SPOILER_CLOSE);
 }
 
-/** The visible runs at even indexes, and the hidden ones at odd indexes. */
-export function splitAtSpoilers(text: string): readonly string[] {
-  return text.split(SPOILER);
+/** A message's text in the marked form. Spoilers that are marked already stay so. */
+export function withSpoilerMarks(text: string): string {
+  if (!text.includes('||')) return text;
+  let [marked, at] = ['', 0];
+  for (const { 0: spoiler, index } of text.matchAll(MARKED)) {
+    marked += markTyped(text.slice(at, index)) + spoiler;
+    at = index + spoiler.length;
+  }
+  return marked + markTyped(text.slice(at));
+}
+
+/** The beginning of a message's text, in which a spoiler that is cut remains one. */
+export function beginningOf(text: string, lengthMax: number): string {
+  return text.length <= lengthMax ? text : truncateToLength(withSpoilerMarks(text), lengthMax);
+}
+
+/** The visible runs of a text in the marked form at even indexes, and the hidden ones at odd indexes. */
+export function splitAtSpoilers(marked: string): readonly string[] {
+  return marked.split(MARKED);
+}
+
+export function concealMarkedSpoilers(marked: string): string {
+  return marked.includes(SPOILER_OPEN) ? marked.replaceAll(MARKED, CONCEALED) : marked;
 }
 
 export function concealSpoilers(text: string): string {
-  return hasSpoiler(text) ? text.replaceAll(SPOILER, CONCEALED) : text;
+  return concealMarkedSpoilers(withSpoilerMarks(text));
 }
 
-/** A stored text as its author would type it. */
+/** A stored text as its author would type it. The marks stay if bars alone would not conceal the same words. */
 export function withoutSpoilerMarks(text: string): string {
-  return text.replaceAll(SPOILER, '||$1||');
+  const typed = text.replaceAll(MARKED, '||$1||');
+  return typed === text || concealSpoilers(typed) === concealSpoilers(text) ? typed : text;
+}
+
+function markTyped(text: string): string {
+  let [marked, at] = ['', 0];
+  TYPED.lastIndex = 0;
+  for (let match; (match = TYPED.exec(text)) !== null;) {
+    const { block, inline, words } = match.groups ?? {};
+    const isNoFormula =
+      (block !== undefined && !isBlockFormula(block)) ||
+      (inline !== undefined && !isInlineFormula(text, match.index, TYPED.lastIndex));
+    if (isNoFormula) TYPED.lastIndex = match.index + 1;
+    if (words === undefined) continue;
+    marked += text.slice(at, match.index) + asMultilineSpoiler(words);
+    at = TYPED.lastIndex;
+  }
+  return marked + text.slice(at);
+}
+
+/** The quote and list markers of continuation lines stay outside, so that the quote or list continues. */
+function asMultilineSpoiler(words: string): string {
+  return words
+    .split('\n')
+    .map((line, index) => {
+      const [, markers = '', rest = ''] = LINE_PARTS.exec(line) ?? [];
+      return index === 0 ? asSpoiler(line) : markers + asSpoiler(rest);
+    })
+    .join('\n');
 }

@@ -6,7 +6,6 @@ import { copiedText, plainText } from './plain-text.ts';
 import { withReferences } from './references.ts';
 import { TABLE_CELLS_MAX, TABLE_ROWS_MAX, tableSourceOf } from './tables.ts';
 import type { TextNode, TextTag } from './text-node.ts';
-import { storedText, withDoubledMarks } from './typed-text.ts';
 
 function show(nodes: readonly TextNode[]): string {
   return nodes
@@ -28,7 +27,7 @@ const SHOWN_HEAD = 'thead(tr(th(a)th(b)))';
 test.each([
   [
     `up\n${HEAD}*1* | $x$\ndown`,
-    `p(up)table(${SHOWN_HEAD}tbody(tr(td(em(1))td(formula($x$)))))p(down)`,
+    `p(up)table(${SHOWN_HEAD}tbody(tr(td(sign(*)em(1)sign(*))td(formula($x$)))))p(down)`,
   ],
   [`${HEAD}1 | 2\n3 | 4 | 5`, `table(${SHOWN_HEAD}tbody(tr(td(1)td(2))))p(3 | 4 | 5)`],
   [`${HEAD}\\*1\\* \\| | C:\\x`, `table(${SHOWN_HEAD}tbody(tr(td(*1* |)td(C:\\x))))`],
@@ -43,8 +42,8 @@ test.each([
     `table(${SHOWN_HEAD}tbody(tr(td(formula($\\ln|x|$))td(formula($P(A|B)$)))))`,
   ],
   ['$|x|$ | b\n--|--\n$x|y$', 'table(thead(tr(th(formula($|x|$))th(b)))tbody(tr(td($x)td(y$))))'],
-  ['*Only* $5, _or_ $10', 'p(em(Only) $5, em(or) $10)'],
-  ['_so_ $x$, `$y`', 'p(em(so) formula($x$), code($y))'],
+  ['*Only* $5, _or_ $10', 'p(sign(*)em(Only)sign(*) $5, sign(_)em(or)sign(_) $10)'],
+  ['_so_ $x$, `$y`', 'p(sign(_)em(so)sign(_) formula($x$), code($y))'],
   ['**Set** $HOME', 'p(strong(Set) $HOME)'],
   ['$5, or CO$_2$', 'p($5, or COformula($_2$))'],
   ['$5 or `a$`', 'p($5 or code(a$))'],
@@ -86,6 +85,9 @@ $1 = 1.35$
 $5元，10$
 $1 = 1.35 CAD$
 $2 *3* 4$ each
+$5 + tax = 6$
+$9.99/mo = 120$ a year
+echo $(pwd) 10$ ＄{a} * 5$
 cp "$src" "$@"
 echo "$name"; echo "$?"
 echo '$a' '$@'
@@ -103,9 +105,9 @@ sed 's/\(a\)/\1/'
 grep '\(a\)' x
 see \[1\] and \[ERROR\]
 \[ERROR\]
-`)('%s is stored and shown as typed', (text) => {
-  expect(storedText(withDoubledMarks(text))).toBe(text);
-  expect(show(parseText(text))).toBe(`p(${text})`);
+`)('%s is shown as typed', (text) => {
+  expect(all(parseText(text), 'formula')).toEqual([]);
+  expect(plainText(text)).toBe(text);
 });
 
 test.each(linesOf`
@@ -121,12 +123,11 @@ radius ⟦\( r \)⟧, so ⟦\(2\pi r\)⟧. Or ⟦\[a^2\]⟧ (⟦\(x\)⟧)
 });
 
 test('a spoiler between two prices is hidden', () => {
-  expect(all(parseText(storedText('$5 ||secret|| 10$')), 'spoiler')).toEqual(['secret']);
+  expect(all(parseText('$5 ||secret|| 10$'), 'spoiler')).toEqual(['secret']);
 });
 
-test('a formula holds no spoiler, list, doubled mark or reference', () => {
+test('a formula holds no spoiler, list, mark or reference', () => {
   const text = '$||x|| *a* #1$\n$$\n- a\n- b\n$$';
-  expect(storedText(withDoubledMarks(text))).toBe(text);
   expect(all(withReferences(parseText(text), []), 'formula')).toEqual([
     '$||x|| *a* #1$',
     '$$\n- a\n- b\n$$',
@@ -134,7 +135,7 @@ test('a formula holds no spoiler, list, doubled mark or reference', () => {
 });
 
 test('a long table is cut off, and the spoilers around the cut stay in place and concealed', () => {
-  const text = storedText(`${HEAD}${'||in|| | x\n'.repeat(TABLE_ROWS_MAX + 2)}||after||`);
+  const text = `${HEAD}${'||in|| | x\n'.repeat(TABLE_ROWS_MAX + 2)}||after||`;
   const nodes = parseText(text);
   expect(all(nodes, 'tr')).toHaveLength(1 + TABLE_ROWS_MAX);
   expect(all(nodes, 'omitted')).toEqual(['[Spoiler] | x\n[Spoiler] | x']);
@@ -176,7 +177,7 @@ test('any text stays text in a generated table', () => {
   const rows = fc.array(fc.tuple(cell, cell), { minLength: 2, maxLength: 4 });
   fc.assert(
     fc.property(rows, (cells) => {
-      const stored = storedText(withDoubledMarks(tableSourceOf(cells)));
+      const stored = tableSourceOf(cells);
       expect(all(parseText(stored), 'th', 'td')).toEqual(cells.flat());
     }),
   );

@@ -7,6 +7,8 @@ export type TextTag =
   | ('table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td')
   /** Starts a task item, and holds the character that stands for it in plain text. */
   | 'checkbox'
+  /** A single `*`, `_` or `~` beside the words that it styles. It stays visible, since it may be meant literally. */
+  | 'sign'
   /** Holds its source, delimiters included. */
   | 'formula'
   /** Follows a table, and holds the source of the rows beyond its limits. */

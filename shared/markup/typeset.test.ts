@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { texOf } from './formulas.ts';
 import { parseText } from './parse-text.ts';
 import type { TextNode } from './text-node.ts';
-import { storedText, withDoubledMarks } from './typed-text.ts';
 import type { ShownNode } from './typeset-check.ts';
 import { typeset } from './typeset.ts';
 
@@ -129,7 +128,7 @@ test('of random texts with dollar signs, each typed character is shown, typeset 
   };
   fc.assert(
     fc.property(texts, (typed) => {
-      const nodes = parseText(storedText(withDoubledMarks(typed)));
+      const nodes = parseText(typed);
       expect(nodes.map(sourceOf).join('').replaceAll(/\s/g, '')).toBe(typed.replaceAll(/\s/g, ''));
     }),
     { numRuns: 1_500 },

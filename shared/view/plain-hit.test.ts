@@ -6,7 +6,8 @@ import { matchSearchTerms, parseSearch, searchableTextOf } from './search-text.t
 
 test.each([
   [{ text: 'The **staging** cluster' }, 'stag', 'The staging cluster', ['stag']],
-  [{ text: '> `a`\n\n~~old~~ *lake*' }, 'lake old', 'a\n\nold lake', ['old', 'lake']],
+  [{ text: '> `a`\n\n~~old~~ *lake*' }, 'lake old', 'a\n\nold *lake*', ['old', 'lake']],
+  [{ text: '`a||lake||b`' }, 'lake', 'a||lake||b', ['lake']],
   [{ text: '2*3*4 by the lake' }, 'lake', '2*3*4 by the lake', ['lake']],
   [{ text: `**lake** ${asSpoiler('lake')}` }, 'lake', 'lake [Spoiler]', ['lake']],
   [{ text: '**See**', file: { name: '*lake*.txt' } }, 'lake', 'See\n*lake*.txt', ['lake']],

@@ -1,6 +1,6 @@
 /** A search hit as lists show it. Pure. */
 import { plainText } from '../markup/plain-text.ts';
-import { truncateToLength } from '../markup/truncate.ts';
+import { beginningOf } from '../markup/spoilers.ts';
 import {
   type HighlightRange,
   matchSearchTerms,
@@ -19,8 +19,9 @@ export function plainHitOf(
   shown = content.text,
 ): { readonly text: string; readonly marks: readonly HighlightRange[] } {
   const length = (marks[0]?.[1] ?? 0) + AFTER_MATCH;
-  const plain = plainText(truncateToLength(shown, length));
-  const text = searchableTextOf({ ...content, text: plain });
+  const plain = plainText(beginningOf(shown, length));
+  const beside = searchableTextOf({ ...content, text: '' });
+  const text = [plain, beside].filter((words) => words !== '').join('\n');
   const isChanged = plain !== content.text && marks.length > 0;
   return { text, marks: isChanged ? matchSearchTerms(text, search).marks : marks };
 }

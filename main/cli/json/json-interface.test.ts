@@ -26,7 +26,6 @@ import { entryFields } from '../../export/entry-fields.ts';
 import { NO_RULINGS } from '../../../shared/view/fold.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
-import { asSpoiler } from '../../../shared/markup/spoilers.ts';
 import { correlationIdOf } from './correlation-id.ts';
 
 const message = idOf(1);
@@ -117,27 +116,19 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   return { machine: new JsonInterface(output, headless), told };
 }
 
-test('a text is formatted only on request', async () => {
+test('a text is stored as given, whatever "format" says', async () => {
   const { machine, told } = driven();
-  const [text, message] = ['||he||', idOf(1)];
-  for (const format of [undefined, true, 'yes']) {
+  const [text, message] = ['- ||he||\n- *she*', idOf(1)];
+  for (const format of [undefined, true]) {
     machine.handleLine(JSON.stringify({ cmd: 'send', text, format }));
     machine.handleLine(JSON.stringify({ cmd: 'edit', message, text, format }));
   }
   await machine.idle();
-  const refused = {
-    event: 'error',
-    code: 'BAD_COMMAND',
-    message: '"format" is true or false',
-    reason: 'invalid-argument',
-  };
-  expect(told).toEqual([
-    ...[text, asSpoiler('he')].flatMap((stored) => [
-      ['send', { text: stored }],
-      ['edit', { message, text: stored }],
-    ]),
-    ...[refused, refused],
-  ]);
+  const both = [
+    ['send', { text }],
+    ['edit', { message, text }],
+  ];
+  expect(told).toEqual([...both, ...both]);
 });
 
 test('a reply joins the thread of its parent, and stays there on request', async () => {

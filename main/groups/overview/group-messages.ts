@@ -6,6 +6,7 @@ import { readerTextOf } from '../../../shared/i18n/event-text.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ListedMessage } from '../../../shared/ipc/overview.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
+import { beginningOf } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
@@ -185,7 +186,7 @@ function toListedMessage(
   const marks = hit?.marks ?? [];
   const text =
     hit === null
-      ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))
+      ? plainText(beginningOf(messageSummaryOf(row), SHOWN_LENGTH))
       : truncateToLength(hit.text, (marks[0]?.[1] ?? 0) + SHOWN_LENGTH);
   return {
     group: ref,

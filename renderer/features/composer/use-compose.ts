@@ -8,7 +8,6 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
 import { useCommandQuestion } from './use-command-question.tsx';
-import { useStoredText } from './use-stored-text.ts';
 
 /** Threshold above which the composer shows the text's size and the limit, in bytes. */
 export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
@@ -17,7 +16,6 @@ export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
 export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void) {
   const actions = useActions();
   const draft = useDraft(place, (whole) => whole);
-  const storedText = useStoredText();
   const edit = draft.target?.kind === 'edit' ? draft.target : null;
   const text = edit?.typed ?? draft.text;
   const hasGroup = place.person === undefined;
@@ -30,7 +28,7 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
   });
   const { question, sendOrAsk } = useCommandQuestion(text, () => {
     onSend?.();
-    void actions.sendDraft(place, storedText(text), previewIn(link));
+    void actions.sendDraft(place, text, previewIn(link));
   });
 
   function send(): void {
@@ -50,7 +48,7 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
     } else if (bytes > TEXT_BYTES_MAX) {
       actions.showDraftError(place, t.errors.tooLong(bytes, TEXT_BYTES_MAX));
     } else if (edit === null) sendOrAsk();
-    else void actions.saveEdit(place, storedText(text, edit.text));
+    else void actions.saveEdit(place, text);
   }
 
   const { error, submitted, target: draftTarget } = draft;

@@ -5,7 +5,7 @@ import { type ReadText, readerTextOf } from '../../../shared/i18n/event-text.ts'
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainOwnText } from '../../../shared/markup/plain-text.ts';
-import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import { beginningOf } from '../../../shared/markup/spoilers.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
@@ -79,7 +79,7 @@ export function useAnnouncement(selfPerson: PersonKey): Announcement {
 function spokenContentOf(message: AnnouncedMessage): string {
   const [{ file }, text] = [message, readerTextOf(message)];
   const attachment = file === undefined ? '' : messageSummaryOf({ file, text: '' });
-  const words = plainOwnText(truncateToLength(text, ANNOUNCED_LENGTH)).trim();
+  const words = plainOwnText(beginningOf(text, ANNOUNCED_LENGTH)).trim();
   return [attachment, words].filter((part) => part !== '').join(', ');
 }
 

@@ -1,7 +1,7 @@
 /** Computes the edit that switches a style on or off for the selected part of a typed text. Pure. */
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import type { TextNode } from '../../../shared/markup/text-node.ts';
-import { LINE_PARTS } from '../../../shared/markup/typed-text.ts';
+import { LINE_PARTS } from '../../../shared/markup/spoilers.ts';
 
 /** The inline styles, from the outermost to the innermost. */
 const DELIMITERS = { spoiler: '||', strike: '~~', bold: '**', italic: '_', code: '`' } as const;

@@ -71,6 +71,7 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
         <MessageText
           text={textWithSchedule(content, 'here')}
           mentions={content.mentions}
+          program={content.program}
           unfolded={isUnfolded}
           onToggle={() => setUnfolded(!isUnfolded)}
         />

@@ -12,7 +12,6 @@ import {
 } from '../../../shared/record/link-preview.ts';
 import { NO_THUMBNAIL, thumbnailOf } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { storedText } from '../../../shared/markup/typed-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 
 /** A request for the preview of `address`. `none`: the web page has no preview or is unreachable. */
@@ -74,7 +73,7 @@ export function useLinkPreview(text: string, isPossible: boolean): DraftPreview 
 /** The first bare https URL whose host already contains a dot. URLs inside spoilers are skipped, because a preview would reveal them. */
 function firstAddressIn(text: string): string | undefined {
   if (!/https:\/\//i.test(text)) return undefined;
-  return linksIn(parseText(concealSpoilers(storedText(text)))).find(
+  return linksIn(parseText(concealSpoilers(text))).find(
     (link) =>
       /^https:\/\/[^/?#]+\.[^/?#]/i.test(link) && isPreviewableUrl(link) && containsUrl(text, link),
   );

@@ -3,6 +3,7 @@ import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } fr
 import { useId, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
+import { withSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
 import { platformChordOf } from '../../hooks/use-shortcuts.ts';
@@ -121,7 +122,7 @@ export function Lightbox(props: LightboxProps) {
           </div>
           {row.content.text !== '' && (
             <p className="viewer-words">
-              <TextWithSpoilers text={row.content.text} render={plainText} />
+              <TextWithSpoilers text={withSpoilerMarks(row.content.text)} render={plainText} />
             </p>
           )}
         </>

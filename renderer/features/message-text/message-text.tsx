@@ -13,7 +13,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
-import { withReferences } from '../../../shared/markup/references.ts';
+import { nodesOfMessage } from '../../../shared/markup/program-text.ts';
+import { withSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { TextNode, TextTag } from '../../../shared/markup/text-node.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
@@ -64,15 +65,14 @@ export function foldText(text: string): string {
 export const MessageText = memo(function MessageText(props: {
   readonly text: string;
   readonly mentions?: readonly Mention[] | undefined;
+  /** The program that has posted the text. */
+  readonly program?: string | undefined;
   readonly unfolded: boolean;
   readonly onToggle: () => void;
 }) {
-  const folded = foldText(props.text);
-  const isLong = folded.length < props.text.length;
-  const nodes = withReferences(
-    parseText(props.unfolded ? props.text : folded),
-    props.mentions ?? [],
-  );
+  const isLong = foldText(props.text).length < props.text.length;
+  const text = isLong && !props.unfolded ? foldText(withSpoilerMarks(props.text)) : props.text;
+  const nodes = nodesOfMessage({ ...props, text });
   const button = useRef<HTMLButtonElement>(null);
   const wasUnfolded = useRef(props.unfolded);
   useLayoutEffect(() => {
@@ -130,6 +130,12 @@ function render(node: TextNode, key: number): ReactNode {
         <NumberLink key={key} seq={node.seq ?? 0}>
           {children}
         </NumberLink>
+      );
+    case 'sign':
+      return (
+        <span key={key} className="sign">
+          {children}
+        </span>
       );
     case 'spoiler': {
       // The key includes the words, so that a revealed spoiler is covered again when an edit changes them.

@@ -35,7 +35,7 @@ export function Spoiler(props: { readonly length: number; readonly children: Rea
   );
 }
 
-/** Renders spoilers but no other markup. `render` renders each segment, inside or outside a spoiler. */
+/** Renders the spoilers of a text in the marked form, but no other markup. `render` renders each segment, inside or outside a spoiler. */
 export function TextWithSpoilers(props: {
   readonly text: string;
   readonly render?: (run: string) => ReactNode;

@@ -2,6 +2,7 @@
 import { Eye } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { withSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
@@ -190,7 +191,7 @@ function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion
           <li key={index}>
             <time>{formatFull(version.sentAt)}</time>
             <p>
-              <TextWithSpoilers text={version.text} />
+              <TextWithSpoilers text={withSpoilerMarks(version.text)} />
             </p>
           </li>
         ))}

@@ -341,6 +341,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   const shown = {
     text: agenda === '' ? text : titleOf(text),
     mentions,
+    program: content.program,
     unfolded: props.unfolded,
     onToggle: () => props.onToggle(id),
   };

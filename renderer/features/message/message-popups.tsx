@@ -33,6 +33,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { copiedProgramText } from '../../../shared/markup/plain-text.ts';
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -314,7 +315,12 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             Icon={Copy}
             label={t.message.copyText}
             onClick={() =>
-              void copyText({ text: textWithResult(content, (who) => authorName(status, who)) })
+              void copyText({
+                text:
+                  content.program === undefined
+                    ? textWithResult(content, (who) => authorName(status, who))
+                    : copiedProgramText(content.text),
+              })
             }
           />
         )}

@@ -19,7 +19,6 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useCommandQuestion } from '../composer/use-command-question.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
-import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DayDivider } from '../conversation/conversation-row.tsx';
 import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
@@ -124,7 +123,6 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const [wantsFiles, setWantsFiles] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const statusLineId = useId();
-  const storedText = useStoredText();
   const bytes = new TextEncoder().encode(text).length;
   const isTooLong = bytes > TEXT_BYTES_MAX;
   const isReady = text.trim() !== '' && !isTooLong;
@@ -147,7 +145,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   }
 
   const { question, sendOrAsk } = useCommandQuestion(text, () => {
-    void queueEarlyMessage({ ...place, text: storedText(text) });
+    void queueEarlyMessage({ ...place, text });
     changeDraft(place, '');
   });
 

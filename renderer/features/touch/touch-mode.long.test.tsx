@@ -5,6 +5,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
+import { typedLines } from '../../../shared/markup/testing/typed-lines.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { chooseInGroupMenu } from '../../testing/group-menu.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -159,11 +160,12 @@ describe('the composer', () => {
   });
 
   test.each([
-    [BROWSER_CAPABILITIES, '**yes** ~~no~~'],
-    [DESKTOP_CAPABILITIES, '*yes* ~no~'],
-  ])('single marks are WhatsApp’s on a phone only (%#)', async (capabilities, text) => {
+    ['a phone', BROWSER_CAPABILITIES],
+    ['a desktop', DESKTOP_CAPABILITIES],
+  ])('%s sends what was typed', async (_, capabilities) => {
     const requests = onTouchScreen(capabilities);
-    await userEvent.type(await field(), '*yes* ~no~');
+    const text = [...typedLines(300), '- a ||b||', '- c'].join('\n');
+    fireEvent.change(await field(), { target: { value: text } });
     await userEvent.click(await button(t.composer.send));
     expect(requests('sendText')).toMatchObject([{ text }]);
   });

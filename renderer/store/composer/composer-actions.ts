@@ -29,7 +29,7 @@ export interface ComposerActions extends Pick<IpcRequests, 'deleteMessage'> {
   readonly editLast: (place: Place) => void;
   /** Sets whether a thread's next answer goes to the conversation too. */
   readonly setAlsoSent: (place: Place, isAlsoSent: boolean) => void;
-  /** Sends the draft with its attachments, and empties it. `text` is the stored form of its text. If it is refused, it returns. */
+  /** Sends the draft with its attachments, and empties it. If it is refused, it returns. */
   readonly sendDraft: (place: Place, text: string, preview?: LinkPreview | null) => Promise<void>;
   /** Saves the edit in progress as `text`, and ends it. If it is refused, it returns. */
   readonly saveEdit: (place: Place, text: string) => Promise<void>;

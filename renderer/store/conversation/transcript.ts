@@ -1,5 +1,5 @@
 /** Formats conversation rows as plain text for the clipboard, with authors and times. Pure. */
-import { copiedText } from '../../../shared/markup/plain-text.ts';
+import { copiedProgramText, copiedText } from '../../../shared/markup/plain-text.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { messageSummaryOf, resultLines, rowAsText } from '../../../shared/i18n/row-text.ts';
 import { withLabels } from '../../../shared/mentions.ts';
@@ -38,5 +38,6 @@ function textOf({ content }: ShownMessage, status: PeerStatus | null): string {
   if (content.kind !== 'text') return rowAsText(content, nameOf);
   const result = content.list === undefined ? [] : resultLines(content.list, nameOf);
   const text = withLabels(content, status?.members ?? []);
-  return [copiedText(messageSummaryOf({ ...content, text })), ...result].join('\n');
+  const copied = content.program === undefined ? copiedText : copiedProgramText;
+  return [copied(messageSummaryOf({ ...content, text })), ...result].join('\n');
 }

@@ -35,6 +35,13 @@ export function pathologicalTexts(length: number): readonly (readonly [string, s
     ['headings far apart', `## a${'\n'.repeat(500)}`.repeat(length / 504)],
     ['comments', '## a\n# b -\n'.repeat(length / 11)],
     ['a heading of hashes', `## a${' #'.repeat(length / 4)}${' '.repeat(length / 2)}a`],
+    ['single tildes', '~a '.repeat(length / 6) + 'b~ '.repeat(length / 6)],
+    ['spoilers', '||a|| '.repeat(length / 6)],
+    ['an open spoiler', `||${'a| $b `c\n'.repeat(length / 9)}`],
+    [
+      'bars after backticks',
+      `${Array.from({ length: 300 }, (_, i) => '`'.repeat(i)).join(' ')} ||`,
+    ],
     ['empty lines', '\n'.repeat(length)],
     ['empty quotes', '>\n'.repeat(length / 2)],
   ];

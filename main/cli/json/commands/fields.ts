@@ -32,8 +32,6 @@ export function topicRefOf(peer: Peer, topic: string): TopicRef {
   return peer.status().topics?.some(({ id }) => id === topic) === true ? topic : { name: topic };
 }
 
-export const BAD_FORMAT = '"format" is true or false';
-
 // Error messages for `blockingCommand`, which prefixes them with the field's name.
 export const MISSING = 'is missing';
 const NO_ID = 'is the id of a message';

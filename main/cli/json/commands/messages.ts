@@ -9,10 +9,9 @@ import {
   recordCommand,
   queuingCommand,
 } from './command.ts';
-import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
+import { ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
-import { storedText } from '../../../../shared/markup/typed-text.ts';
 
 const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
 const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
@@ -34,10 +33,9 @@ export function jsonMessageCommands(): JsonCommandTable {
             stringField('"edit" needs a "text"'),
             v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
           ),
-          format: v.optional(v.boolean(BAD_FORMAT), false),
         }),
-        ({ format, message, text }, { peer }, onQueued) =>
-          peer.messages.editMessage({ message, text: format ? storedText(text) : text }, onQueued),
+        ({ message, text }, { peer }, onQueued) =>
+          peer.messages.editMessage({ message, text }, onQueued),
       ),
       authorOnly,
     ),

@@ -1,15 +1,8 @@
 /** The `send` command. It is the hot path, so it validates by hand: a schema would add about half to the cost of a line. */
 import { sendFileAt } from '../../files.ts';
 import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
-import {
-  BAD_FORMAT,
-  ILL_FORMED_TEXT,
-  isMessageIdField,
-  LONE_SURROGATE,
-  topicRefOf,
-} from './fields.ts';
+import { ILL_FORMED_TEXT, isMessageIdField, LONE_SURROGATE, topicRefOf } from './fields.ts';
 import { withTarget } from './target-message.ts';
-import { storedText } from '../../../../shared/markup/typed-text.ts';
 
 export const sendCommand: JsonCommand = withTarget(
   'thread',
@@ -43,13 +36,11 @@ function send(
   context: JsonCommandContext,
   parent: ParentThread,
 ): string | null {
-  const { file, format = false, re, strict = false, topic: topicField, unchanged } = fields;
-  const { text: typed = file === undefined ? undefined : '' } = fields;
+  const { file, re, strict = false, topic: topicField, unchanged } = fields;
+  const { text = file === undefined ? undefined : '' } = fields;
   const { events, peer, correlationId } = context;
-  if (typeof typed !== 'string') return '"send" needs a "text"';
-  if (LONE_SURROGATE.test(typed)) return ILL_FORMED_TEXT;
-  if (typeof format !== 'boolean') return BAD_FORMAT;
-  const text = format ? storedText(typed) : typed;
+  if (typeof text !== 'string') return '"send" needs a "text"';
+  if (LONE_SURROGATE.test(text)) return ILL_FORMED_TEXT;
   if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const { thread: named, threadOnly: isThreadOnly } = fields;
