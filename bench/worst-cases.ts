@@ -6,6 +6,7 @@ import './set-up.ts';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { hookMentionsOf, hookPayloadIn, hookTextOf } from '../main/cli/programs/hook-payload.ts';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { packEntries } from '../main/peer/storage/write-codec.ts';
@@ -113,6 +114,46 @@ const deletedEdits: Case = (size) => {
   };
 };
 
+function repeatedText(unit: string): (units: number) => object {
+  return (units) => ({ text: `${unit.repeat(units)}@a` });
+}
+
+/** Hostile payloads of a hook, each of a number of units. */
+const HOOK_PAYLOADS: Readonly<Record<string, (units: number) => object>> = {
+  'unfinished escapes': repeatedText('\u001b]'),
+  'unfinished colour codes': repeatedText('\u001b[1;'),
+  'overwritten steps': repeatedText('ab\r\u001b[Kc\b'),
+  'open links': repeatedText('<https://a|'),
+  'labelled links': repeatedText('<http://a.b|c> '),
+  'open marks': repeatedText('*a _b ~c '),
+  'half emoji': repeatedText(':a_b'),
+  'words that become code': repeatedText('**a** $x$ ||b|| '),
+  'lines that become code': repeatedText('*a*$`b`$x$\n'),
+  'lines of a dollar sign': repeatedText('$\n'),
+  'attachment fields': (units) => ({
+    attachments: [{ fields: times(units, () => ({})), mrkdwn_in: times(units, () => 0) }],
+  }),
+};
+
+function hookCase(payloadOf: (units: number) => object): Case {
+  return (units) => {
+    const body = Buffer.from(JSON.stringify(payloadOf(units)));
+    return () => {
+      const payload = must(hookPayloadIn(body), 'a JSON object');
+      return hookMentionsOf(payload, hookTextOf(payload) ?? '', []);
+    };
+  };
+}
+
+/** The most units that a hook converts: its body has at most 256 KiB, and a longer text than 64 KiB is refused early. */
+function unitsMaxOf(payloadOf: (units: number) => object): number {
+  const bytesOf = (units: number): number => JSON.stringify(payloadOf(units)).length;
+  let units = Math.floor((255 * 1024) / (bytesOf(2) - bytesOf(1)));
+  while (hookTextOf(hookPayloadIn(Buffer.from(JSON.stringify(payloadOf(units)))) ?? {}) === null)
+    units = Math.floor(units * 0.95);
+  return units;
+}
+
 async function cpuMs(work: () => unknown): Promise<number> {
   const before = process.cpuUsage();
   await work();
@@ -138,4 +179,15 @@ for (const [index, [name]] of pathologicalTexts(0).entries()) {
     const [, text] = must(pathologicalTexts(size)[index], 'the same cases at each size');
     return () => parseText(text);
   });
+}
+
+console.log(
+  `\n${'a hook’s body'.padEnd(60)}${['200 units', '2000 units', 'the limit'].map((title) => title.padStart(12)).join('')}`,
+);
+for (const [name, payloadOf] of Object.entries(HOOK_PAYLOADS)) {
+  const unitsMax = unitsMaxOf(payloadOf);
+  let line = `${name}, at most ${unitsMax}`.padEnd(60);
+  for (const units of [200, 2_000, unitsMax])
+    line += `${(await cpuMs(hookCase(payloadOf)(units))).toFixed(1)} ms`.padStart(12);
+  console.log(line);
 }

@@ -177,6 +177,8 @@ test('a hook answers like Slack, and what it has accepted survives a kill', asyn
   for (; accepted < 500 && !answer.startsWith('4'); accepted++) answer = await post(other, text(1));
   expect(answer).toBe('429 rate_limited after 1');
   expect(accepted).toBeGreaterThanOrEqual(60);
+  // The limit is asked before a body is parsed.
+  expect(await post(other, '{'.repeat(250_000))).toBe('429 rate_limited after 16');
   await peer.say({ cmd: 'close-topic', topic: 'Nightly' });
   expect(await post(ci, text(1))).toBe('410 channel_is_archived');
   expect((await run(1, ['hook', 'remove', 'CI'])).code).toBe(0);

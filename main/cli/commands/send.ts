@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { stripVTControlCharacters } from 'node:util';
 import { type MessageId, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { ControlArguments } from '../../platform/control-socket.ts';
 import { encodingFromBom } from '../../platform/fs/text-file.ts';
 import { FolderPeer, PATIENCE_MS } from '../programs/folder-peer.ts';
+import { terminalTextOf } from '../programs/terminal-text.ts';
 import { printable } from '../terminal/status-lines.ts';
 import { parseSubcommand, type SubcommandResult } from './subcommand.ts';
 
@@ -15,7 +15,7 @@ const USAGE =
   'Usage: lockstep send [--topic NAME] [--file PATH] [--wait SECONDS] --data DIR [TEXT]';
 const WAIT_SECONDS = 30;
 const POLL_MS = 100;
-/** Colour codes and UTF-16 make an input longer than its text. */
+/** Colour codes, progress meters and UTF-16 make an input longer than its text. */
 const INPUT_BYTES_MAX = 16 * TEXT_BYTES_MAX;
 
 const TOO_LONG = `The text has more than ${TEXT_BYTES_MAX} bytes. Send it with --file.`;
@@ -75,13 +75,10 @@ async function untilDelivered(
   }
 }
 
-/** Drops what a program's output has only for a terminal: colour codes, carriage returns, and blank lines at the ends. */
+/** What a terminal would show, without blank lines at the ends. */
 function messageTextOf(input: string): Result<string, string> {
   if (input.includes('\0')) return err(NOT_TEXT);
-  const text = stripVTControlCharacters(input)
-    .replaceAll(/\r\n?/g, '\n')
-    .trimEnd()
-    .replace(/^\n+/, '');
+  const text = terminalTextOf(input).trimEnd().replace(/^\n+/, '');
   return Buffer.byteLength(text) > TEXT_BYTES_MAX ? err(TOO_LONG) : ok(text);
 }
 

@@ -9,10 +9,8 @@ test.each([
   ['channel=x&payload=%7B%22text%22%3A%22Gr%C3%BC%C3%9Fe+1%22%7D', 'Grüße 1'],
   ['payload={"text": "as typed for curl"}', 'as typed for curl'],
   ['{"text":"\\u001b[32mpassed\\u001b[0m\\u0000"}', 'passed'],
-  [
-    '{"attachments":[{"text":"\\u001b[31mFAIL\\u001b[0m: *all*"}]}',
-    'FAIL: \u2060*\u2060all\u2060*\u2060',
-  ],
+  ['{"attachments":[{"text":"\\u001b[31mFAIL\\u001b[0m: *all*"}]}', 'FAIL: *all*'],
+  ['{"text":"Backup\\r\\n 1 %\\r50 %\\r100 %\\ndone"}', 'Backup\n100 %\ndone'],
   ['{\n"text": "raw\nbreak\tand tab"\n}', 'raw\nbreak\tand tab'],
   ['{"attachments":[{"title":"a\\nb","title_link":"https://e.org"}]}', '**[a b](https://e.org)**'],
   ['{"text":"cut \\ud83d"}', 'cut \ufffd'],

@@ -1,5 +1,4 @@
 /** Turns the body of a request to a Slack incoming webhook into a message. Only `text`, `blocks`, `attachments` and their options are read. */
-import { stripVTControlCharacters } from 'node:util';
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { proseIn } from '../../../shared/markup/prose.ts';
 import {
@@ -9,6 +8,7 @@ import {
 import { MENTIONS_MAX, mentionsIn } from '../../../shared/mentions.ts';
 import { type MemberDevice, type Mention, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
+import { terminalTextOf } from './terminal-text.ts';
 
 export type HookPayload = Readonly<Partial<Record<string, unknown>>>;
 
@@ -30,7 +30,7 @@ export function hookPayloadIn(body: Uint8Array): HookPayload | null {
   }
 }
 
-/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. It drops colour codes and zero bytes. */
+/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. Strings become what a terminal would show, without zero bytes. */
 function parseLeniently(json: string): unknown {
   const escaped = json.replaceAll(/"(?:[^"\\]|\\[^])*"?/g, (literal) =>
     literal.replaceAll(/[^ -\uffff]/g, (control) => JSON.stringify(control).slice(1, -1)),
@@ -38,8 +38,7 @@ function parseLeniently(json: string): unknown {
   const root = parseJson(escaped);
   for (const holder of objectsWithin(root))
     for (const [key, value] of Object.entries(holder))
-      if (typeof value === 'string')
-        holder[key] = stripVTControlCharacters(value).replaceAll('\0', '');
+      if (typeof value === 'string') holder[key] = terminalTextOf(value.replaceAll('\0', ''));
   return root;
 }
 

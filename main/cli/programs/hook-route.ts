@@ -46,6 +46,11 @@ export function hookRoute(hooks: Hooks): PageRoute {
     if (request.method !== 'POST') return 'invalid_method';
     const body = await bodyOf(request);
     if (body === null) return 'payload_too_large';
+    const cost = Math.ceil(body.length / BYTES_PER_MESSAGE);
+    if (!buckets.tryTake(known.hash, cost, performance.now())) {
+      response.setHeader('retry-after', cost / RATE_LIMIT.rate);
+      return 'rate_limited';
+    }
     const content = await withoutMultipart(body, request.headers['content-type'] ?? '');
     const { hookMentionsOf, hookPayloadIn, hookTextOf } = await import('./hook-payload.ts');
     // The hook may have been removed while the body came.
@@ -55,11 +60,6 @@ export function hookRoute(hooks: Hooks): PageRoute {
     if (payload === null) return 'invalid_payload';
     const peer = hooks.writingPeer();
     if (!peer.ok) return answerTo(peer.error);
-    const cost = Math.ceil(body.length / BYTES_PER_MESSAGE);
-    if (!buckets.tryTake(hook.hash, cost, performance.now())) {
-      response.setHeader('retry-after', cost / RATE_LIMIT.rate);
-      return 'rate_limited';
-    }
     const text = hookTextOf(payload);
     if (text === null) return 'msg_too_long';
     if (text.trim() === '') return 'no_text';
