@@ -102,7 +102,7 @@ test('search jumps to an old message, and back to the previous position', async 
 
   await keyboard.press('Control+f');
   await keyboard.type('#77');
-  await ada.page.getByRole('option', { name: '#77' }).waitFor();
+  await ada.page.getByRole('option', { name: '#77' }).first().waitFor();
   await keyboard.press('Enter');
   await expect.poll(onScreen).toContain(77);
 

@@ -627,6 +627,17 @@ test('searching for a seq or a date jumps to one row', async () => {
   reader.follower.close();
 });
 
+test('searching for a seq also finds the texts that name this number', async () => {
+  const texts = ['first', 'Build #1 has failed', 'Build #12', 'Build #\u20601', 'Build #417'];
+  const reader = await readAll(
+    newFolder(),
+    story(...texts.map((text, at) => says(at + 1, 1, text))),
+  );
+  expect(reader.texts('#1')).toEqual(['first', 'Build #\u20601', 'Build #1 has failed']);
+  expect(reader.texts('#417')).toEqual(['Build #417']);
+  reader.follower.close();
+});
+
 test('a message from a slow clock gets the corrected time and keeps a valid signature', async () => {
   const folder = newFolder();
   const ben = new Author();

@@ -48,7 +48,7 @@ import { OpenLists } from './open-lists.ts';
 import { ProofsTable } from './proofs-table.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
-import { parseJumpTarget } from './search-query.ts';
+import { type JumpTarget, parseJumpTarget } from './search-query.ts';
 import {
   CALL_ROW,
   CAN_BE_UNREAD,
@@ -402,19 +402,16 @@ export class ViewDatabase {
     return finalAt === undefined ? null : { finalAt, versions: this.#tables.changes.versions(id) };
   }
 
-  /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
+  /** The matching messages, newest first. A date yields only the row that it jumps to. A seq's row precedes the texts that name that number. */
   search(request: ViewSearchQuery): SearchResult {
     const { before, pendingHidings = new Map(), limit, names = [], topics = [], query } = request;
     const target = parseJumpTarget(query);
-    if (target !== null) {
-      const rowIndex =
-        target.kind === 'number'
-          ? this.rowIndexOf(target.seq)
-          : (this.#tables.search.rowIndexFrom(target.time) ?? this.rowCount + 1);
-      const rows = before === null ? this.rows(rowIndex, 1) : [];
-      const hits = rows.map((row) => ({ row: rowHiddenBy(pendingHidings, row), marks: [] }));
-      return { hits, isComplete: true };
-    }
+    const targets = target === null ? [] : this.rows(this.#rowIndexOfTarget(target), 1);
+    const jumps = (before === null ? targets : []).map((row) => ({
+      row: rowHiddenBy(pendingHidings, row),
+      marks: [],
+    }));
+    if (target?.kind === 'day') return { hits: jumps, isComplete: true };
     const wanted = parseSearch(query);
     const peopleInLog = Object.entries(this.#state.view.people);
     const people = new Map([
@@ -424,14 +421,26 @@ export class ViewDatabase {
     const hidden = [...pendingHidings.keys()].flatMap(
       (id) => this.#writer.rowIndexOfMessage(idBytes(id)) ?? [],
     );
-    const found = this.#tables.search.find(wanted, { people, topics, hidden, before, limit });
+    const found = this.#tables.search.find(wanted, {
+      people,
+      topics,
+      hidden: [...hidden, ...targets.map(({ rowIndex }) => rowIndex)],
+      before,
+      limit: limit - jumps.length,
+    });
     const hits = found.map((stored) => {
       const row = this.#read(stored);
       if (row.kind !== 'text') return { row, marks: [] };
       const { marks } = matchSearchTerms(searchableTextOf(row), wanted);
       return { row, marks: marks.slice(0, MARKS_MAX) };
     });
-    return { hits, isComplete: this.#state.indexed === this.rowCount };
+    return { hits: [...jumps, ...hits], isComplete: this.#state.indexed === this.rowCount };
+  }
+
+  #rowIndexOfTarget(target: JumpTarget): RowIndex {
+    return target.kind === 'number'
+      ? this.rowIndexOf(target.seq)
+      : (this.#tables.search.rowIndexFrom(target.time) ?? this.rowCount + 1);
   }
 
   close(): void {

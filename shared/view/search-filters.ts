@@ -16,11 +16,11 @@ import {
 /** A message with its content, final or pending. */
 export type TextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
 
-/** Queries such as `#1042` or a date jump to a single final row. */
-const JUMP_QUERY = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
+/** A date jumps to a single final row. */
+const JUMP_QUERY = /^\s*\d{4}-\d\d-\d\d\s*$/;
 
 /**
- * Builds a predicate for the query's filters, ignoring its terms. Null if the query is empty, or is only a `#number` or a date. `startOf`
+ * Builds a predicate for the query's filters, ignoring its terms. Null if the query is empty, or is only a date. `startOf`
  * returns a day's local midnight.
  */
 export function searchFilterOf(

@@ -36,7 +36,7 @@ export interface ParsedSearch {
 /** A search term: one word or a phrase. */
 export interface SearchTerm {
   readonly text: string;
-  /** The term was quoted. Otherwise a part of a word is enough, see {@link substringOfTerm}. */
+  /** The term was quoted, or is a number like `#417`. Otherwise a part of a word is enough, see {@link substringOfTerm}. */
   readonly isExact: boolean;
 }
 
@@ -130,7 +130,8 @@ export function parseSearch(query: string): ParsedSearch {
     const text = (quoted ?? word).trim();
     const filterName = FILTER_NAMES[prefix.toLowerCase()];
     if (tokenize(text).length === 0) continue;
-    if (filterName === undefined) words.push({ text, isExact: closed === '"' });
+    const isExact = closed === '"' || /^#\p{Nd}+$/u.test(text);
+    if (filterName === undefined) words.push({ text, isExact });
     else if (filterName === 'from') from.push(text);
     else if (filterName === 'in') topics.push(text);
     else if (filterName === 'has' && text.toLowerCase() === 'link') hasLink = true;

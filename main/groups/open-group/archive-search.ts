@@ -79,7 +79,7 @@ export class ArchiveSearch {
     const { blocks, conversation, files, peerHandle } = this.#deps;
     const wanted = parseSearch(query);
     // An archive has no attachments.
-    if (isEmptySearch(wanted) || wanted.has.length > 0 || parseJumpTarget(query) !== null)
+    if (isEmptySearch(wanted) || wanted.has.length > 0 || parseJumpTarget(query)?.kind === 'day')
       return NO_ARCHIVE_HITS;
     const { archives, unlisted } = await conversation.query({ kind: 'archives' });
     const topics = matchingTopicIds(wanted, peerHandle.status().topics ?? []);

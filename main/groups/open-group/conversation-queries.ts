@@ -115,7 +115,7 @@ export class ConversationQueries {
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, origin, peerHandle } = this.#deps;
     // A dummy search: its `isComplete` is false while the view is still far behind the log.
-    const search = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
+    const search = { kind: 'search', query: '1970-01-01', before: null, limit: 1 } as const;
     if (!(await conversation.query(search)).isComplete) return notReady(t.errors.notRead);
     const status = peerHandle.status();
     const { commit, members, topics = [] } = status;
