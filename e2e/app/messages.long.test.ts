@@ -129,6 +129,15 @@ test('a table and formulas are shown and copied as their source, and their threa
   await page.keyboard.press('Control+c');
   await expect.poll(() => electron.evaluate(({ clipboard }) => clipboard.readText())).toBe(text);
 
+  await ben.messages.sendText({ text: 'Mind the CO$_2$' });
+  const clipped = await message('Mind the CO')
+    .locator('.formula mn')
+    .evaluate(
+      (digit) =>
+        digit.closest('.formula').getBoundingClientRect().top - digit.getBoundingClientRect().top,
+    );
+  expect(clipped).toBeLessThanOrEqual(0);
+
   await ben.messages.sendText({ text: 'Any remarks?', replyTo: id });
   await button(t.thread.replies(1)).click();
   const thread = page.getByRole('complementary', { name: t.thread.title });
