@@ -23,7 +23,7 @@ import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrt
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
-import { featuresOfRole, storedRoleOf } from './cli/programs/program-file.ts';
+import { featuresOfRole, isLearnerRole, roleOf } from './cli/programs/program-file.ts';
 import { ProgramHost } from './cli/programs/program-host.ts';
 import { asServiceLog } from './cli/service-log.ts';
 import { BufferedStdout } from './cli/output.ts';
@@ -108,10 +108,7 @@ async function runPeer(options: CommandLine, argv: readonly string[]): Promise<n
   );
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
-  const role = {
-    isProgram: options.isProgram ?? storedRoleOf(options.data).isProgram,
-    page: pages.value?.url ?? null,
-  };
+  const role = { ...roleOf(options), page: pages.value?.url ?? null };
   let controlSocket: Server | null = null;
   const headless: HeadlessPeer = new HeadlessPeer({
     options,
@@ -134,6 +131,7 @@ async function runPeer(options: CommandLine, argv: readonly string[]): Promise<n
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
       features: featuresOfRole(role),
+      asksForNoVote: isLearnerRole(role) ? 'always' : undefined,
     },
     overrides: club?.peerOptions,
     onEvent: (event) => {

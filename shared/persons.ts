@@ -1,4 +1,5 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
+import { hasFeature, LIMITATION } from './features.ts';
 import {
   type DeviceOrPersonKey,
   firstDeviceOf,
@@ -154,4 +155,9 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
 export function memberWithId({ members }: PeerStatus, id: PeerId): MemberDevice | undefined {
   const holders = members.filter((member) => member.id === id);
   return holders.find(({ voter }) => voter) ?? holders.at(-1);
+}
+
+/** Whether a device has a vote, or is expected to ask for one, which a browser or a program is not. */
+export function votesOrAsks({ features = 0, learner, voter }: MemberDevice): boolean {
+  return voter || (learner !== true && !hasFeature(features, LIMITATION.program));
 }

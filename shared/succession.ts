@@ -11,7 +11,7 @@ import {
   type PeerKey,
   type ReplicaStatus,
 } from './model.ts';
-import { personKeyOf, selfMemberOf } from './persons.ts';
+import { personKeyOf, selfMemberOf, votesOrAsks } from './persons.ts';
 import { isQuorumOfEach, statusQuorumOf } from './quorum-view.ts';
 import type { PeerStatus, SuccessionStatus } from './status/peer.ts';
 import { DAY_MS } from './util/durations.ts';
@@ -89,7 +89,7 @@ export function successorOf(
     (device) => actsAsAdmin(status, device),
     (device) => silenceOf(status, observed, device) < STALLED_AFTER_MS,
     isOwn,
-    ({ learner }) => learner !== true,
+    (device) => device.learner !== true && votesOrAsks(device),
     (device) => -silenceOf(status, observed, device),
   ];
   const [best] = status.members

@@ -72,7 +72,7 @@ async function timeCommand(state: string): Promise<void> {
 const ada = start(2, '--pages', `127.0.0.1:${await freePort()}`);
 await ada.event('ready');
 const program = start(1, '--program', '--invite', await ada.invite());
-await ada.statusWhere('two voters', ({ voters }) => voters.length === 2);
+await program.event('ready');
 ada.send(...Array.from({ length: messages }, (_, n) => ({ cmd: 'send', text: textOf(n) })));
 await program.until('the history', () => program.final.length >= messages, WAIT_MS);
 await timeHooks();

@@ -28,18 +28,79 @@ async function quit(peer: PeerProcess) {
   await peer.until('its end', () => peer.exit);
 }
 
+const hasVoters = (peer: PeerProcess, ...ids: number[]) =>
+  peer.statusWhere(
+    `the voters ${ids.join()}`,
+    ({ established, lists }) => established && JSON.stringify(lists) === JSON.stringify([ids]),
+  );
+
+async function commit(peer: PeerProcess, text: string) {
+  await peer.say({ cmd: 'send', text });
+  await peer.until(`"${text}" is final`, () => peer.texts().includes(text));
+}
+
 /** Ada has the id 2, and the program the id 1. */
 async function adaAndProgram(...options: string[]) {
   const group = setUp();
   const ada = group.start(2, '--name', 'Ada', ...options);
   await ada.event('ready');
   const program = group.start(1, '--program', '--invite', await ada.invite(), ...options);
-  await ada.statusWhere('two voters', ({ voters }) => voters.length === 2);
+  if (options.includes('--vote')) await hasVoters(ada, 1, 2);
   await ada.until('both features', () => ada.final.filter((one) => 'features' in one).length === 2);
   return { ...group, ada, program };
 }
 
 const textsOf = (peer: PeerProcess) => peer.final.flatMap(({ text }) => text ?? []);
+
+test('a program with the highest id never votes, and the group goes on when it is killed', async () => {
+  const { run, start } = setUp();
+  const ada = start(1);
+  await ada.event('ready');
+  const program = start(2, '--program', '--name', 'CI', '--invite', await ada.invite());
+  await commit(program, 'The build has begun');
+  await program.kill();
+  await commit(ada, 'Who takes the last seat?');
+  expect((await run(2, ['send', 'The build has failed'])).code).toBe(0);
+  await commit(start(2), 'The next build has begun');
+  await commit(ada, 'Good');
+  expect(ada.final.filter(({ voters }) => voters?.some(({ id }) => id === 2))).toEqual([]);
+  // One record for all three runs.
+  expect(ada.final.filter(({ belonging }) => belonging === 'learner')).toHaveLength(1);
+  const { members } = await ada.status();
+  expect(members[1]).toMatchObject({ name: 'CI', voter: false });
+  expect(members[1]).not.toHaveProperty('learner');
+});
+
+test('a program keeps its --vote until --no-vote, and then hands over', async () => {
+  const { start } = setUp();
+  const ada = start(1);
+  await ada.event('ready');
+  let program = start(2, '--program', '--vote', '--invite', await ada.invite());
+  await hasVoters(ada, 1, 2);
+  await quit(program);
+  await hasVoters(ada, 1);
+  program = start(2);
+  await hasVoters(ada, 1, 2);
+  await commit(program, 'I lead');
+  await program.kill();
+  await ada.say({ cmd: 'send', text: 'Anybody there?' });
+  program = start(2, '--no-vote');
+  await hasVoters(ada, 1);
+  await program.kill();
+  await commit(ada, 'I lead');
+  expect(ada.texts()).toEqual(['I lead', 'Anybody there?', 'I lead']);
+});
+
+test('a program that founds a group numbers its messages until a computer has joined', async () => {
+  const { start } = setUp();
+  const program = start(2, '--program');
+  await commit(program, 'Alone');
+  const ada = start(1, '--invite', await program.invite());
+  await hasVoters(ada, 1);
+  await commit(program, 'Together');
+  await program.kill();
+  await commit(ada, 'Without it');
+});
 
 test('send posts once with or without a running peer, prints no history, and takes no vote', async () => {
   const { ada, home, program, run } = await adaAndProgram();
@@ -71,7 +132,7 @@ test('send posts once with or without a running peer, prints no history, and tak
 });
 
 test('send keeps a message that nobody has, and gives back the vote of a killed run', async () => {
-  const { ada, program, run, start } = await adaAndProgram();
+  const { ada, program, run, start } = await adaAndProgram('--vote');
   await Promise.all([program.kill(), ada.kill()]);
   expect(await run(1, ['send', '--wait', '1', 'alone'])).toMatchObject({
     code: 1,

@@ -28,6 +28,8 @@ export interface CommandLine {
   readonly asks?: boolean;
   /** `--program` or `--no-program`. Absent: as stored in the data folder. */
   readonly isProgram?: boolean;
+  /** `--vote` or `--no-vote`. Absent: as stored in the data folder. */
+  readonly asksForVote?: boolean;
   /** `--refuse-requests`. */
   readonly refusesRequests?: true;
   /** Report whether each final message is signed by its author. */
@@ -124,8 +126,9 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --group-name NAME    name of the group, for the peer that starts it
   --keep-files SIZE    fetches every file for the group, up to this size together, such as
                        50G. Without it only new ones of up to 100 MB come by themselves
-  --program            this member is a program, and counts as no reader; it is kept in the
-                       data folder until --no-program
+  --program            this member is a program: it counts as no reader, and has no vote; it is
+                       kept in the data folder until --no-program
+  --vote               a program votes and may lead all the same; kept until --no-vote
   --quiet              prints nothing of what people say, for services
   --json               JSON lines on stdin and stdout, for programs
   --verify             with --json: final messages say whether they are signed
@@ -171,6 +174,7 @@ export const OPTIONS = {
   asks: { type: 'boolean' },
   'keep-files': { type: 'string' },
   program: { type: 'boolean' },
+  vote: { type: 'boolean' },
   quiet: { type: 'boolean' },
   json: { type: 'boolean' },
   verify: { type: 'boolean' },
@@ -263,6 +267,7 @@ function parseOrThrow(
     findsNearby: values.nearby === true,
     quiet: values.quiet === true,
     ...(values.program !== undefined && { isProgram: values.program }),
+    ...(values.vote !== undefined && { asksForVote: values.vote }),
     ...(values.ask !== undefined && { asks: values.ask }),
     ...(values['refuse-requests'] === true && { refusesRequests: true }),
     verify: values.verify === true,

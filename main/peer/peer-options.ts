@@ -143,8 +143,11 @@ export interface PeerOptions {
    * until another peer can take over.
    */
   readonly learner?: boolean;
-  /** Like a learner, this peer asks for no vote and hands over one that it has, but it is announced as none. For a run of a few seconds. */
-  readonly asksForNoVote?: boolean;
+  /**
+   * This peer is no browser, but asks for no vote and hands over one that it has. With `always` the log records it as a learner, which
+   * suits a program. `this-run` writes no record, for a run of a few seconds.
+   */
+  readonly asksForNoVote?: 'always' | 'this-run' | undefined;
   /**
    * Called before each batch of a catch-up. The batch waits for the returned promise; null means no wait. With this option the
    * first batch also waits for the recent messages: in a browser, the history would compete with them for the only thread.

@@ -11,7 +11,7 @@ import {
   type PeerKey,
 } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
-import { memberWithId, personKeyOf, selfMemberOf } from '../../shared/persons.ts';
+import { memberWithId, personKeyOf, selfMemberOf, votesOrAsks } from '../../shared/persons.ts';
 import { isQuorumOfEach, type QuorumView, statusQuorumOf } from '../../shared/quorum-view.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
@@ -149,7 +149,7 @@ function leaderKeyOf(status: PeerStatus): PeerKey | undefined {
 function reasonOf(status: PeerStatus, leader: PeerId, online: readonly MemberDevice[]): LeadReason {
   const { commit, leadWait, peers, takeover } = status;
   const higher = online.filter(({ id }) => id > leader);
-  const rival = higher.findLast(({ learner, voter }) => voter || learner !== true);
+  const rival = higher.findLast(votesOrAsks);
   if (rival === undefined) return { kind: higher.length === 0 ? 'highest' : 'highest-voter' };
   const wait = leadWait?.id === rival.id ? leadWait : undefined;
   if (wait?.cause === 'unstable')

@@ -1,4 +1,4 @@
-/** `programs.json`: whether a data folder's peer is a program, where it serves its page, and its hooks. Only the process that has locked the folder writes it. */
+/** `programs.json`: whether a data folder's peer is a program and asks for a vote, where it serves its page, and its hooks. Only the process that has locked the folder writes it. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { join } from 'node:path';
 import * as v from 'valibot';
@@ -9,6 +9,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { fsyncPath } from '../../platform/fs/fsync.ts';
 import { readTextOrEmpty } from '../../platform/fs/text-file.ts';
 import { JsonDocument, type JsonDocumentDeps } from '../../util/json-document.ts';
+import type { CommandLine } from '../options.ts';
 
 const FILE = 'programs.json';
 const HOOKS_MAX = 100;
@@ -26,6 +27,8 @@ const hookSchema = v.object({
 
 const schema = v.object({
   isProgram: v.boolean(),
+  /** Matters only for a program, since every other peer asks. */
+  asksForVote: v.optional(v.boolean(), false),
   /** The page's URL at the peer's last start; null if it served none. */
   page: v.nullable(v.string()),
   hooks: v.array(hookSchema),
@@ -33,14 +36,24 @@ const schema = v.object({
 
 type Stored = v.InferOutput<typeof schema>;
 export type Hook = Readonly<v.InferOutput<typeof hookSchema>>;
-export type PeerRole = Readonly<Pick<Stored, 'isProgram' | 'page'>>;
+export type PeerRole = Readonly<Pick<Stored, 'asksForVote' | 'isProgram' | 'page'>>;
 
-const empty = (): Stored => ({ isProgram: false, page: null, hooks: [] });
+const empty = (): Stored => ({ isProgram: false, asksForVote: false, page: null, hooks: [] });
 
-/** Needs no lock, and leaves a damaged file to {@link ProgramFile}. */
-export function storedRoleOf(folder: string): PeerRole {
-  const parsed = v.safeParse(schema, parseJson(readTextOrEmpty(join(folder, FILE))));
-  return parsed.success ? parsed.output : empty();
+/** The stored role, as the options change it. Needs no lock, and leaves a damaged file to {@link ProgramFile}. */
+export function roleOf({ asksForVote, data, isProgram, serve }: CommandLine): PeerRole {
+  const parsed = v.safeParse(schema, parseJson(readTextOrEmpty(join(data, FILE))));
+  const stored = parsed.success ? parsed.output : empty();
+  return {
+    isProgram: isProgram ?? stored.isProgram,
+    asksForVote: serve !== undefined || (asksForVote ?? stored.asksForVote),
+    page: stored.page,
+  };
+}
+
+/** A program may be killed at any moment, so by default no quorum depends on it. */
+export function isLearnerRole({ asksForVote, isProgram }: PeerRole): boolean {
+  return isProgram && !asksForVote;
 }
 
 export function featuresOfRole({ isProgram, page }: PeerRole): Features {
@@ -77,8 +90,8 @@ export class ProgramFile {
     return this.#document.data;
   }
 
-  setRole({ isProgram, page }: PeerRole): void {
-    Object.assign(this.#document.data, { isProgram, page });
+  setRole({ asksForVote, isProgram, page }: PeerRole): void {
+    Object.assign(this.#document.data, { asksForVote, isProgram, page });
     this.#document.save();
   }
 

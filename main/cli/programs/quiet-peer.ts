@@ -12,7 +12,7 @@ import { HeadlessPeer } from '../headless-peer.ts';
 import { mailboxOptionsOf } from '../mailbox-options.ts';
 import type { CommandLine } from '../options.ts';
 import { BufferedStdout } from '../output.ts';
-import { featuresOfRole, storedRoleOf } from './program-file.ts';
+import { featuresOfRole, isLearnerRole, roleOf } from './program-file.ts';
 import { ProgramHost } from './program-host.ts';
 
 export interface QuietPeer {
@@ -31,8 +31,7 @@ export async function startQuietPeer(options: CommandLine): Promise<Result<Quiet
   const logger = createLogger({ level: options.logLevel ?? 'silent' });
   const writer = new StateWriter(logger);
   const programs = new ProgramHost({ folder, logger, writer, damage: { report: ignore } });
-  const stored = storedRoleOf(folder);
-  const role = { ...stored, isProgram: options.isProgram ?? stored.isProgram };
+  const role = roleOf(options);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
   let controlSocket: Server | null = null;
   let failure: PeerError | null = null;
@@ -50,7 +49,7 @@ export async function startQuietPeer(options: CommandLine): Promise<Result<Quiet
       nearby,
       mailbox: mailboxOptionsOf(options, logger),
       features: featuresOfRole(role),
-      asksForNoVote: true,
+      asksForNoVote: isLearnerRole(role) ? 'always' : 'this-run',
     },
     onEvent: (event) => programs.onEvent(event),
     onOpened: (peer) => {

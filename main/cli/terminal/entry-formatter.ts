@@ -239,7 +239,7 @@ export class EntryFormatter {
           ? ' made the group work from anywhere; --anywhere lets members elsewhere connect to this peer'
           : ' made the group work in one network only';
       case 'learner':
-        return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
+        return payload.isLearner ? ' recorded a member without a vote' : ' asks for a vote';
       case 'browsers':
         return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
       case 'blob-pointer':

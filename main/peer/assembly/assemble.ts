@@ -262,7 +262,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     emit: lifecycle.emit,
     isClosingOrFailed: () => lifecycle.isClosingOrFailed,
     hasValidSignature: group.hasValidSignature,
-    isLearner: (key) => memberDescriber.isLearner(key),
+    isLearner: (key) => memberDescriber.isBrowser(key),
     isSelfPerson: (key) => group.isSelfPerson(key),
     isLongTimeVoter: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),

@@ -191,7 +191,7 @@ export class Startup {
         seed: createNonce(),
         config: checkedOptions.config,
         chainHash,
-        isLearner: this.#deps.options.learner === true || this.#deps.options.asksForNoVote === true,
+        isLearner: network.isLearner || this.#deps.options.asksForNoVote !== undefined,
         awaitsMail: this.#deps.stance.hold !== null,
         orderBacklog: (messages) => this.#orderBacklog(messages),
         durable: {

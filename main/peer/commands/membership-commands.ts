@@ -274,9 +274,9 @@ export class MembershipCommands {
 
   /** Forbids or allows browsers; for admins. */
   async allowBrowsers(policy: BrowserPolicy): Promise<SendOutcome> {
-    const { group, outbox } = this.#deps;
+    const { group, network, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
-    if (!policy.isAllowed && group.learners.has(group.self)) {
+    if (!policy.isAllowed && network.isLearner) {
       return badCommand(
         'self-target',
         'a browser can not forbid browsers: it would lock itself out',

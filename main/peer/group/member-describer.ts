@@ -1,5 +1,5 @@
 /** Describes each member for the status, from the roster, the directories and the connections. */
-import { limitationsIn } from '../../../shared/features.ts';
+import { hasFeature, LIMITATION, limitationsIn } from '../../../shared/features.ts';
 import {
   type Features,
   firstDeviceOf,
@@ -29,8 +29,13 @@ export class MemberDescriber {
   }
 
   /** Whether the log, or else the member's HELLO, says that the member is a learner. */
-  isLearner(key: PeerKey): boolean {
+  #isLearner(key: PeerKey): boolean {
     return this.#deps.onlinePeers.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
+  }
+
+  /** Every learner is a browser, unless it says that it is a program. */
+  isBrowser(key: PeerKey): boolean {
+    return this.#isLearner(key) && !hasFeature(this.#featuresOf(key), LIMITATION.program);
   }
 
   /** The replica's members, and the admitted devices that only the log names: one that took part by mail may never have met this peer, and the replica hears of learners only in its first turn. */
@@ -70,7 +75,7 @@ export class MemberDescriber {
     const firstDevice = first === key ? member : members.find((device) => device.key === first);
     const name = profiles.nameOf(person) ?? (firstDevice ?? member).name;
     // A learner's `joinSeq` is the seq of its admission: a learner enters no voter set, and writes no name record unless it is renamed.
-    const learnerAdmissionSeq = this.isLearner(key)
+    const learnerAdmissionSeq = this.#isLearner(key)
       ? group.roster.admittedDevices.get(key)?.seq
       : null;
     const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
@@ -88,7 +93,7 @@ export class MemberDescriber {
       ...(features !== 0 && { features }),
       ...(protocol !== 0 && { protocol }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
-      ...(this.isLearner(key) && { learner: true as const }),
+      ...(this.isBrowser(key) && { learner: true as const }),
       ...(this.isHeardOnlyByOthers(member, peers) && { isHeardOnlyByOthers: true as const }),
     };
   }

@@ -83,7 +83,7 @@ export class MailTopology {
   /** Whether `key` is another member's browser, and those are forbidden. */
   isForbiddenBrowser(key: PeerKey): boolean {
     const { group, memberDescriber } = this.#deps;
-    return group.isForbiddenIfBrowser(key) && key !== group.self && memberDescriber.isLearner(key);
+    return group.isForbiddenIfBrowser(key) && key !== group.self && memberDescriber.isBrowser(key);
   }
 
   get hasForbiddenBrowsers(): boolean {

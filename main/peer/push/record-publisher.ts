@@ -49,7 +49,7 @@ export class PushRecordPublisher {
     const published = directories.push.all.get(group.self);
     if (this.#isWriting || !group.roster.isAuthorised(group.self)) return;
     const computers = (transport === null ? mailbox.topology.otherDevices : [])
-      .filter(({ member }) => !memberDescriber.isLearner(member.key))
+      .filter(({ member }) => !memberDescriber.isBrowser(member.key))
       .slice(0, RECIPIENTS_MAX);
     if (wanted === null || computers.length === 0) {
       if (published !== undefined) void this.#write(null);

@@ -77,7 +77,7 @@ export class DhtKeyring {
    * between. A member that has advertised none may stay out of the DHT, and costs only one lookup.
    */
   addressesOf({ address, key }: PeerInfo): string {
-    if (this.#deps.group.learners.has(key)) return address;
+    if (this.#deps.memberDescriber.isBrowser(key)) return address;
     const advertised = dhtKeyIn(address);
     const keys: string[] = [];
     for (const generation of this.#generations.toReversed()) {

@@ -5,7 +5,7 @@ import type { GroupParts } from '../group/parts.ts';
 
 export type LearnerEnforcerDeps = Pick<
   GroupParts,
-  'authoriser' | 'group' | 'network' | 'onlinePeers' | 'outbox' | 'runner'
+  'authoriser' | 'group' | 'network' | 'onlinePeers' | 'options' | 'outbox' | 'runner'
 >;
 
 export class LearnerEnforcer {
@@ -38,13 +38,14 @@ export class LearnerEnforcer {
   }
 
   /**
-   * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after an admission that came
-   * without it.
+   * Writes this peer's learner record if the log's is wrong or missing: for a founder or a program, or after an admission that
+   * came without it.
    */
   #correctOwnRecord(): void {
-    const { group, network, outbox } = this.#deps;
+    const { group, network, options, outbox } = this.#deps;
     if (this.#hasRecordedSelf || !group.roster.isAuthorised(group.self)) return;
-    const { isLearner, member } = network;
+    const { member } = network;
+    const isLearner = network.isLearner || options.asksForNoVote === 'always';
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
     void outbox.sendWithoutEvent(LEARNER, { member, isLearner });

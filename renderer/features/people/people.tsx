@@ -4,7 +4,7 @@ import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
-import { devicesOf, memberWithId, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, memberWithId, personKeyOf, votesOrAsks } from '../../../shared/persons.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { onlineDevicesOf } from '../../store/panel-state.ts';
@@ -264,7 +264,7 @@ function describeIds(status: PeerStatus, { isOnline, key }: Person): string {
       ? onlineDevicesOf(status).filter((device) => all.includes(device))
       : all;
   return shown
-    .filter(({ learner, voter }) => voter || learner !== true)
+    .filter(votesOrAsks)
     .map(({ id }) => t.status.id(id))
     .join(', ');
 }

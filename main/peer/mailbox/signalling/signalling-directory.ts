@@ -37,7 +37,7 @@ export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescr
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
   const { group, parsedLink, memberDescriber, topology, status } = deps;
   const computers = (): readonly MailDevice[] =>
-    topology.otherDevices.filter(({ member }) => !memberDescriber.isLearner(member.key));
+    topology.otherDevices.filter(({ member }) => !memberDescriber.isBrowser(member.key));
   return {
     relays: () => (group.knownGroup === null ? (parsedLink?.relays ?? []) : topology.relays),
     memberTag: () => (group.knownGroup === null ? null : memberTagOf(group.knownGroup.id)),
