@@ -151,8 +151,8 @@ async function runPeer(options: CommandLine, argv: readonly string[]): Promise<n
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
   const ui = options.json
-    ? new JsonInterface(output, headless, options.verify)
-    : new TerminalInterface(print, headless, terminal);
+    ? new JsonInterface(output, headless, options.verify, programs.queue)
+    : new TerminalInterface(print, headless, terminal, programs.queue);
   const code = await headless.run(options.quiet && !options.json ? asServiceLog(ui) : ui);
   (controlSocket as Server | null)?.close();
   nearby?.close();

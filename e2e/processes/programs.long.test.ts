@@ -102,6 +102,26 @@ test('a program that founds a group numbers its messages until a computer has jo
   await commit(ada, 'Without it');
 });
 
+test.each([
+  ['JSON', ['--json'], (file, text) => JSON.stringify({ cmd: 'send', file, text })],
+  ['terminal', [], (file, text) => (file === undefined ? text : `/send ${file}`)],
+])('%s lines keep their order up to the end of the input', async (_, options, lineOf) => {
+  const { home, start } = setUp();
+  const [large, small] = [join(home, 'large.txt'), join(home, 'small.txt')];
+  writeFileSync(large, 'x'.repeat(5_000_000));
+  writeFileSync(small, 'x');
+  const texts = Array.from({ length: 3_000 }, (_, n) => `Text ${n}`);
+  const lines = [lineOf(large), lineOf(small), ...texts.map((text) => lineOf(undefined, text))];
+  const args = [...options, '--data', join(home, '1'), '--id', '1', '--port', '0'];
+  const piped = new PeerProcess({ home, args });
+  onTestFinished(async () => void (await piped.kill()));
+  piped.child.stdin.end(lines.join('\n'));
+  expect((await piped.ended()).code).toBe(0);
+  const { entries } = await start(1).ask({ cmd: 'history', limit: 4_000 });
+  const read = entries.flatMap(({ file, text }) => file?.name ?? text ?? []);
+  expect(read).toEqual(['large.txt', 'small.txt', ...texts]);
+});
+
 test('send posts once with or without a running peer, prints no history, and takes no vote', async () => {
   const { ada, home, program, run } = await adaAndProgram();
   await ada.say({ cmd: 'send', text: 'private' });

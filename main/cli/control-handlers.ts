@@ -21,7 +21,7 @@ export function controlHandlersOf(
   peer: Peer,
   pages: PageHost | null,
   club: ClubHost | null,
-  programs: Pick<ProgramHost, 'handlers'>,
+  programs: Pick<ProgramHost, 'handlers' | 'queue'>,
 ): ControlHandlers {
   const isRemoved = (): boolean => club !== null && selfMemberOf(peer.status())?.excluded === true;
   return {
@@ -30,16 +30,20 @@ export function controlHandlersOf(
     invite: async ({ asks, hours, uses } = INVITE_DEFAULTS) => {
       if (isRemoved()) return { refusal: SERVER_REMOVED };
       const until = Math.round(Date.now() + hours * HOUR_MS);
-      const made = await peer.membership.makeInvite({ uses, until, asks });
+      const made = await programs.queue.run(() =>
+        peer.membership.makeInvite({ uses, until, asks }),
+      );
       const link = made.ok ? made.value.link : null;
       const page = pages?.url ?? null;
       return link === null || page === null ? (clubUrlOf(link) ?? link) : `${page}#${link}`;
     },
     member: ({ command, name }) => {
       if (isRemoved()) return [errorLine({ code: 'REMOVED', message: SERVER_REMOVED })];
-      return command === 'admit' || command === 'decline'
-        ? answerRequests(new JoinRequests(peer), name, `/${command}`, { reportsOutcome: true })
-        : changeMember(peer, name, `/${command}`);
+      return programs.queue.run(() =>
+        command === 'admit' || command === 'decline'
+          ? answerRequests(new JoinRequests(peer), name, `/${command}`, { reportsOutcome: true })
+          : changeMember(peer, name, `/${command}`),
+      );
     },
     log: (from) => logBatchOf(peer, from),
     hold: (messages) => peer.files.holdForExport(messages),

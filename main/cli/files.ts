@@ -9,10 +9,11 @@ import { stripMetadata } from '../../shared/files/strip-metadata.ts';
 import { PICTURE_BYTES_MAX } from '../../shared/record/group-info-limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import type { Tapped } from '../../shared/taps.ts';
+import { err } from '../../shared/util/result.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
 import type { MessagePlacement } from '../peer/commands/message-commands.ts';
-import { badCommand, type Rejected } from '../peer/command-errors.ts';
+import { badCommand, CLOSED_BEFORE_STORED, type Rejected } from '../peer/command-errors.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
 import { fileErrorCode } from '../util/file-error.ts';
@@ -74,6 +75,7 @@ async function sendCopy(
     }
     const content = concatParts(original, parts);
     for (let at = 0; at < content.size; at += FILE_CHUNK_BYTES) {
+      if (peer.rejectsCommands) return err(CLOSED_BEFORE_STORED);
       if (!(await fileImport.add(await readRange(content, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }
     return probe(content);

@@ -106,6 +106,7 @@ const shows: HeadlessInterface = {
   showError: ({ code }) => shown.push(code),
   handleLine: (line) => shown.push(`> ${line}`),
   idle: () => behind,
+  backlog: () => behind,
 };
 
 beforeEach(() => {
@@ -305,7 +306,7 @@ describe('input', () => {
     await vi.waitFor(() => expect(flow).toEqual(['pause', 'resume']));
   });
 
-  test('pauses, and defers its end, during a lookup by the interface', async () => {
+  test('pauses, and defers its end, while many commands wait', async () => {
     await open();
     let found = (): void => undefined;
     behind = new Promise((resolve) => {
@@ -316,6 +317,7 @@ describe('input', () => {
     input?.onEnd();
     await turn();
     expect(peer.stopped).toBe(0);
+    behind = null;
     found();
     await vi.waitFor(() => expect([flow, peer.stopped]).toEqual([['pause', 'resume'], 1]));
   });

@@ -33,6 +33,7 @@ import { type InviteRequester, InviteRequests } from '../peer/network/invite-req
 import { parseAddressList } from '../util/addresses.ts';
 import { defaultNameOf } from '../../shared/names.ts';
 import { StateWriter } from '../util/state-writer.ts';
+import { waitAtMost } from '../util/wait-at-most.ts';
 import { reportUnsaved } from './report-unsaved.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
@@ -43,6 +44,8 @@ const END_OF_INPUT_STALL_MS = 10_000;
  */
 const SHUTDOWN_TIMEOUT_MS = 2_900;
 const FLUSH_MS_MIN = 200;
+/** At shutdown, how long the commands that still wait may take to be refused. */
+const REFUSALS_MS = 500;
 /** How long the output's reader may stall on a streamed `history` event before the peer leaves anyway. */
 const HISTORY_STALL_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
@@ -121,7 +124,8 @@ export class HeadlessPeer {
   #lastFinalSeq: Seq = 0;
   #isReadingFromDisk = false;
   #inputPaused = false;
-  #waitsForOutput = false;
+  #waitsForRoom = false;
+  #hasJoined = false;
 
   constructor(deps: HeadlessPeerDeps) {
     this.#deps = deps;
@@ -262,6 +266,9 @@ export class HeadlessPeer {
 
   /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
   async #flushOutput(code: number): Promise<number> {
+    // The closed peer refuses the commands that still wait, and each gets its answer.
+    const refused = this.#interface?.idle?.() ?? null;
+    if (refused !== null) await waitAtMost(refused, REFUSALS_MS);
     await this.#writer.close();
     // The JSON interface may delay lines until the next tick (json/accepted-refs.ts).
     await new Promise((resolve) => process.nextTick(resolve));
@@ -300,6 +307,7 @@ export class HeadlessPeer {
       case 'takeover-due':
         return;
       case 'ready':
+        this.#hasJoined = true;
         this.#ownRequest = 'none';
         this.#lastShownSeq = event.commit;
         break;
@@ -398,14 +406,12 @@ export class HeadlessPeer {
       onLine: (line, isText) => {
         this.#interface?.handleLine(line, isText);
         if (this.#inputPaused) return;
-        const handlingDone = this.#interface?.idle?.() ?? null;
         const hasRoom =
           !this.#deps.output.isOverfull && this.#notYetDurableCount < NOT_YET_DURABLE_MAX;
-        if (hasRoom && handlingDone === null) return;
+        if (hasRoom && this.#backlog === null) return;
         this.#inputPaused = true;
         input.pause();
-        if (handlingDone === null) this.#maybeResumeInput();
-        else void handlingDone.then(() => this.#maybeResumeInput());
+        this.#maybeResumeInput();
       },
       onUnreadable: (message) => {
         this.#interface?.showError(badCommand('unreadable-line', message).error);
@@ -416,31 +422,46 @@ export class HeadlessPeer {
 
   #maybeResumeInput(): void {
     if (!this.#inputPaused || this.#notYetDurableCount > NOT_YET_DURABLE_MAX / 2) return;
-    if (this.#deps.output.isOverfull) {
-      void this.#resumeWhenOutputHasRoom();
-      return;
-    }
+    if (this.#waitsForRoom) return;
+    const { input, output } = this.#deps;
+    const room = output.isOverfull ? output.untilNotOverfull() : this.#backlog;
+    if (room !== null) return void this.#resumeInputAfter(room);
     this.#inputPaused = false;
-    this.#deps.input?.resume();
+    input?.resume();
   }
 
-  async #resumeWhenOutputHasRoom(): Promise<void> {
-    if (this.#waitsForOutput) return;
-    this.#waitsForOutput = true;
-    await this.#deps.output.untilNotOverfull();
-    this.#waitsForOutput = false;
+  get #backlog(): Promise<unknown> | null {
+    return this.#interface?.backlog?.() ?? null;
+  }
+
+  async #resumeInputAfter(room: Promise<unknown>): Promise<void> {
+    this.#waitsForRoom = true;
+    await room;
+    this.#waitsForRoom = false;
     this.#maybeResumeInput();
   }
 
   /** Waits for this peer's messages, then leaves. The exit code is 1 if any was never persisted. */
   async #endOfInput(): Promise<void> {
     if (this.#isQuitting) return;
-    await this.#interface?.idle?.();
+    if (!(await this.#areLinesHandled())) {
+      this.markFailed();
+      return this.quit();
+    }
     await this.#interface?.finish?.();
     await this.#untilOwnMessagesShown();
     await this.#peer?.mailbox.finishUploads();
     if (this.#notYetDurableCount > 0) this.markFailed();
     this.quit();
+  }
+
+  /** Waits for the commands, however long their files take. False if they wait for a join that does not come. */
+  async #areLinesHandled(): Promise<boolean> {
+    const handled = this.#interface?.idle?.() ?? null;
+    if (handled === null) return true;
+    await waitAtMost(handled, END_OF_INPUT_STALL_MS);
+    if (this.#hasJoined) await handled;
+    return this.#hasJoined || this.#interface?.idle?.() === null;
   }
 
   /** Resolves once all of this peer's messages are final and shown, or after `END_OF_INPUT_STALL_MS` without progress. */

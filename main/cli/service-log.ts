@@ -15,6 +15,7 @@ export function asServiceLog(terminal: HeadlessInterface): HeadlessInterface {
     showError: (error) => terminal.showError(error),
     showSaved: () => terminal.showSaved(),
     handleLine: (line, isText) => terminal.handleLine(line, isText),
+    backlog: () => terminal.backlog?.() ?? null,
     finish: async () => terminal.finish?.(),
   };
 }

@@ -72,6 +72,8 @@ export interface HeadlessInterface {
   readonly handleLine: (line: string, isText?: boolean) => void;
   /** Resolves once all lines received so far have been handled; null if they already have. */
   readonly idle?: () => Promise<unknown> | null;
+  /** Resolves once more lines may be read; null if they may now. */
+  readonly backlog?: () => Promise<unknown> | null;
   /** Called at the end of input. Resolves once the commands that run in the background have finished or stalled. */
   readonly finish?: () => Promise<void>;
 }

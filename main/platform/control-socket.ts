@@ -142,8 +142,8 @@ const PIN_ANSWER_MS = 60_000;
 const ANSWER_MS = 5_000;
 /** Timeout of a probe request: probing a server takes up to 14 s. */
 const PROBE_ANSWER_MS = 20_000;
-/** Timeout of a send request, which may copy a file of 4 GB. */
-const SEND_ANSWER_MS = 600_000;
+/** Timeout of a request that writes a record, which may copy a file of 4 GB or wait for one. */
+const WRITE_ANSWER_MS = 600_000;
 /** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;
 
@@ -190,7 +190,7 @@ export function serveControlSocket(
 }
 
 function answerMsOf(request: string): number {
-  if (request === 'send') return SEND_ANSWER_MS;
+  if (['send', 'invite', 'member', 'addhook'].includes(request)) return WRITE_ANSWER_MS;
   return request === 'probe' || request === 'address' ? PROBE_ANSWER_MS : ANSWER_MS;
 }
 

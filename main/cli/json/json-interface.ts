@@ -4,19 +4,35 @@
  * (../README.md): fields may be added, none may change.
  */
 import { parseJson } from '../../../shared/util/parse-json.ts';
-import { SerialTaskQueue } from '../serial-queue.ts';
-import type { HeadlessInterface } from '../user-interface.ts';
+import { CommandQueue } from '../command-queue.ts';
+import type { BufferedStdout } from '../output.ts';
+import type { HeadlessActions, HeadlessInterface, ShownEvent } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';
-import { jsonCommands } from './commands/index.ts';
+import { jsonCommands, QUERIES } from './commands/index.ts';
 import { type CommandOutcome, JsonEventWriter } from './event-writer.ts';
 import { type CorrelationId, correlationIdOf } from './correlation-id.ts';
 import { isMessageIdField } from './commands/fields.ts';
 
 export class JsonInterface extends JsonEventWriter implements HeadlessInterface {
-  /** Keeps commands in input order when one of them has to read from disk first. */
-  readonly #queue = new SerialTaskQueue();
-  /** A run of picks overlaps. This resolves once they are answered, which any other command waits for. */
-  #picksAnswered: Promise<void> | null = null;
+  readonly #queue: CommandQueue;
+  /** A run of commands of one name may overlap. Any other command waits until they are answered. */
+  #run: { readonly cmd: unknown; readonly answered: Promise<void> } | null = null;
+  #hasJoined = false;
+
+  constructor(
+    output: BufferedStdout,
+    headless: HeadlessActions,
+    verifies = false,
+    queue = new CommandQueue(),
+  ) {
+    super(output, headless, verifies);
+    this.#queue = queue;
+  }
+
+  override show(event: ShownEvent): void {
+    if (event.kind === 'ready') this.#hasJoined = true;
+    super.show(event);
+  }
 
   handleLine(line: string): void {
     if (line.trim() === '') return;
@@ -24,25 +40,34 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
     // The lookups of all waiting commands go to the disk together, and the store remembers them.
     const target = fields?.['message'] ?? fields?.['re'];
     if (isMessageIdField(target)) void this.headless.peer()?.history.find(target);
-    this.#queue.enqueue(() => this.#dispatch(fields));
+    const cmd = fields?.['cmd'];
+    // A file waits for the join, which may never come.
+    const isQuery = QUERIES.has(cmd) || (cmd === 'quit' && !this.#hasJoined);
+    if (isQuery) this.#queue.enqueueQuery(() => this.#dispatch(fields));
+    else this.#queue.enqueue(() => this.#dispatch(fields));
   }
 
   idle(): Promise<void> | null {
     return this.#queue.idle();
   }
 
-  readonly answerPick = (outcome: Promise<CommandOutcome>, correlationId: CorrelationId): void => {
-    const inOrder = this.#picksAnswered?.then(() => outcome) ?? outcome;
-    this.#picksAnswered = this.answerLater(inOrder, correlationId);
-  };
+  backlog(): Promise<unknown> | null {
+    return this.#queue.backlog();
+  }
+
+  answerInRun(cmd: unknown, outcome: Promise<CommandOutcome>, correlationId: CorrelationId): void {
+    const inOrder = this.#run?.answered.then(() => outcome) ?? outcome;
+    this.#run = { cmd, answered: this.answerLater(inOrder, correlationId) };
+  }
 
   /** Returns a promise if later commands must wait for this one. */
   #dispatch(fields: CommandFields | null): Promise<void> | null {
-    const picksAnswered = this.#picksAnswered;
-    if (picksAnswered !== null && fields?.['cmd'] !== 'pick') {
-      this.#picksAnswered = null;
-      return picksAnswered.then(() => this.#dispatch(fields) ?? undefined);
-    }
+    const run = this.#run;
+    if (run !== null && fields?.['cmd'] !== run.cmd)
+      return run.answered.then(() => {
+        if (this.#run === run) this.#run = null;
+        return this.#dispatch(fields) ?? undefined;
+      });
     if (fields === null) {
       this.reject('unreadable-line', 'not a JSON object', undefined);
       return null;
@@ -55,8 +80,9 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
     const peer = this.headless.peer();
     if (peer === null) return null;
     const command = jsonCommands().get(fields['cmd']);
+    const { headless } = this;
     if (command !== undefined)
-      return command(fields, { peer, headless: this.headless, events: this, correlationId });
+      return command(fields, { peer, headless, events: this, queue: this.#queue, correlationId });
     this.reject(
       'unknown-command',
       `"cmd" is none of ${[...jsonCommands().keys()].join(', ')}`,

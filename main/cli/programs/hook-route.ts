@@ -31,7 +31,7 @@ const STATUS = {
 
 type Answer = keyof typeof STATUS;
 
-type Hooks = Pick<ProgramHost, 'hookWithSecret' | 'writingPeer'>;
+type Hooks = Pick<ProgramHost, 'hookWithSecret' | 'sendText' | 'writingPeer'>;
 
 export function hookRoute(hooks: Hooks): PageRoute {
   const buckets = new KeyedTokenBuckets<string>(RATE_LIMIT);
@@ -64,7 +64,7 @@ export function hookRoute(hooks: Hooks): PageRoute {
     if (text === null) return 'msg_too_long';
     if (text.trim() === '') return 'no_text';
     const { members, topics = [] } = peer.value.status();
-    const sent = await peer.value.messages.sendText({
+    const sent = await hooks.sendText({
       text,
       mentions: hookMentionsOf(payload, text, members),
       program: hook.name,

@@ -1,5 +1,5 @@
 /** What a headless peer does for programs: it answers the requests of `lockstep send` and `lockstep hook`, and holds the hooks. */
-import type { MessageId, PeerError } from '../../../shared/model.ts';
+import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -10,6 +10,7 @@ import type {
   ControlResponses,
   ProgramRequest,
 } from '../../platform/control-socket.ts';
+import { CommandQueue } from '../command-queue.ts';
 import { sendFileAt } from '../files.ts';
 import { topicRefOf } from '../json/commands/fields.ts';
 import { DeliveryEvidence } from './delivery-evidence.ts';
@@ -28,11 +29,13 @@ const NO_MEMBER: PeerError = {
 const NO_PAGE = 'A hook needs a peer that runs with --serve or --pages. Start it so once.';
 
 export class ProgramHost {
+  /** The one queue of this process, which the commands on standard input share. */
+  readonly queue = new CommandQueue();
   readonly handlers: Pick<ControlHandlers, ProgramRequest> = {
-    send: (request) => this.#withPeer((peer) => send(peer, request)),
+    send: (request) => this.#inTurn((peer, onQueued) => this.#send(peer, request, onQueued)),
     delivered: (message) => this.#withPeer((peer) => this.#hasLeft(peer, message)),
     hooks: () => ok(this.#listedHooks()),
-    addhook: (request) => this.#withPeer((peer) => this.#addHook(peer, request)),
+    addhook: (request) => this.#inTurn((peer) => this.#addHook(peer, request)),
     removehook: (name) => worded(this.#file?.remove(name) ?? err(NOT_READY.message)),
   };
   readonly #deps: ProgramFileDeps;
@@ -77,6 +80,41 @@ export class ProgramHost {
     return peer.ok ? use(peer.value) : peer;
   }
 
+  /** A peer that is not ready refuses at once, since the queue may be waiting for its join. */
+  #inTurn<Value>(
+    use: (peer: Peer, onQueued: () => void) => Promise<Result<Value, PeerError>>,
+  ): Promise<Result<Value, PeerError>> {
+    return this.#withPeer((peer) =>
+      this.queue.run((onQueued) => use(this.#peer ?? peer, onQueued)),
+    );
+  }
+
+  /** Sends a hook's text in its turn. */
+  sendText(text: Parameters<Peer['messages']['sendText']>[0]): Promise<SendOutcome> {
+    return this.#inTurn((peer, onQueued) => {
+      onQueued();
+      return peer.messages.sendText(text);
+    });
+  }
+
+  async #send(
+    peer: Peer,
+    { file, tap, text, topic }: ControlArguments['send'],
+    onQueued: () => void,
+  ): Promise<ControlResponses['send']> {
+    const warnings: string[] = [];
+    const message = { tap, text, topic: topic === undefined ? undefined : topicRefOf(peer, topic) };
+    // A repeated request must not copy its file again.
+    const earlier = await peer.messages.messageOf(tap);
+    if (earlier !== null) return ok({ message: earlier, warnings });
+    const onWarning = (warning: string): void => void warnings.push(warning);
+    if (file === undefined) onQueued();
+    const sent = await (file === undefined
+      ? peer.messages.sendText(message)
+      : this.queue.whileCopying(sendFileAt(peer, file, { ...message, onWarning })));
+    return sent.ok ? ok({ message: sent.value, warnings }) : sent;
+  }
+
   async #hasLeft(peer: Peer, message: MessageId): Promise<ControlResponses['delivered']> {
     return ok(await this.#evidence.hasLeft(peer, message));
   }
@@ -112,20 +150,4 @@ export class ProgramHost {
 
 function worded<Value>(result: Result<Value, string>): Result<Value, PeerError> {
   return result.ok ? result : err({ code: 'BAD_COMMAND', message: result.error, fatal: false });
-}
-
-async function send(
-  peer: Peer,
-  { file, tap, text, topic }: ControlArguments['send'],
-): Promise<ControlResponses['send']> {
-  const warnings: string[] = [];
-  const message = { tap, text, topic: topic === undefined ? undefined : topicRefOf(peer, topic) };
-  // A repeated request must not copy its file again.
-  const earlier = await peer.messages.messageOf(tap);
-  if (earlier !== null) return ok({ message: earlier, warnings });
-  const onWarning = (warning: string): void => void warnings.push(warning);
-  const sent = await (file === undefined
-    ? peer.messages.sendText(message)
-    : sendFileAt(peer, file, { ...message, onWarning }));
-  return sent.ok ? ok({ message: sent.value, warnings }) : sent;
 }

@@ -14,7 +14,13 @@ export interface Screen {
   readonly isInteractive: boolean;
 }
 
-export type SlashCommand = (peer: Peer, argument: string, name: string) => Lines | Promise<Lines>;
+/** For `onQueued`, see `CommandQueue.run`. */
+export type SlashCommand = (
+  peer: Peer,
+  argument: string,
+  name: string,
+  onQueued: () => void,
+) => Lines | Promise<Lines>;
 export type SlashCommandTable = Readonly<Partial<Record<TerminalCommand, SlashCommand>>>;
 
 export function errorLine({ code, message }: Pick<PeerError, 'code' | 'message'>): string {

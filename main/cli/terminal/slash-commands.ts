@@ -3,8 +3,9 @@ import { english } from '../../../shared/i18n/en.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personOf, personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { isTerminalCommand } from '../../../shared/terminal-commands.ts';
+import { isTerminalCommand, type TerminalCommand } from '../../../shared/terminal-commands.ts';
 import type { Peer, StopMode } from '../../peer/assembly/peer.ts';
+import type { CommandQueue } from '../command-queue.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { HeadlessActions } from '../user-interface.ts';
 import { JoinRequests } from '../join-requests.ts';
@@ -42,6 +43,30 @@ import { answerRequests } from './invite-requests.ts';
 /** Most entries that one `/history` prints. */
 const HISTORY_MAX = 10_000;
 
+/** The commands that run at once: they write no record, or wait for the running commands by themselves, or must work when nothing else does. */
+const UNQUEUED: ReadonlySet<string> = new Set<TerminalCommand>([
+  '/check',
+  '/code',
+  '/come-along',
+  '/compare',
+  '/devices',
+  '/go-on',
+  '/help',
+  '/history',
+  '/invites',
+  '/log',
+  '/peers',
+  '/pins',
+  '/quit',
+  '/result',
+  '/save',
+  '/status',
+  '/topics',
+  '/use-group-order',
+]);
+/** The same holds for these while they have no argument. */
+const UNQUEUED_IF_BARE: ReadonlySet<string> = new Set<TerminalCommand>(['/leave', '/mailbox']);
+
 const PIPE_HELP = `A line is sent as a message. Commands:
   /status            who leads, which epoch, whether there is a quorum, and your address
   /peers             the other peers and how well they are heard
@@ -73,6 +98,7 @@ export class SlashCommands {
   readonly #headless: HeadlessActions;
   readonly #transcript: TerminalTranscript;
   readonly #lists: TerminalListsAndTopics;
+  readonly #queue: CommandQueue;
   /** For each `/save` that waits for a download: the function that resumes it, and the file's digest. */
   readonly #awaitedFiles = new Map<() => void, string>();
   readonly #awaitingReady: (() => void)[] = [];
@@ -83,7 +109,9 @@ export class SlashCommands {
     endsUnaided: (name) =>
       name === '/check' ||
       (this.#hasBeenReady &&
-        (name === '/send' || (name === '/save' && this.#awaitedFiles.size === 0))),
+        (this.#queue.isCopying ||
+          name === '/send' ||
+          (name === '/save' && this.#awaitedFiles.size === 0))),
     onAbandoned: (name) => {
       const why =
         name === '/save' ? 'no member who is here has the file' : 'the group does not answer';
@@ -111,18 +139,25 @@ export class SlashCommands {
     '/log': (_, argument, name) => this.#history(argument, name),
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
-    '/reply': messageCommand(async (messages, replyTo, text) => {
+    '/reply': messageCommand(async (messages, replyTo, text, onQueued) => {
       const { thread } = await messages.threadOf(replyTo);
+      onQueued();
       return messages.sendText({ text, replyTo, thread, topic: this.#lists.topic });
     }),
-    '/react': messageCommand((messages, message, emoji) =>
-      messages.react({ message, emoji, isOn: true }),
+    '/react': messageCommand((messages, message, emoji, onQueued) => {
+      onQueued();
+      return messages.react({ message, emoji, isOn: true });
+    }),
+    '/unreact': messageCommand((messages, message, emoji, onQueued) => {
+      onQueued();
+      return messages.react({ message, emoji, isOn: false });
+    }),
+    '/edit': messageCommand((messages, message, text, onQueued) =>
+      messages.editMessage({ message, text }, onQueued),
     ),
-    '/unreact': messageCommand((messages, message, emoji) =>
-      messages.react({ message, emoji, isOn: false }),
+    '/delete': messageCommand((messages, message, _, onQueued) =>
+      messages.deleteMessage({ message }, onQueued),
     ),
-    '/edit': messageCommand((messages, message, text) => messages.editMessage({ message, text })),
-    '/delete': messageCommand((messages, message) => messages.deleteMessage({ message })),
     '/hide': messageCommand((messages, message) =>
       messages.hideMessage({ message, isHidden: true }),
     ),
@@ -148,7 +183,9 @@ export class SlashCommands {
     headless: HeadlessActions,
     transcript: TerminalTranscript,
     lists: TerminalListsAndTopics,
+    queue: CommandQueue,
   ) {
+    this.#queue = queue;
     this.#isInteractive = isInteractive;
     this.#print = print;
     this.#headless = headless;
@@ -164,24 +201,47 @@ export class SlashCommands {
         errorLine({ code: 'NOT_READY', message: 'this peer ends once its commands have finished' }),
       ]);
     if (isText || !line.startsWith('/')) {
-      peer.messages.enqueueText({ text: line, topic: this.#lists.topic }, (outcome) => {
-        if (!outcome.ok) this.answer([errorLine(outcome.error)]);
-      });
+      if (this.#queue.isIdle) this.#sendText(peer, line);
+      else this.#runInTurn('a message', () => this.#sendText(this.#headless.peer() ?? peer, line));
       return;
     }
     const [name = ''] = line.split(/\s+/, 1);
+    if (!isTerminalCommand(name))
+      return this.answer(usageError(`${name} is no command; /help lists them`));
     const argument = line.slice(name.length).trim();
-    const known = isTerminalCommand(name)
-      ? (this.#commands[name]?.(peer, argument, name) ??
-        this.#lists.runCommand(peer, name, argument))
-      : null;
-    const result = known ?? usageError(`${name} is no command; /help lists them`);
-    if (result instanceof Promise)
-      this.#running.add(
-        name,
-        result.then((lines) => this.answer(lines)),
-      );
-    else this.answer(result);
+    const start = (onQueued: () => void): Promise<void> | undefined =>
+      this.#start(this.#headless.peer() ?? peer, name, argument, onQueued);
+    if (!UNQUEUED.has(name) && !(argument === '' && UNQUEUED_IF_BARE.has(name)))
+      return this.#runInTurn(name, start);
+    const running = start(() => undefined);
+    if (running !== undefined) this.#running.add(name, running);
+  }
+
+  #runInTurn(name: string, start: (onQueued: () => void) => Promise<void> | void): void {
+    const running = this.#queue.run(start);
+    if (!this.#queue.isIdle) this.#running.add(name, running);
+  }
+
+  #sendText({ messages }: Peer, text: string): void {
+    messages.enqueueText({ text, topic: this.#lists.topic }, (outcome) => {
+      if (!outcome.ok) this.answer([errorLine(outcome.error)]);
+    });
+  }
+
+  /** Returns a promise unless the command is answered already. */
+  #start(
+    peer: Peer,
+    name: TerminalCommand,
+    argument: string,
+    onQueued: () => void,
+  ): Promise<void> | undefined {
+    const result =
+      this.#commands[name]?.(peer, argument, name, onQueued) ??
+      this.#lists.runCommand(peer, name, argument) ??
+      usageError(`${name} is no command; /help lists them`);
+    if (result instanceof Promise) return result.then((lines) => this.answer(lines));
+    this.answer(result);
+    return undefined;
   }
 
   /** Prints the answer to a line of input. A script may not read it, so in a pipe an error also sets the exit code. */
@@ -227,7 +287,7 @@ export class SlashCommands {
     const onWarning = (message: string): void => this.#print(`!! ${message} [LOCATION_KEPT]`);
     const options = { text: '', topic: this.#lists.topic, onWarning };
     if (!this.#hasBeenReady) await this.#nextReady();
-    return report(sendFileAt(peer, shellPath(path), options));
+    return report(this.#queue.whileCopying(sendFileAt(peer, shellPath(path), options)));
   }
 
   #nextReady(): Promise<void> {
@@ -296,9 +356,14 @@ const AUTHOR_ONLY = ['/edit', '/delete'];
 
 /** A command whose first argument is the sequence number of a text message. */
 function messageCommand(
-  send: (messages: Peer['messages'], target: MessageId, text: string) => Promise<SendOutcome>,
+  send: (
+    messages: Peer['messages'],
+    target: MessageId,
+    text: string,
+    onQueued: () => void,
+  ) => Promise<SendOutcome>,
 ): SlashCommand {
-  return async (peer, argument, name) => {
+  return async (peer, argument, name, onQueued) => {
     const [entry, text] = await parseTarget(peer, argument);
     const isText = entry !== null && payloadOf(entry.body).kind === 'text';
     const isOwn =
@@ -309,6 +374,6 @@ function messageCommand(
     if (!isText) return usageError(`${name} takes the number of a message`);
     if (text === '' && !WITHOUT_TEXT.includes(name))
       return usageError(`${name} #${entry.seq} needs something more; /help says what`);
-    return report(send(peer.messages, entry.id, text));
+    return report(send(peer.messages, entry.id, text, onQueued));
   };
 }

@@ -4,6 +4,7 @@
  */
 import type { PeerError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { CommandQueue } from '../command-queue.ts';
 import type {
   HeadlessInterface,
   HeadlessActions,
@@ -23,6 +24,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { inviteRequestLine } from './invite-requests.ts';
 
 export class TerminalInterface implements HeadlessInterface {
+  readonly backlog: () => Promise<unknown> | null;
   readonly #print: (line: string) => void;
   readonly #names = new TerminalNames();
   readonly #transcript: TerminalTranscript;
@@ -38,12 +40,14 @@ export class TerminalInterface implements HeadlessInterface {
     print: (line: string) => void,
     headless: HeadlessActions,
     terminal: TerminalInput | null = null,
+    queue = new CommandQueue(),
   ) {
     const screen = { print, isInteractive: terminal !== null };
     const lists = new TerminalListsAndTopics((key) => this.#names.ofKey(key));
     this.#print = print;
     this.#transcript = new TerminalTranscript(screen, () => headless.peer(), this.#names, lists);
-    this.#commands = new SlashCommands(screen, headless, this.#transcript, lists);
+    this.#commands = new SlashCommands(screen, headless, this.#transcript, lists, queue);
+    this.backlog = () => queue.backlog();
     this.#notices = new StatusNotices(print, this.#names);
     this.#terminal = terminal;
     this.#mailbox = new MailboxNotices(print);

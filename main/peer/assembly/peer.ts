@@ -249,6 +249,11 @@ function publicApiOf(parts: AssembledPeer) {
       return parts.outbox.notYetDurableCount;
     },
 
+    /** True once the peer is stopping, closed or read-only. */
+    get rejectsCommands(): boolean {
+      return parts.lifecycle.rejectsCommands;
+    },
+
     /** What the user has done that neither a relay nor another device has yet. A change causes a `debt` event. */
     get debt(): Debt | null {
       return parts.debts.current;

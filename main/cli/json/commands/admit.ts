@@ -2,13 +2,13 @@
 import * as v from 'valibot';
 import { ok } from '../../../../shared/util/result.ts';
 import { JoinRequests } from '../../join-requests.ts';
-import { jsonCommand, type JsonCommand, replyWith } from './command.ts';
+import { awaitedCommand, type JsonCommand, replyWith } from './command.ts';
 import { onField } from './fields.ts';
 
 const BAD_ADMIT = '"admit" needs the "request" of an "asks" event, and "on" is true or false';
 
 export function admitCommand(): JsonCommand {
-  return jsonCommand(
+  return awaitedCommand(
     v.object(
       { request: v.union([v.number(), v.string()], BAD_ADMIT), on: onField(BAD_ADMIT) },
       BAD_ADMIT,

@@ -4,6 +4,7 @@ import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/util/result.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
+import type { CommandQueue } from '../../command-queue.ts';
 import type { HeadlessActions } from '../../user-interface.ts';
 import type { CommandOutcome, JsonEventWriter } from '../event-writer.ts';
 import type { CorrelationId } from '../correlation-id.ts';
@@ -14,10 +15,15 @@ export type CommandFields = Readonly<Record<string, unknown>>;
 export interface JsonCommandContext {
   readonly peer: Peer;
   readonly headless: HeadlessActions;
-  /** `answerPick` is like `answerLater`, but keeps the order of the answers to overlapping picks. */
+  /** `answerInRun` is like `answerLater`, but keeps the order of the answers to overlapping commands. */
   readonly events: JsonEventWriter & {
-    readonly answerPick: (outcome: Promise<CommandOutcome>, id: CorrelationId) => void;
+    readonly answerInRun: (
+      cmd: unknown,
+      outcome: Promise<CommandOutcome>,
+      id: CorrelationId,
+    ) => void;
   };
+  readonly queue: Pick<CommandQueue, 'whileCopying'>;
   readonly correlationId: CorrelationId;
 }
 
@@ -46,6 +52,18 @@ export function jsonCommand<Fields>(
   };
 }
 
+/** Like {@link jsonCommand}, but later commands wait for `run`. */
+export function awaitedCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  run: (fields: Fields, context: JsonCommandContext) => Promise<void>,
+): JsonCommand {
+  return (fields, context) => {
+    let running: Promise<void> | null = null;
+    void jsonCommand(schema, (valid) => (running = run(valid, context)))(fields, context);
+    return running;
+  };
+}
+
 /** `onQueued` must be called once the record has its place in the outbox, unless the command is refused. */
 export type SubmitRecord<Fields> = (
   fields: Fields,
@@ -53,7 +71,7 @@ export type SubmitRecord<Fields> = (
   onQueued: () => void,
 ) => Promise<SendOutcome>;
 
-/** A {@link jsonCommand} that submits a record. Its answer is an `accepted` or an `error` event. */
+/** A {@link jsonCommand} that puts a record into the outbox synchronously. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
@@ -68,19 +86,17 @@ export function queuingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   submit: SubmitRecord<Fields>,
 ): JsonCommand {
-  return (fields, context) => {
-    let queued: Promise<void> | null = null;
-    void jsonCommand(schema, (valid) => {
-      queued = new Promise((resolve) => {
-        const outcome = submit(valid, context, resolve);
+  return awaitedCommand(
+    schema,
+    (fields, context) =>
+      new Promise((resolve) => {
+        const outcome = submit(fields, context, resolve);
         context.events.answerLater(outcome, context.correlationId).then(resolve, resolve);
-      });
-    })(fields, context);
-    return queued;
-  };
+      }),
+  );
 }
 
-/** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
+/** Like {@link awaitedCommand}, but `run` returns the outcome, and a validation error starts with the field's path. */
 export function blockingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   run: (fields: Fields, context: JsonCommandContext) => Promise<CommandOutcome>,
@@ -92,15 +108,15 @@ export function blockingCommand<Fields>(
     );
 }
 
-/** Like {@link blockingCommand}, but the next pick waits only until this one's record is queued. */
-export function pickCommand<Fields>(
+/** Like {@link blockingCommand}, for a command whose checks don't depend on its own earlier records. The next of its name waits only until this one's record is queued. */
+export function overlappingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   submit: SubmitRecord<Fields>,
 ): JsonCommand {
   return (fields, context) =>
     new Promise((resolve) => {
       const outcome = runChecked(schema, fields, (valid) => submit(valid, context, resolve));
-      context.events.answerPick(outcome, context.correlationId);
+      context.events.answerInRun(fields['cmd'], outcome, context.correlationId);
       void outcome.then(() => resolve());
     });
 }

@@ -33,3 +33,18 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
       }),
     ),
 );
+
+/** The commands that write no record, and so need not wait for a file. */
+export const QUERIES: ReadonlySet<unknown> = new Set([
+  'check',
+  'code',
+  'devices',
+  'fetch',
+  'group-code',
+  'history',
+  'invites',
+  'mail-deliveries',
+  'result',
+  'save',
+  'status',
+]);

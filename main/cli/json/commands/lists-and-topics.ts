@@ -23,7 +23,7 @@ import type { Peer } from '../../../peer/assembly/peer.ts';
 import { onList } from '../../list-target.ts';
 import {
   blockingCommand,
-  pickCommand,
+  overlappingCommand,
   type JsonCommandTable,
   type JsonCommandContext,
 } from './command.ts';
@@ -65,7 +65,7 @@ const newList = v.object(
 export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
-    pick: pickCommand(
+    pick: overlappingCommand(
       v.object({ ...target, option: v.optional(integer, 1), on }, MISSING),
       ({ on, option, ...fields }, { peer }, onQueued) =>
         onList(peer, fields, (list) =>

@@ -5,8 +5,8 @@ import { INVITE_USES_MAX, type InviteView, type PeerError } from '../../../../sh
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { clubUrlOf } from '../../invite-url.ts';
 import {
+  awaitedCommand,
   fieldlessCommand,
-  jsonCommand,
   type JsonCommandContext,
   type JsonCommandTable,
   recordCommand,
@@ -51,7 +51,7 @@ export function jsonMembershipCommands(): JsonCommandTable {
       v.object({ name: stringField('"name-group" needs a "name"') }),
       (fields, { peer }) => peer.info.renameGroup(fields),
     ),
-    invite: jsonCommand(
+    invite: awaitedCommand(
       v.object({
         uses: v.optional(v.pipe(inviteLimit(INVITE_USES_MAX), v.integer(BAD_LIMITS)), 1),
         hours: v.optional(inviteLimit(HOURS_MAX), 24),
@@ -83,12 +83,12 @@ export function jsonMembershipCommands(): JsonCommandTable {
       ({ endsInvites, member }, { peer }) =>
         peer.membership.removeMember({ who: member, revokesInvites: endsInvites }),
     ),
-    'confirm-members': jsonCommand(
+    'confirm-members': awaitedCommand(
       v.object({ remove: keys, dismiss: keys, retire: keys, revoke: keys }),
       (corrections, context) =>
         replyConfirmed(context.peer.confirmation.confirmMembers(corrections), context),
     ),
-    'accept-members': jsonCommand(
+    'accept-members': awaitedCommand(
       v.object({ admin: stringField('"accept-members" needs the key of an "admin"') }),
       (fields, context) => replyConfirmed(context.peer.confirmation.acceptMembers(fields), context),
     ),

@@ -7,22 +7,21 @@ import { withTarget } from './target-message.ts';
 export const sendCommand: JsonCommand = withTarget(
   'thread',
   withTarget('re', (fields, context) => {
-    const submit = (parent: ParentThread): void => {
-      const error = send(fields, context, parent);
-      if (error !== null) context.events.reject('invalid-argument', error, context.correlationId);
+    const submit = (parent: ParentThread): Promise<void> | null => {
+      const sent = send(fields, context, parent);
+      if (typeof sent !== 'string') return sent;
+      context.events.reject('invalid-argument', sent, context.correlationId);
+      return null;
     };
     const { re, thread = re } = fields;
-    if (!isMessageIdField(thread)) {
-      submit({});
-      return null;
-    }
+    if (!isMessageIdField(thread)) return submit({});
     return context.peer.messages.threadOf(thread).then(async (parent) => {
       // Such an answer stands below its first message, whatever topic it names.
       const barred =
         fields['threadOnly'] === true
           ? await context.peer.topics.errorInTopicOf(parent.thread ?? thread, 'message')
           : null;
-      if (barred === null) submit(parent);
+      if (barred === null) await submit(parent);
       else context.events.answer(barred, context.correlationId);
     });
   }),
@@ -30,15 +29,15 @@ export const sendCommand: JsonCommand = withTarget(
 
 type ParentThread = Awaited<ReturnType<JsonCommandContext['peer']['messages']['threadOf']>>;
 
-/** Returns the error for the first invalid field, or null once the message is submitted. */
+/** Returns the error for the first invalid field, null once a text is submitted, or the promise of a file's answer. */
 function send(
   fields: CommandFields,
   context: JsonCommandContext,
   parent: ParentThread,
-): string | null {
+): string | Promise<void> | null {
   const { file, re, strict = false, topic: topicField, unchanged } = fields;
   const { text = file === undefined ? undefined : '' } = fields;
-  const { events, peer, correlationId } = context;
+  const { events, peer, queue, correlationId } = context;
   if (typeof text !== 'string') return '"send" needs a "text"';
   if (LONE_SURROGATE.test(text)) return ILL_FORMED_TEXT;
   if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
@@ -72,6 +71,5 @@ function send(
     isThreadOnly,
     topic,
   };
-  void events.answerLater(sendFileAt(peer, file, options), correlationId);
-  return null;
+  return events.answerLater(queue.whileCopying(sendFileAt(peer, file, options)), correlationId);
 }
