@@ -148,7 +148,10 @@ export function endedAt<One extends ChangedSeries>(series: One, ending: Position
   const exceptions = { ...series.exceptions, [ending.occurrence]: null };
   for (const one of inOrder(series, Object.keys(exceptions)))
     if (compare(positionOf(series, one), ending) > 0) exceptions[one.occurrence] = null;
-  return { ...series, exceptions, rule: { ...series.rule, last: regular?.occurrence ?? 0 } };
+  const last = regular?.occurrence ?? 0;
+  // The rule already lacks a number above `last`. A mark for each would make every further end slower.
+  const kept = Object.entries(exceptions).filter(([n, one]) => one !== null || Number(n) <= last);
+  return { ...series, exceptions: Object.fromEntries(kept), rule: { ...series.rule, last } };
 }
 
 /** The next occurrence that is not over, after the cancelled ones that come before it. If all are cancelled, there are only those. */

@@ -16,6 +16,7 @@ import { PersonCommands } from '../commands/person-commands.ts';
 import { DirectCommands } from '../commands/direct-commands.ts';
 import { Greetings } from '../commands/greetings.ts';
 import { ListCommands } from '../commands/list-commands.ts';
+import { ChangeIndex } from '../commands/change-index.ts';
 import { ListIndex } from '../commands/list-index.ts';
 import { MembershipCommands } from '../commands/membership-commands.ts';
 import { MessageCommands } from '../commands/message-commands.ts';
@@ -301,9 +302,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // commands/ and the features
-  const listIndex = new ListIndex(services);
+  const changeIndex = new ChangeIndex(services);
+  const listIndex = new ListIndex({ ...services, changeIndex });
   const adminDeletions = new AdminDeletions(services);
-  const cascadingDeletion = new CascadingDeletion(services);
+  const cascadingDeletion = new CascadingDeletion({ ...services, changeIndex });
   const repeater: Repeater = new Repeater({
     ...services,
     cascadingDeletion,
@@ -312,7 +314,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const infoIndex = new InfoIndex({ ...services, repeater });
   const greetings = new Greetings(services);
-  const topics = new TopicCommands(services);
+  const topics = new TopicCommands({ ...services, changeIndex });
   const membership = new MembershipCommands(services);
   const approvals: Approvals = new Approvals({
     ...services,
@@ -373,9 +375,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     adminDeletions,
     cascadingDeletion,
     confirmation,
+    changeIndex,
     greetings,
     infoIndex,
-    listIndex,
     mailbox,
     membership,
     pushSender,

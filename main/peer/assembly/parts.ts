@@ -7,7 +7,7 @@ import type { PersonCommands } from '../commands/person-commands.ts';
 import type { DirectCommands } from '../commands/direct-commands.ts';
 import type { Greetings } from '../commands/greetings.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
-import type { ListIndex } from '../commands/list-index.ts';
+import type { ChangeIndex } from '../commands/change-index.ts';
 import type { MembershipCommands } from '../commands/membership-commands.ts';
 import type { MessageCommands } from '../commands/message-commands.ts';
 import type { AdminDeletions } from '../commands/admin-deletions.ts';
@@ -33,6 +33,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly approvals: Approvals;
   readonly adminDeletions: AdminDeletions;
   readonly cascadingDeletion: CascadingDeletion;
+  readonly changeIndex: ChangeIndex;
   readonly descriptionEraser: DescriptionEraser;
   readonly deviceDeletions: DeviceDeletions;
   readonly confirmation: ConfirmationCommands;
@@ -42,7 +43,6 @@ export interface TopLayerParts extends ServiceParts {
   readonly greetings: Greetings;
   readonly info: InfoCommands;
   readonly infoIndex: InfoIndex;
-  readonly listIndex: ListIndex;
   readonly reminders: Reminders;
   readonly seatNotices: SeatNotices;
   readonly lists: ListCommands;

@@ -38,7 +38,7 @@ export class RecordApplier {
     };
     this.#messageListeners = [
       deps.infoIndex,
-      deps.listIndex,
+      deps.changeIndex,
       deps.seatNotices,
       deps.reminders,
       deps.repeater,
@@ -132,8 +132,9 @@ export class RecordApplier {
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
   applySubmitted(submission: SignedSubmission): void {
-    const { accessEnforcer, cascadingDeletion, group } = this.#deps;
+    const { accessEnforcer, cascadingDeletion, changeIndex, group } = this.#deps;
     cascadingDeletion.track(submission);
+    changeIndex.trackPending(submission);
     if (isExclusion(submission.body))
       accessEnforcer.applyExclusions([{ ...submission, author: group.self }]);
   }

@@ -3,13 +3,7 @@
  * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk. The reply that tells
  * of an event's change goes with the event in the same way.
  */
-import {
-  type MessageId,
-  type PeerError,
-  type PeerKey,
-  type SendOutcome,
-  signerOf,
-} from '../../../shared/model.ts';
+import type { MessageId, PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
   deletionTargetOf,
@@ -35,11 +29,14 @@ import { badCommand } from '../command-errors.ts';
 import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import type { ChangeIndex } from './change-index.ts';
 
-export type CascadingDeletionDeps = Pick<
+export interface CascadingDeletionDeps extends Pick<
   ServiceParts,
-  'group' | 'guard' | 'history' | 'outbox' | 'status'
->;
+  'group' | 'guard' | 'history' | 'outbox'
+> {
+  readonly changeIndex: Pick<ChangeIndex, 'additionsOf'>;
+}
 
 /** An ADMIN_SCHEDULE or ADMIN_SERIES_END can't be erased, but the reply that it names can. */
 function isTracked(body: Uint8Array): boolean {
@@ -50,8 +47,10 @@ function isTracked(body: Uint8Array): boolean {
 export class CascadingDeletion implements MessageListener {
   readonly wantsPlainTexts = false;
   readonly #deps: CascadingDeletionDeps;
-  /** The user's additions, by message id and then by addition id. The value is the URL for a link preview, and otherwise null. */
-  readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
+  /** The user's additions, by message id. */
+  readonly #additions = new Map<MessageId, Set<MessageId>>();
+  /** The link previews among them, by message id and then by URL. */
+  readonly #previews = new Map<MessageId, Map<string, Set<MessageId>>>();
   /** Messages that the user has deleted in this process, or whose deletion was pending at startup. */
   readonly #deleted = new Set<MessageId>();
 
@@ -101,7 +100,7 @@ export class CascadingDeletion implements MessageListener {
     messageId: MessageId,
     tap: TapId | undefined,
   ): Promise<SendOutcome> {
-    const { history, outbox, status } = this.#deps;
+    const { changeIndex, history, outbox } = this.#deps;
     const author = (await history.find(messageId))?.author ?? '';
     const ofOther = otherDevices.includes(author) ? this.#deletionFor(author, messageId) : null;
     if (ofOther?.ok === false) return ofOther;
@@ -109,22 +108,9 @@ export class CascadingDeletion implements MessageListener {
       ofOther === null
         ? recordOf(DELETION, { message: messageId })
         : recordOf(DEVICE_DELETION, ofOther.value);
-    const pending = history
-      .pending(isAddition)
-      .flatMap((addition) =>
-        'message' in addition.payload && addition.payload.message === messageId
-          ? [[addition.id, signerOf(addition)] as const]
-          : [],
-      );
-    const additions = new Map(pending.filter(([, device]) => otherDevices.includes(device)));
-    for (const additionsBy of otherDevices) {
-      for await (const entries of history.all({ additionsBy }, status.current().commit)) {
-        for (const { body, id } of entries) {
-          const payload = payloadOf(body);
-          if ('message' in payload && payload.message === messageId) additions.set(id, additionsBy);
-        }
-      }
-    }
+    const additions = new Map<MessageId, PeerKey>();
+    for (const addition of await changeIndex.additionsOf(messageId, otherDevices))
+      if (!(await history.isErased(addition.id))) additions.set(addition.id, addition.author);
     const deletionSent = this.#delete(messageId, deletion, tap);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
@@ -165,9 +151,12 @@ export class CascadingDeletion implements MessageListener {
 
   /** Deletes the link previews whose URLs are missing from the message's new text. */
   deleteOutdatedLinkPreviews(messageId: MessageId, text: string): void {
-    for (const [id, address] of this.#additions.get(messageId) ?? []) {
-      if (address === null || this.#deleted.has(id) || containsUrl(text, address)) continue;
-      void this.#deps.outbox.send(DELETION, { message: id });
+    const previews = this.#previews.get(messageId);
+    for (const [address, ids] of previews ?? []) {
+      if (containsUrl(text, address)) continue;
+      previews?.delete(address);
+      for (const id of ids)
+        if (!this.#deleted.has(id)) void this.#deps.outbox.send(DELETION, { message: id });
     }
   }
 
@@ -177,10 +166,15 @@ export class CascadingDeletion implements MessageListener {
     if (deleted !== null) this.#deleted.add(deleted);
     const payload = isTracked(body) ? payloadOf(body) : null;
     if (payload === null || !('message' in payload)) return deleted;
-    const additions = this.#additions.get(payload.message) ?? new Map<MessageId, string | null>();
-    if (isAddition(body))
-      additions.set(id, payload.kind === 'link-preview' ? payload.preview.address : null);
-    if (payload.kind === 'schedule' && payload.notice !== null) additions.set(payload.notice, null);
+    const additions = this.#additions.get(payload.message) ?? new Set<MessageId>();
+    if (isAddition(body)) additions.add(id);
+    if (payload.kind === 'link-preview') {
+      const { address } = payload.preview;
+      const previews = this.#previews.get(payload.message) ?? new Map<string, Set<MessageId>>();
+      previews.set(address, (previews.get(address) ?? new Set<MessageId>()).add(id));
+      this.#previews.set(payload.message, previews);
+    }
+    if (payload.kind === 'schedule' && payload.notice !== null) additions.add(payload.notice);
     this.#additions.set(payload.message, additions);
     return payload.message;
   }
@@ -224,10 +218,11 @@ export class CascadingDeletion implements MessageListener {
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */
   #takeUndeletedAdditions(messageId: MessageId): readonly MessageId[] {
-    const ids = [...(this.#additions.get(messageId)?.keys() ?? [])];
+    const ids = [...(this.#additions.get(messageId) ?? [])];
     const undeleted = ids.filter((id) => !this.#deleted.has(id));
     for (const id of undeleted) this.#deleted.add(id);
     this.#additions.delete(messageId);
+    this.#previews.delete(messageId);
     return undeleted;
   }
 }

@@ -51,7 +51,7 @@ import { badCommand } from '../command-errors.ts';
 import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import type { ListIndex, ListResult, OccurrenceFilter } from './list-index.ts';
+import type { ListIndex, ListResult, ListScope } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 import { messageRecordOf } from './message-record.ts';
@@ -135,7 +135,7 @@ export class ListCommands {
   /** Whether a standing pick would put the user back on this option. */
   async #isHeld({ message, occurrence, option }: OptionPick): Promise<boolean> {
     const { group, listIndex } = this.#deps;
-    const whole = (await listIndex.resultSoFar(message))?.list;
+    const whole = (await listIndex.resultSoFar(message, 'standing'))?.list;
     const standing = whole && standingListAt(whole, occurrence)?.options;
     const people = standing?.find(({ number }) => number === option)?.by ?? [];
     return people.some((who) => group.isSelfPerson(who));
@@ -242,8 +242,8 @@ export class ListCommands {
     return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
   }
 
-  resultOf(messageId: MessageId, isWanted?: OccurrenceFilter): Promise<ListResult | null> {
-    return this.#deps.listIndex.resultOf(messageId, isWanted);
+  resultOf(messageId: MessageId, scope?: ListScope): Promise<ListResult | null> {
+    return this.#deps.listIndex.resultOf(messageId, scope);
   }
 
   /** A list without its picks, pending changes included. */

@@ -262,7 +262,7 @@ export class MessageCommands {
     if (!checked.ok) return checked;
     const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
-    const listState = await this.#deps.listIndex.resultSoFar(message);
+    const listState = await this.#deps.listIndex.listStateOf(message);
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
     const dated = datedText(checked.value, listState?.list.event);

@@ -10,7 +10,8 @@ import { LIST_PICK, SEAT_NOTICE } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
-import { freesAllSeats, type ListIndex } from './list-index.ts';
+import { freesAllSeats } from './change-index.ts';
+import type { ListIndex } from './list-index.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 

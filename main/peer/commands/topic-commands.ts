@@ -9,7 +9,16 @@ import type {
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { ADMIN_TOPIC_MOVE, TOPIC_MOVE, TOPIC } from '../../../shared/record/record-types.ts';
+import {
+  ADMIN_TOPIC_MOVE,
+  EDIT,
+  LINK_PREVIEW,
+  LIST_OPTION,
+  SCHEDULE,
+  SERIES,
+  TOPIC_MOVE,
+  TOPIC,
+} from '../../../shared/record/record-types.ts';
 import {
   findTopicByName,
   normalizeTopicName,
@@ -19,17 +28,21 @@ import { type TopicAction, topicIdIn } from '../../../shared/record/topic.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { mayWriteIn, type Writing } from '../../../shared/topic-rights.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { changesIn, topicAfter } from '../../../shared/view/changes.ts';
+import { topicAfter } from '../../../shared/view/changes.ts';
 import { EMPTY_FOLD_STATE, foldEntries } from '../../../shared/view/fold.ts';
+import type { Row } from '../../../shared/view/row.ts';
 import { badCommand, onlyAdminsCan, type Rejected } from '../command-errors.ts';
 import { sha256 } from '../keys/identity.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import type { ChangeIndex } from './change-index.ts';
 
-export type TopicCommandsDeps = Pick<
+export interface TopicCommandsDeps extends Pick<
   ServiceParts,
   'directories' | 'group' | 'history' | 'outbox' | 'runner'
->;
+> {
+  readonly changeIndex: Pick<ChangeIndex, 'foldAll'>;
+}
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };
@@ -38,6 +51,17 @@ export const NO_TOPIC = badCommand('unknown-topic', 'the group has no such topic
 const NAME_TAKEN = badCommand('topic-name-taken', 'another topic has this name');
 const CLOSED = badCommand('topic-closed', 'that topic is closed');
 const ADMINS_ONLY = badCommand('not-admin', 'only admins can write in an announcement topic');
+
+const MOVES: ReadonlySet<number> = new Set([TOPIC_MOVE, ADMIN_TOPIC_MOVE]);
+/** A rewording that its topic does not allow takes a message out of it, once it is final. */
+const MOVES_AND_REWORDINGS: ReadonlySet<number> = new Set([
+  ...MOVES,
+  EDIT,
+  LINK_PREVIEW,
+  LIST_OPTION,
+  SCHEDULE,
+  SERIES,
+]);
 
 export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
@@ -128,6 +152,7 @@ export class TopicCommands {
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
   async moveMessage(
     move: { readonly message: MessageId; readonly topic: TopicRef | null } & Tapped,
+    onQueued?: () => void,
   ): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
@@ -138,11 +163,13 @@ export class TopicCommands {
       return badCommand('not-owner', 'only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(
+    const moved = outbox.send(
       isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE,
       { message: move.message, topic: topic.value },
       move.tap,
     );
+    onQueued?.();
+    return moved;
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
@@ -160,30 +187,40 @@ export class TopicCommands {
     return errorIn(this.#find((await this.#topicOfFinal(message)) ?? ''));
   }
 
-  /** Undefined for a message that is not final: the order will decide. It scans the log from the message on. */
+  /** Undefined for a message that is not final: the order will decide. */
   async #topicOfFinal(message: MessageId): Promise<TopicId | undefined> {
-    const { directories, group, history, runner } = this.#deps;
-    const to = runner.commitIndex;
-    const read = (id: MessageId) => history.read({ only: { message: id }, from: 1, to });
-    const [entry] = await read(message);
+    const entry = await this.#finalEntryOf(message);
     if (entry === undefined) return undefined;
-    const entries: Entry[] = [...(entry.after === null ? [] : await read(entry.after)), entry];
-    const isChange = (body: Uint8Array): boolean => {
-      const payload = payloadOf(body);
-      return 'message' in payload && payload.message === message;
-    };
-    for await (const batch of history.all('changes', to, entry.seq + 1))
-      entries.push(...batch.filter(({ body }) => isChange(body)));
-    const rulings = directories.topics.rulingsFrom(entry.seq, group.roster);
+    const place = await this.#deps.changeIndex.foldAll(entry, {
+      name: 'topic',
+      types: MOVES_AND_REWORDINGS,
+      pendingTypes: MOVES,
+      start: () => this.#firstPlaceOf(entry),
+      apply: (before, changes) =>
+        before && { author: before.author, ...topicAfter(before, changes) },
+    });
+    return place?.topic;
+  }
+
+  /** The message's author, and its topic before any change. Null for a record without a row. */
+  async #firstPlaceOf(entry: Entry): Promise<Pick<Row, 'author' | 'topic'> | null> {
+    const { directories, group, history } = this.#deps;
+    const payload = payloadOf(entry.body);
+    // In a log of an earlier build, the author's record before the message names its topic.
+    const namesTopic = payload.kind === 'text' && payload.writtenIn !== undefined;
+    const before =
+      namesTopic || entry.after === null ? undefined : await this.#finalEntryOf(entry.after);
+    // Neither record needs a ruling on an admin's rights.
+    const rulings = directories.topics.rulingsFrom(Infinity, group.roster);
+    const entries = before === undefined ? [entry] : [before, entry];
     const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, history.hasValidSignature, rulings);
     const row = updates.flatMap((update) => (update.kind === 'added' ? update.row : [])).at(-1);
-    const changes = [
-      ...updates.flatMap((update) =>
-        update.kind !== 'added' && update.seq > entry.seq ? update : [],
-      ),
-      ...(changesIn(history.pending(isChange)).get(message) ?? []),
-    ];
-    return row?.id === message ? topicAfter(row, changes).topic : undefined;
+    return row?.id === entry.id ? { author: row.author, ...topicAfter(row, []) } : null;
+  }
+
+  async #finalEntryOf(message: MessageId): Promise<Entry | undefined> {
+    const { history, runner } = this.#deps;
+    return (await history.read({ only: { message }, from: 1, to: runner.commitIndex }))[0];
   }
 
   #writingError(topic: TopicView | undefined, writing: Writing): Rejected | null {

@@ -103,13 +103,13 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
     result: blockingCommand(v.object(target, MISSING), (fields, context) =>
       onList(context.peer, fields, (list) => replyWithResult(list, context)),
     ),
-    move: blockingCommand(
+    move: overlappingCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
-      ({ message, topic }, { peer }) =>
-        peer.topics.moveMessage({
-          message,
-          topic: topic === null ? null : topicRefOf(peer, topic),
-        }),
+      ({ message, topic }, { peer }, onQueued) =>
+        peer.topics.moveMessage(
+          { message, topic: topic === null ? null : topicRefOf(peer, topic) },
+          onQueued,
+        ),
     ),
     'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),
@@ -177,11 +177,10 @@ async function replyWithResult(
   { events, peer, correlationId }: JsonCommandContext,
 ): Promise<Result<null, PeerError>> {
   // Of a series, only the picks on one date are read.
-  const outline = await peer.lists.resultOf(message, () => false);
+  const outline = await peer.lists.resultOf(message, 'outline');
   const wanted =
     occurrence ?? (outline ? targetIn(outline.list, undefined) : null)?.event?.occurrence;
-  const result =
-    wanted === undefined ? outline : await peer.lists.resultOf(message, (one) => one === wanted);
+  const result = await peer.lists.resultOf(message, wanted);
   if (result === null) return NO_LIST;
   const { seq, text } = result;
   const list = targetIn(result.list, wanted);
