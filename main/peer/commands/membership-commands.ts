@@ -113,19 +113,20 @@ export class MembershipCommands {
     this.#deps = deps;
   }
 
-  /** Resolves once the invite's record is durable, or with the rejection. */
-  async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
+  /** Resolves once the invite's record is durable, or with the rejection. `onQueued` is called once the record has its place in the outbox. */
+  async makeInvite(terms: InviteTerms, onQueued?: () => void): Promise<Result<InviteView, PeerError>> {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
     if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
     const { asks = false, until, uses } = terms;
     const approvalKeys = asks ? await createApprovalKeys() : {};
     const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
-    if (!(await outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, invite)))
-      return err(CLOSED_BEFORE_STORED);
+    const isStored = outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, invite);
+    onQueued?.();
+    if (!(await isStored)) return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
-    const view = this.invites().find(({ key }) => key === invite.key);
-    return view === undefined ? err(STILL_JOINING) : ok(view);
+    const recorded = group.roster.invites.get(invite.key);
+    return recorded === undefined ? err(STILL_JOINING) : ok(this.toInviteView(recorded));
   }
 
   /**

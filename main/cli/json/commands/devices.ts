@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { devicesOf, personKeyOf } from '../../../../shared/persons.ts';
 import { memberToJson } from '../../../../shared/status/json.ts';
 import {
-  awaitedCommand,
   fieldlessCommand,
+  jsonCommand,
   type JsonCommandTable,
   recordCommand,
   replyWith,
@@ -13,7 +13,7 @@ import { stringField } from './fields.ts';
 
 export function jsonDeviceCommands(): JsonCommandTable {
   return {
-    'link-device': awaitedCommand(
+    'link-device': jsonCommand(
       v.object({ recovery: v.optional(v.boolean('"recovery" is true or false'), false) }),
       ({ recovery }, context) => {
         const invite = context.peer.devices.makeInvite({ kind: recovery ? 'recovery' : 'link' });

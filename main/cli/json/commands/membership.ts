@@ -59,10 +59,12 @@ export function jsonMembershipCommands(): JsonCommandTable {
       }),
       ({ asks, hours, uses }, context) => {
         const until = hours === 0 ? 0 : Math.round(Date.now() + hours * HOUR_MS);
-        const invite = context.peer.membership
-          .makeInvite({ uses, until, asks })
-          .then((made) => (made.ok ? ok(withUrl(made.value)) : made));
-        return replyWith('invite', invite, context);
+        return new Promise((onQueued) => {
+          const invite = context.peer.membership
+            .makeInvite({ uses, until, asks }, onQueued)
+            .then((made) => (made.ok ? ok(withUrl(made.value)) : made));
+          void replyWith('invite', invite, context).then(onQueued);
+        });
       },
     ),
     invites: fieldlessCommand(({ events, peer, correlationId }) =>
