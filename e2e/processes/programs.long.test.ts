@@ -87,8 +87,8 @@ test('a program keeps its --vote until --no-vote, and then hands over', async ()
   program = start(2, '--no-vote');
   await hasVoters(ada, 1);
   await program.kill();
-  await commit(ada, 'I lead');
-  expect(ada.texts()).toEqual(['I lead', 'Anybody there?', 'I lead']);
+  await commit(ada, 'Now I do');
+  expect(ada.texts()).toEqual(['I lead', 'Anybody there?', 'Now I do']);
 });
 
 test('a program that founds a group numbers its messages until a computer has joined', async () => {
@@ -166,7 +166,7 @@ test('send keeps a message that nobody has, and gives back the vote of a killed 
 });
 
 test('send outlasts the peer that has stored its message', async () => {
-  const { ada, program, run, start } = await adaAndProgram();
+  const { ada, program, run, start } = await adaAndProgram('--vote');
   await quit(ada);
   const sending = run(1, ['send', 'once']);
   await expect.poll(() => textsOf(program)).toEqual(['once']);

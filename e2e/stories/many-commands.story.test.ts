@@ -198,7 +198,7 @@ test.each<[string, 'one' | 'each', () => object, (message: string, n: number) =>
     for (let round = 0; round < ROUNDS; round++) {
       const counted = countWork(run);
       for (let n = round * SIZE; n < (round + 1) * SIZE; n++)
-        await group.commit(2, commandFor(targets[n % length].message, n));
+        await group.commit(2, commandFor(targets.at(-1 - (n % length)).message, n));
       costs.push(counted());
     }
     expect(costs.at(-1)).toBeLessThan(1.3 * costs[0]);
