@@ -114,7 +114,10 @@ export class MembershipCommands {
   }
 
   /** Resolves once the invite's record is durable, or with the rejection. `onQueued` is called once the record has its place in the outbox. */
-  async makeInvite(terms: InviteTerms, onQueued?: () => void): Promise<Result<InviteView, PeerError>> {
+  async makeInvite(
+    terms: InviteTerms,
+    onQueued?: () => void,
+  ): Promise<Result<InviteView, PeerError>> {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
     if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
