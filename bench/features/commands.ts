@@ -47,7 +47,7 @@ interface Place {
 }
 
 interface Row {
-  readonly make: (place: Place) => { readonly cmd: string };
+  readonly make: (place: Place) => Readonly<Record<string, unknown>> & { readonly cmd: string };
   readonly note?: string;
   /** What the commands name: all of them `one` message, or `each` another. Without `spread` both are measured. */
   readonly target?: keyof typeof TARGETS;
@@ -58,10 +58,7 @@ interface Row {
 }
 
 const on = (n: number): boolean => n % 2 === 0;
-const row = <Command extends { readonly cmd: string }>(
-  make: (place: Place) => Command,
-  more: Omit<Row, 'make'> = {},
-): Row => ({ make, ...more });
+const row = (make: Row['make'], more: Omit<Row, 'make'> = {}): Row => ({ make, ...more });
 
 const [text, poll, event, series] = [
   { target: 'text' },

@@ -75,7 +75,7 @@ async function sendCopy(
     }
     const content = concatParts(original, parts);
     for (let at = 0; at < content.size; at += FILE_CHUNK_BYTES) {
-      if (peer.rejectsCommands) return err(CLOSED_BEFORE_STORED);
+      if (peer.outbox.rejectsCommands) return err(CLOSED_BEFORE_STORED);
       if (!(await fileImport.add(await readRange(content, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }
     return probe(content);

@@ -181,8 +181,10 @@ export class SlashCommands {
   constructor(
     { isInteractive, print }: Screen,
     headless: HeadlessActions,
-    transcript: TerminalTranscript,
-    lists: TerminalListsAndTopics,
+    {
+      lists,
+      transcript,
+    }: { readonly lists: TerminalListsAndTopics; readonly transcript: TerminalTranscript },
     queue: CommandQueue,
   ) {
     this.#queue = queue;

@@ -46,7 +46,12 @@ export class TerminalInterface implements HeadlessInterface {
     const lists = new TerminalListsAndTopics((key) => this.#names.ofKey(key));
     this.#print = print;
     this.#transcript = new TerminalTranscript(screen, () => headless.peer(), this.#names, lists);
-    this.#commands = new SlashCommands(screen, headless, this.#transcript, lists, queue);
+    this.#commands = new SlashCommands(
+      screen,
+      headless,
+      { lists, transcript: this.#transcript },
+      queue,
+    );
     this.backlog = () => queue.backlog();
     this.#notices = new StatusNotices(print, this.#names);
     this.#terminal = terminal;

@@ -154,7 +154,7 @@ interface PublicParts extends Pick<
     | 'setHidden'
     | 'setOptedOut'
   >;
-  readonly outbox: Only<'outbox', 'once'>;
+  readonly outbox: Only<'outbox', 'once' | 'rejectsCommands'>;
   readonly pushSender: Only<'pushSender', 'notifyDirect'>;
   readonly reach: Only<
     'reach',
@@ -247,11 +247,6 @@ function publicApiOf(parts: AssembledPeer) {
     /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
     get notYetDurableCount(): number {
       return parts.outbox.notYetDurableCount;
-    },
-
-    /** True once the peer is stopping, closed or read-only. */
-    get rejectsCommands(): boolean {
-      return parts.lifecycle.rejectsCommands;
     },
 
     /** What the user has done that neither a relay nor another device has yet. A change causes a `debt` event. */

@@ -90,6 +90,11 @@ export class Outbox {
     return this.#unwrittenReceipts.splice(0);
   }
 
+  /** True once the peer is leaving or closed. */
+  get rejectsCommands(): boolean {
+    return this.#owner.rejectsCommands();
+  }
+
   /** Requests that are not durable yet. */
   get notYetDurableCount(): number {
     return this.#submitted.size + this.#queue.length;
