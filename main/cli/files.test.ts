@@ -27,7 +27,11 @@ async function send(bytes: Uint8Array | string, options = {}) {
     end: async () => 'digest',
   };
   const files = { hasRoom: async () => true, startImport: async () => intake };
-  const peer = { files, messages: { sendFile: (file: unknown) => steps.push(file) } };
+  const peer = {
+    outbox: { rejectsCommands: false },
+    files,
+    messages: { sendFile: (file: unknown) => steps.push(file) },
+  };
   const said = { text: '', onWarning: () => steps.push('warned'), ...options };
   const outcome = await sendFileAt(peer as unknown as Peer, path, said);
   return { outcome, steps, bytes: Buffer.concat(pieces) };
@@ -79,7 +83,10 @@ test('a failed copy is reported as an error and does not end the process', async
   const path = join(folder, 'file');
   writeFileSync(path, 'photo');
   const take = (): Promise<never> => Promise.reject(new Error('EROFS'));
-  const peer = { files: { hasRoom: () => Promise.resolve(true), take } } as unknown as Peer;
+  const peer = {
+    outbox: { rejectsCommands: false },
+    files: { hasRoom: () => Promise.resolve(true), take },
+  } as unknown as Peer;
   const sent = await sendFileAt(peer, path, { text: '' });
   expect(sent).toMatchObject({ ok: false, error: { code: 'BAD_COMMAND' } });
 });
@@ -90,7 +97,10 @@ test.runIf(has('Linux or macOS'))('rejects an oversized file before copying it',
   writeFileSync(path, '');
   truncateSync(path, FILE_BYTES_MAX + 1);
   const take = vi.fn(() => Promise.resolve(null));
-  const peer = { files: { hasRoom: () => Promise.resolve(true), take } } as unknown as Peer;
+  const peer = {
+    outbox: { rejectsCommands: false },
+    files: { hasRoom: () => Promise.resolve(true), take },
+  } as unknown as Peer;
   const sent = await sendFileAt(peer, path, { text: '' });
   expect(sent).toMatchObject({
     ok: false,
