@@ -41,13 +41,13 @@ async function openClub() {
   return club;
 }
 
-async function phoneWithKeychain({ hasPrf = true, isSynced = true } = {}) {
+async function phoneWithKeychain({ hasPrf = true, isEligible = true, isSynced = isEligible } = {}) {
   const phone = await openPhone(launcher);
   const session = await phone.page.context().newCDPSession(phone.page);
   await session.send('WebAuthn.enable');
   const options = { protocol: 'ctap2', ctap2Version: 'ctap2_1', transport: 'internal' } as const;
   const verifies = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
-  const backup = { defaultBackupEligibility: isSynced, defaultBackupState: isSynced };
+  const backup = { defaultBackupEligibility: isEligible, defaultBackupState: isSynced };
   const keychain = await session.send('WebAuthn.addVirtualAuthenticator', {
     options: { ...options, ...verifies, ...backup, hasPrf },
   });
@@ -212,9 +212,18 @@ test(
   },
 );
 
-test('a passkey that stays on its phone leads to the file, and a second one replaces none', async () => {
+test('a passkey that the keychain has not backed up yet is not “on”', async () => {
   const club = await openClub();
   const phone = await phoneWithKeychain({ isSynced: false });
+  await joinUntilCard(phone, (await club.server.ask({ cmd: 'invite' })).url, 'Dan');
+  await phone.press(texts.turnOn);
+  await reads(phone, texts.states.unsynced);
+  await phone.app.saveScreenshots('passkey-unsynced');
+});
+
+test('a passkey that stays on its phone leads to the file, and a second one replaces none', async () => {
+  const club = await openClub();
+  const phone = await phoneWithKeychain({ isEligible: false });
   await joinUntilCard(phone, (await club.server.ask({ cmd: 'invite' })).url, 'Dan');
   await phone.press(texts.turnOn);
   await reads(phone, texts.states.bound);

@@ -183,6 +183,24 @@ test('a second passkey leaves the first valid, and is not “on” if it stays o
   expect(states).toEqual(['on', 'bound', 'bound']);
 });
 
+test('a passkey is not “on” until the keychain has backed it up', async () => {
+  const scene = await openScene();
+  const fresh = { output: new Uint8Array(32).fill(8), isBackupEligible: true, isBackedUp: false };
+  const state = async () => (await viewOn(scene, 'Ben')).recovery.passkey.state;
+  await scene.visit('Ben', (visit) => visit.ask('setUpPasskey', fresh));
+  expect(await state()).toBe('unsynced');
+  await scene.visit('Ben', (visit) => visit.ask('checkPasskey', { ...fresh, isBackedUp: true }));
+  expect(await state()).toBe('on');
+});
+
+test('a passkey is not “on” until the server has its file', async () => {
+  const scene = await openScene();
+  const fresh = { output: new Uint8Array(32).fill(8), isBackupEligible: true, isBackedUp: true };
+  await scene.club.server.stop();
+  await scene.visit('Ben', (visit) => visit.ask('setUpPasskey', fresh));
+  expect((await viewOn(scene, 'Ben')).recovery.passkey.state).toBe('saving');
+});
+
 /** The names of the groups that the window selects, while `tap` and what follows it run. */
 function shownAfter(scene: Scene, name: string, tap: (visit: Visit) => Promise<unknown>) {
   return on(scene, name, async (visit) => {

@@ -26,9 +26,10 @@ export const PRF_BYTES = 32;
 export interface PasskeyView {
   /**
    * It is `saving` until the club server has returned the current file. Then WebAuthn's flag “backup eligible” decides: it is `on` with
-   * the flag, `bound` without it, and `unchecked` if an earlier version has made the passkey and not stored the flag.
+   * the flag, `bound` without it, and `unchecked` if an earlier version has made the passkey and not stored the flag. With the flag it
+   * is `unsynced` if the flag “backed up” was off when the passkey was last used.
    */
-  readonly state: 'off' | 'saving' | 'on' | 'bound' | 'unchecked';
+  readonly state: 'off' | 'saving' | 'on' | 'bound' | 'unchecked' | 'unsynced';
   /** The names of the groups that the stored file doesn't open. */
   readonly misses?: readonly string[];
   /** The user's name in the server's group. */

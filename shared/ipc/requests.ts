@@ -358,7 +358,11 @@ const prfOutput = v.pipe(
   bytes(PRF_BYTES),
   v.check(({ length }) => length === PRF_BYTES),
 );
-const usedPasskey = { output: prfOutput, isBackupEligible: v.boolean() };
+const usedPasskey = {
+  output: prfOutput,
+  isBackupEligible: v.boolean(),
+  isBackedUp: v.optional(v.boolean()),
+};
 
 /** The recovery file; handled by main/user/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
@@ -393,7 +397,7 @@ export const RECOVERY_REQUESTS = {
   ),
   /** Begins to keep a recovery file for a new passkey on the page's club server. Progress shows in `RecoveryView.passkey`. */
   setUpPasskey: appRequest('awaited', usedPasskey, orError<null>),
-  /** Stores the flag of this device's passkey. Any other passkey is refused. */
+  /** Stores the flags of this device's passkey. Any other passkey is refused. */
   checkPasskey: appRequest('awaited', usedPasskey, orError<null>),
   /** Revokes the invites of this device's passkey. */
   endPasskey: appRequest('awaited', {}, orError<null>),

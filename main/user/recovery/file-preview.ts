@@ -28,6 +28,7 @@ export type RecoverySource =
       readonly output: Uint8Array;
       readonly origin: string | undefined;
       readonly isBackupEligible?: boolean;
+      readonly isBackedUp?: boolean | undefined;
       readonly isCrossPlatform?: boolean | undefined;
     };
 
@@ -44,9 +45,12 @@ export async function unlockRecoveryFile(
   if (source.origin === undefined) return notReady(problems.noClub);
   const { openPasskeyFile } = await import('./passkey-file.ts');
   const content = await openPasskeyFile(source.output, source.origin);
-  const { isBackupEligible, isCrossPlatform = false } = source;
+  const { isBackedUp, isBackupEligible, isCrossPlatform = false } = source;
   if (content.ok)
-    return ok({ ...content.value, passkey: { ...content.value.passkey, isBackupEligible } });
+    return ok({
+      ...content.value,
+      passkey: { ...content.value.passkey, isBackedUp, isBackupEligible },
+    });
   // iOS 18.0 to 18.3 gives another PRF output through a QR code, and so another file's id.
   const mayBeWrongOutput = content.error === 'missing' && isCrossPlatform;
   return notReady(problems[mayBeWrongOutput ? 'missingByCode' : content.error]);

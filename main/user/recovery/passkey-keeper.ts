@@ -34,7 +34,7 @@ export class PasskeyKeeper {
 
   /** Stores the intent. A device keeps one passkey's file, so this ends its earlier one. Those of the user's other devices stay. */
   async begin(
-    { isBackupEligible, output }: Args<'setUpPasskey'>,
+    { isBackedUp, isBackupEligible, output }: Args<'setUpPasskey'>,
     all: readonly ActiveMembership[],
   ): Promise<Result<null, PeerError>> {
     const { homeServer, recoveryStore } = this.#deps;
@@ -44,11 +44,15 @@ export class PasskeyKeeper {
     const box = x25519PublicKeyOf(bytesOfHex(secret));
     if (box === recoveryStore.data.passkeyFile?.box) return ok(null);
     const file = { madeAt: wallNow(), box, groups: {} };
-    return recoveryStore.replacePasskey({ ...file, passkey: { ...passkey, isBackupEligible } });
+    return recoveryStore.replacePasskey({
+      ...file,
+      passkey: { ...passkey, isBackedUp, isBackupEligible },
+    });
   }
 
   /** The same output also proves that the keychain still has the passkey: earlier versions let a second one replace it. */
   async check({
+    isBackedUp,
     isBackupEligible,
     output,
   }: Args<'checkPasskey'>): Promise<Result<null, PeerError>> {
@@ -58,6 +62,7 @@ export class PasskeyKeeper {
       return notReady(t.recovery.passkey.problems.another);
     return recoveryStore.transactDurably(() => {
       passkey.isBackupEligible = isBackupEligible;
+      passkey.isBackedUp = isBackedUp;
       return null;
     });
   }

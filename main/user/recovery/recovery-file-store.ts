@@ -59,6 +59,8 @@ const passkey = v.object({
   isTakenOver: v.optional(v.boolean()),
   /** WebAuthn's flag BE, which never changes. Earlier versions did not store it. */
   isBackupEligible: v.optional(v.boolean()),
+  /** WebAuthn's flag BS at the last use: the keychain has a copy off this device. Earlier versions did not store it. */
+  isBackedUp: v.optional(v.boolean()),
 });
 
 const passkeyFile = v.object({ ...file.entries, passkey });

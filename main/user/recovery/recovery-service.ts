@@ -321,7 +321,8 @@ export class RecoveryService {
     const missed = all.filter(({ origin }) => !restorable.has(origin));
     const misses = missed.map(({ session }) => session.card().name).sort();
     if (passkey.isBackupEligible === undefined) return { userName, state: 'unchecked', misses };
-    return { userName, state: passkey.isBackupEligible ? 'on' : 'bound', misses };
+    if (!passkey.isBackupEligible) return { userName, state: 'bound', misses };
+    return { userName, state: passkey.isBackedUp === false ? 'unsynced' : 'on', misses };
   }
 
   #updateView(): void {

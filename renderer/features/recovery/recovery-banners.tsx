@@ -140,7 +140,7 @@ function RecoveryHint(props: {
       {problem ?? (state === 'off' ? text : passkey.states[state])}{' '}
       {state === 'off' && (usesPasskey ? link(passkey.turnOn, ask(make)) : makeFile)}
       {state === 'bound' && makeFile}
-      {state === 'unchecked' && (
+      {(state === 'unchecked' || state === 'unsynced') && (
         <span className="recovery-buttons">
           {link(passkey.check, ask(check))}
           {problem !== null && link(passkey.turnOff, () => end())}

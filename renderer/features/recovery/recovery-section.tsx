@@ -36,7 +36,9 @@ function PasskeySection() {
       <p role="status">{texts.states[state]}</p>
       {misses.length > 0 && <p className="field-hint">{texts.misses(misses.map(sanitizeLine))}</p>}
       <div className="recovery-buttons">
-        {state === 'unchecked' && <Button onClick={check}>{texts.check}</Button>}
+        {(state === 'unchecked' || state === 'unsynced') && (
+          <Button onClick={check}>{texts.check}</Button>
+        )}
         <Button onClick={state === 'off' ? make : () => end(noteDismissal)}>
           {state === 'off' ? texts.turnOn : texts.turnOff}
         </Button>

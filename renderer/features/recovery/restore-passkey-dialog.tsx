@@ -30,8 +30,14 @@ export function RestorePasskeyDialog({ onClose }: { readonly onClose: () => void
   const ask = useEffectEvent(() => void run(unlock, setUnlocked));
   useEffect(() => ask(), []);
 
-  const restore = ({ isBackupEligible, output }: Unlocked, retiresOthers: boolean): void =>
-    void run(() => restoreFromPasskey({ isBackupEligible, output, retiresOthers }), onClose);
+  const restore = (
+    { isBackedUp, isBackupEligible, output }: Unlocked,
+    retiresOthers: boolean,
+  ): void =>
+    void run(
+      () => restoreFromPasskey({ isBackedUp, isBackupEligible, output, retiresOthers }),
+      onClose,
+    );
   const texts = t.recovery.passkey;
   return (
     <Dialog title={texts.comeBack} onClose={onClose}>

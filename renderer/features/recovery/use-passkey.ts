@@ -21,8 +21,8 @@ export function usePasskey() {
       : webauthn.readPasskey());
     setUnsupported(!used.ok && used.error.kind === 'unsupported');
     if (!used.ok) return used;
-    const { isBackupEligible, output } = used.value;
-    return actions[request]({ isBackupEligible, output });
+    const { isBackedUp, isBackupEligible, output } = used.value;
+    return actions[request]({ isBackedUp, isBackupEligible, output });
   }
 
   return {

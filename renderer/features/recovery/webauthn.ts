@@ -12,12 +12,14 @@ const extensions = { prf: { eval: { first: encode('lockstep recovery') } } };
 /** In the authenticator data, the flags follow the hash of the relying party's id. */
 const FLAGS_AT = 32;
 const BACKUP_ELIGIBLE = 1 << 3;
+const BACKED_UP = 1 << 4;
 /** What the specification recommends. */
 const USER_HANDLE_BYTES = 64;
 
 export interface UsedPasskey {
   readonly output: Uint8Array;
   readonly isBackupEligible: boolean;
+  readonly isBackedUp: boolean;
   /** Another device has answered: a phone by QR code, or a security key. */
   readonly isCrossPlatform: boolean;
 }
@@ -56,7 +58,12 @@ function outputOf(answer: Credential | null): Output {
   const flags = flagsOf(credential);
   if (output.length !== PRF_BYTES || flags === undefined) return failure('unsupported');
   const isCrossPlatform = credential.authenticatorAttachment === 'cross-platform';
-  return ok({ output, isBackupEligible: (flags & BACKUP_ELIGIBLE) !== 0, isCrossPlatform });
+  return ok({
+    output,
+    isBackupEligible: (flags & BACKUP_ELIGIBLE) !== 0,
+    isBackedUp: (flags & BACKED_UP) !== 0,
+    isCrossPlatform,
+  });
 }
 
 /** Without an id, the user picks one of the site's passkeys. */

@@ -94,6 +94,8 @@ export const recovery = {
         bound:
           'Dein Passkey wird nicht gesichert und bleibt auf dem Gerät, das ihn erstellt hat. Er hilft, wenn dieser Browser alles vergisst, aber nicht, wenn du das Gerät verlierst.',
         unchecked: 'Prüfe einmal, ob dich dein Passkey auch auf einem neuen Handy zurückbringt.',
+        unsynced:
+          'Dein Passkey ist noch nicht gesichert und bringt dich auf einem neuen Handy nicht zurück. Schalte die Synchronisierung deiner Passkeys ein und prüfe ihn dann.',
       },
       check: 'Prüfen',
       misses: (groups: readonly string[]) => `Zurzeit öffnet er ${and(groups)} nicht.`,

@@ -88,6 +88,8 @@ export const recovery = {
         bound:
           'Your passkey is not backed up, and stays on the device that made it. It helps if this browser forgets, but not if you lose that device.',
         unchecked: 'Check once that your passkey would also bring you back on a new phone.',
+        unsynced:
+          'Your passkey is not backed up yet, so it would not bring you back on a new phone. Switch on the sync of your passkeys, then check it.',
       },
       check: 'Check it',
       misses: (groups: readonly string[]) => `At present it does not open ${and(groups)}.`,
