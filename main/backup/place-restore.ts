@@ -35,8 +35,13 @@ export function groupsToAdd(
   { groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>,
   damaged: readonly GroupRef[],
 ): readonly GroupSettings[] {
-  return backup.groups.filter(({ origin, ref }) => {
-    const kept = groups.filter((here) => here.origin !== origin || !damaged.includes(here.ref));
+  return backup.groups.filter(({ leaving, origin, ref }) => {
+    // A membership that the user was leaving must not replace one that she has begun since.
+    const replaces = (here: GroupSettings): boolean =>
+      here.origin === origin &&
+      damaged.includes(here.ref) &&
+      (leaving === undefined || here.ref === ref);
+    const kept = groups.filter((here) => !replaces(here));
     const isRefTaken = refsOf({ groups: kept, joins }).has(ref.toLowerCase());
     return !isRefTaken && !kept.some((here) => here.origin === origin);
   });

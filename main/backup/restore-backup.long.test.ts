@@ -101,6 +101,23 @@ test('an unused app gets all groups, files and settings, marked as a backup', as
   expect(await restoreBackupFile({ ...task, root })).toEqual(err({ kind: 'nothing-new' }));
 });
 
+test.each([
+  ['an unused app', newFolder],
+  ['an app with groups', usedRoot],
+])('%s goes on with a leave that waited when the backup was made', async (_, makeRoot) => {
+  const [from, root, file] = [newFolder(), makeRoot(), join(newFolder(), 'backup')];
+  addGroup(from, 'choir', 'aa', []);
+  addGroup(from, 'band', 'cc', []);
+  const job = { kind: 'leaving', ref: 'choir', mode: 'depart-as-person', stage: 'announcing' };
+  stageText(from, 'jobs', JSON.stringify({ jobs: [job] }));
+  openSettingsStore(from, logger);
+  expect(await writeBackupFile({ ...task, file, root: from })).toEqual(ok([]));
+  await restoreBackupFile({ ...task, file, root });
+  completeRestore(root, logger);
+  openSettingsStore(root, logger);
+  expect(JSON.parse(backupFilesOf(root).get('groups/jobs.json') ?? '{}')).toEqual({ jobs: [job] });
+});
+
 test('an app with only an unfinished join gets the linked devices too, and keeps the join', async () => {
   const root = newFolder();
   const profile = { id: null, name: 'Ada', host: '127.0.0.1', port: 6001 };

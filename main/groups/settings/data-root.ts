@@ -7,7 +7,7 @@ import type { Logger } from '../../util/logger.ts';
 import { nextSetAsidePath, setAsidePaths } from '../../util/state-file.ts';
 import type { StateWriter } from '../../util/state-writer.ts';
 import { recordDamage, warnOfDamage } from '../store/losses.ts';
-import { UserStore } from '../store/user-store.ts';
+import { textOf, UserStore } from '../store/user-store.ts';
 import { BESIDE_STORE, COPY_FILE, copyTextOf, GroupListCopy } from './group-list-copy.ts';
 import {
   OldFiles,
@@ -139,6 +139,12 @@ export function readSettings(root: string): {
 } {
   const { store, tables } = load(root, QUIET, null);
   return { content: tables.content(), warnings: store.damage.warnings };
+}
+
+/** The jobs of a data root or an unpacked backup, unchecked. Reads like {@link readSettings}. */
+export function readJobs(root: string): readonly unknown[] {
+  const { store } = load(root, QUIET, null);
+  return [...store.cells('jobs').values()].map((cell) => parseJson(textOf(cell)));
 }
 
 /** Makes the next start replace all settings by these. Throws a failure. */

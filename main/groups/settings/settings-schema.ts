@@ -80,14 +80,14 @@ export const membershipSchema = v.object({
       isOwn: v.optional(v.literal(true)),
     }),
   ),
-  /** Only in old data, like `leaving`. */
+  /** Only in old data: see migrations/old-work.ts. */
   inCallSince: v.optional(number),
   closing: v.optional(closingSchema),
   /** The partner in a blocked chat has been told that the user has left it. */
   hasToldPartner: v.optional(v.boolean()),
   /** Nothing has to travel through this succeeded group any more. */
   isDrained: v.optional(v.boolean()),
-  /** Only in old data: see migrations/old-work.ts. */
+  /** Only in old data and in a restored backup: see migrations/old-work.ts. */
   leaving: v.optional(v.picklist(['depart', 'depart-as-person'])),
   /** Missing until a group of an old file has opened: public servers that it uses by then count as the user's yes. */
   asksForServers: v.optional(v.literal(true)),
