@@ -990,7 +990,7 @@ describe('groups', () => {
     const question = await screen.findByRole('dialog', { name: 'Leave Ben Okafor and Chiara?' });
     expect(asked(fake, 'leaveGroup')).toEqual([]);
     await userEvent.click(within(question).getByRole('button', { name: 'Leave' }));
-    expect(asked(fake, 'leaveGroup')).toEqual([{ group: 'here' }]);
+    expect(asked(fake, 'leaveGroup')).toEqual([{ group: 'here', wasOpen: true }]);
   });
 
   test.each([true, false])(

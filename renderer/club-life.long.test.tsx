@@ -109,7 +109,7 @@ describe('the only admin', () => {
     await press(t.leaving.leave);
     await expect
       .poll(() => asked('setAdmin', 'leaveGroup'))
-      .toMatchObject([{ args: { who: chiara, isAdmin: true } }, { name: 'leaveGroup' }]);
+      .toMatchObject([{ name: 'leaveGroup', args: { successor: chiara } }]);
   });
 
   test('of five people is asked for a second one, and can dismiss that', async () => {

@@ -97,16 +97,7 @@ test.runIf(has('root on Linux'))(
       expect(await page.evaluate('lockstep.getApp({}).then(({ groups }) => groups.length)')).toBe(
         1,
       );
-      // Not through the composer: the long draft may return to it at any moment, and would join the text.
-      const inGroup = (call: string): Promise<unknown> =>
-        page.evaluate(`lockstep.getApp({}).then(({ selected: group }) => lockstep.${call})`);
-      // On a slow device, `getApp` answers before the group is open, and the bridge refuses a text until then.
-      await expect
-        .poll(() => inGroup('getSnapshot({ group })'))
-        .toMatchObject({ phase: { kind: 'open' } });
-      expect(await inGroup("sendText({ group, text: 'afterwards', replyTo: null })")).toMatchObject(
-        { ok: true },
-      );
+      await phone.say('afterwards');
       const all = ['final', 'unsent', 'afterwards'];
       await expect.poll(() => shownTexts(phone)).toEqual(all);
       const back = await restart();

@@ -70,6 +70,11 @@ export class Leaving {
     });
   }
 
+  /** Whether the user is leaving this group already. */
+  has(ref: GroupRef): boolean {
+    return this.#jobFor(ref) !== undefined;
+  }
+
   /** For the user's tap, which is refused if it can't be stored. Without `stage`, nobody gets a note. Resolves once the data is deleted, or after a few seconds. */
   leaveByTap(session: GroupSession, terms: LeavingTerms): Promise<Outcome> {
     return this.#begin(session, terms, {});

@@ -12,12 +12,15 @@ import {
 } from '../../shared/ipc/requests.ts';
 import { relayUrlsOf } from '../../shared/mailbox/availability.ts';
 import { isClubServerLost } from '../../shared/mailbox/server-member.ts';
+import type { MessageId, PeerError, PersonKey } from '../../shared/model.ts';
 import { type Debt, weightiestOf } from '../../shared/status/debt.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { TapId } from '../../shared/taps.ts';
 import { lazy } from '../../shared/util/lazy.ts';
-import { ok } from '../../shared/util/result.ts';
+import { ok, type Result } from '../../shared/util/result.ts';
 import type { DraftListener } from '../groups/draft-manager/draft-manager.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
+import { runCommand } from '../groups/peer-handle/run-command.ts';
 import type { GroupSession } from '../groups/session/group-session.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep, wallNow } from '../util/clock.ts';
@@ -151,12 +154,23 @@ export class UserServices implements GroupListener, DraftListener {
     return (await this.#services.tryLoad())?.people.ownName;
   }
 
-  async leaveGroup({ group }: Args<'leaveGroup'>): Promise<ResponseTo<'leaveGroup'>> {
+  /** It bears being repeated: a membership that is being left has one job, and a new membership has a new ref. */
+  async leaveGroup({
+    group,
+    successor,
+    tap,
+    wasOpen,
+  }: Args<'leaveGroup'>): Promise<ResponseTo<'leaveGroup'>> {
     const session = this.#deps.manager.get(group);
+    if (session === null || this.leaving.has(group)) return ok(null);
+    if (successor !== undefined) {
+      const appointed = await appoint(session, successor, tap);
+      if (!appointed.ok) return appointed;
+    }
     // The dialog says what a group loses that can't be opened.
-    const isOpen = session?.phase.kind === 'open';
-    const terms = isOpen ? ({ stage: 'announcing' } as const) : { isProofWaived: true };
-    return session === null ? ok(null) : this.leaving.leaveByTap(session, terms);
+    const needsProof = wasOpen === true || session.phase.kind === 'open';
+    const terms = needsProof ? ({ stage: 'announcing' } as const) : { isProofWaived: true };
+    return this.leaving.leaveByTap(session, terms);
   }
 
   async giveUpLeftGroup({ ref }: Args<'giveUpLeftGroup'>): Promise<null> {
@@ -258,6 +272,18 @@ export class UserServices implements GroupListener, DraftListener {
     const closing = [this.calls.close() ?? [], this.devices.loaded?.close() ?? []].flat();
     return closing.length === 0 ? undefined : Promise.all(closing).then(() => undefined);
   }
+}
+
+async function appoint(
+  session: GroupSession,
+  who: PersonKey,
+  tap?: TapId,
+): Promise<Result<MessageId, PeerError>> {
+  return session.opener.betweenRestarts(() =>
+    runCommand(session.openGroup?.peerHandle ?? null, ({ membership, outbox }) =>
+      outbox.once(tap, () => membership.setAdmin({ who, isAdmin: true, tap })),
+    ),
+  );
 }
 
 /** Null unless one of the view's lists has something to show. */

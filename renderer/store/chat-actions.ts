@@ -9,7 +9,7 @@ import type { IpcRequests } from './requests.ts';
 import type { DialogState, GroupListSearchState, GroupProposal } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
-import type { ShownText } from './conversation/rows.ts';
+import type { ForwardingActions } from './conversation/forwarding.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';
 
 /** A final row. With its `id` comes all that is known of its place. */
@@ -23,16 +23,18 @@ export interface RowAddress {
 
 export interface ChatActions
   extends
-    Omit<IpcRequests, keyof PlaceActions | 'editMessage' | 'sendText'>,
+    Omit<
+      IpcRequests,
+      keyof PlaceActions | 'editMessage' | 'forwardFile' | 'forwardText' | 'sendText'
+    >,
     PlaceActions,
     ComposerActions,
+    ForwardingActions,
     SelectionActions,
     DraftAttachmentActions,
     AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly ensureFileState: (messageId: MessageId) => void;
-  /** Opens the forward dialog. A picture is forwarded with its whole album. */
-  readonly forwardMessage: (message: ShownText) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
   readonly ensureMessageLoaded: (messageId: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */

@@ -68,14 +68,14 @@ export function createChatStore(
   const stopReadReports = reportReadMark(requests, store);
   const drafts: Drafts = new Drafts(journal, store);
   const stopDrafts = drafts.start();
-  const switcher = new PlaceSwitcher({ bridge, drafts, feed, journal, requests, store });
-  const navigation = createNavigation(bridge, store, switcher.actions);
   const files = new DraftAttachments({ drafts, journal, order: sendOrder, requests, store });
+  const switcher = new PlaceSwitcher({ bridge, drafts, feed, files, journal, requests, store });
+  const navigation = createNavigation(bridge, store, switcher.actions);
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,
     ...createActions(requests, store),
-    forwardMessage: createForwarding(requests, store),
+    ...createForwarding(requests, journal, store),
     ...switcher.actions,
     ...navigation.actions,
     ...createSelectionActions(store),

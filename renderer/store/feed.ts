@@ -1,7 +1,7 @@
 /** Feeds IPC events into the store, and decides when to request a snapshot. reducer.ts interprets the events. */
 import type { AppView, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
-import type { OpenJournal } from './open-journal.ts';
+import type { LoadedSnapshot, OpenJournal } from './open-journal.ts';
 import { draftArgsOf, type Place, placeIn, shownPlace } from './composer/place.ts';
 import type { ChatEvent } from './reducer.ts';
 import { describeFailure } from './requests.ts';
@@ -90,8 +90,14 @@ export function createFeed(
       buffered = null;
       for (const event of events) handleEvent(event);
     };
+    const onLoaded = ({ staleDrafts, ...loaded }: LoadedSnapshot & { app: AppView }): void => {
+      settle({ kind: 'snapshot-loaded', ...loaded, hasStaleDrafts: staleDrafts !== undefined });
+      void staleDrafts?.then(
+        () => isLatest() && store.getState().storedDrafts === null && refresh(),
+      );
+    };
     const load = (): void =>
-      void loadSnapshot(bridge, getSnapshot).then(settle, (error: unknown) =>
+      void loadSnapshot(bridge, getSnapshot).then(onLoaded, (error: unknown) =>
         settle({ kind: 'snapshot-failed', message: describeFailure(error) }),
       );
     if (selecting === undefined) load();
@@ -120,8 +126,8 @@ export function createFeed(
 async function loadSnapshot(
   bridge: LockstepBridge,
   getSnapshot: OpenJournal['getSnapshot'],
-): Promise<ChatEvent> {
+): Promise<LoadedSnapshot & { readonly app: AppView }> {
   const app = await bridge.getApp({});
-  const snapshot = app.selected === null ? null : await getSnapshot(app, app.selected);
-  return { kind: 'snapshot-loaded', app, snapshot };
+  if (app.selected === null) return { app, snapshot: null };
+  return { app, ...(await getSnapshot(app, app.selected)) };
 }

@@ -10,10 +10,16 @@ import { TapJournal, type TextOrder } from './tap-journal.ts';
 /** How long a snapshot waits for its group's replay, since all other groups' events wait behind it. */
 const REPLAY_WAIT_MS = 3_000;
 
+export interface LoadedSnapshot {
+  readonly snapshot: GroupSnapshot | null;
+  /** Present if a journalled request may have changed the drafts before or after they were read. Resolves when they can be read again. */
+  readonly staleDrafts?: Promise<unknown>;
+}
+
 export interface OpenJournal {
   readonly journal: TapJournal;
-  /** Loads a group's snapshot once its taps are replayed, so that its draft is true. A refused tap's reason is its warning. */
-  readonly getSnapshot: (app: AppView, group: GroupRef) => Promise<GroupSnapshot | null>;
+  /** Loads a group's snapshot once its taps are replayed, or have taken too long. A refused tap's reason is its warning. */
+  readonly getSnapshot: (app: AppView, group: GroupRef) => Promise<LoadedSnapshot>;
 }
 
 /** Replays the journal. It needs no closing, since it only subscribes to `store`. */
@@ -30,20 +36,29 @@ export function openJournal(
   });
   const refusals = new Map<GroupRef, PeerError>();
 
-  async function getSnapshot(app: AppView, group: GroupRef): Promise<GroupSnapshot | null> {
+  async function getSnapshot(app: AppView, group: GroupRef): Promise<LoadedSnapshot> {
     const replayed = journal.whenReplayed(group);
     // The replay waits for a group that is opening, which shows no draft.
     const isOpening = app.groups.some(({ phase, ref }) => ref === group && phase === 'opening');
     if (replayed !== undefined && !isOpening) await waitAtMost(replayed, REPLAY_WAIT_MS);
+    const areDraftsCurrent = journal.watchDrafts(group);
     const snapshot = await bridge.getSnapshot({ group });
-    if (replayed === undefined || snapshot === null || snapshot.phase.kind === 'opening')
-      return snapshot;
+    if (snapshot === null || snapshot.phase.kind === 'opening') return { snapshot };
     // It has opened just now.
-    if (isOpening) return getSnapshot({ ...app, groups: [] }, group);
-    return { ...snapshot, warning: snapshot.warning ?? refusals.get(group) ?? null };
+    if (replayed !== undefined && isOpening) return getSnapshot({ ...app, groups: [] }, group);
+    return {
+      snapshot: { ...snapshot, warning: snapshot.warning ?? refusals.get(group) ?? null },
+      ...(!areDraftsCurrent() && {
+        staleDrafts: Promise.resolve(journal.whenDraftsSettled(group)),
+      }),
+    };
   }
 
-  journal.replay((group, error) => refusals.set(group, error));
+  journal.replay((group, error) => {
+    refusals.set(group, error);
+    // The group's snapshot may not have waited for this answer.
+    if (store.getState().app.selected === group) store.setFields({ warning: error });
+  });
   store.subscribe(({ app, warning }, before) => {
     if (warning === null && before.warning === refusals.get(before.app.selected ?? ''))
       refusals.delete(before.app.selected ?? '');

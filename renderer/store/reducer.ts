@@ -58,6 +58,8 @@ export type ChatEvent =
       readonly app: AppView;
       /** The selected group's snapshot; null if no group is selected. */
       readonly snapshot: GroupSnapshot | null;
+      /** The snapshot's drafts may have a text that was sent, or lack one that has returned. */
+      readonly hasStaleDrafts?: boolean;
     }
   /** Null stands for the start screen. */
   | { readonly kind: 'place-chosen'; readonly place: Place | null }
@@ -364,6 +366,9 @@ function applySnapshot(
   const isSameGroup = state.app.selected === app.selected;
   const isSamePlace = isSameGroup && state.conversation.topic === conversation.topic;
   const searchRequest = isSameGroup ? state.searchRequest : null;
+  const knownDrafts = isSamePlace ? state.storedDrafts : null;
+  const drafts =
+    incoming.hasStaleDrafts === true ? knownDrafts : { draft, draftTarget, threadDrafts };
   return {
     ...cleared,
     conversation,
@@ -383,10 +388,7 @@ function applySnapshot(
     threadRoot: isSamePlace ? state.threadRoot : null,
     soughtAnswer: isSamePlace ? state.soughtAnswer : null,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
-    storedDrafts:
-      phase.kind === 'open' || phase.kind === 'joining'
-        ? { draft, draftTarget, threadDrafts }
-        : null,
+    storedDrafts: phase.kind === 'open' || phase.kind === 'joining' ? drafts : null,
     windowKey: isSameGroup ? state.windowKey : (app.selected ?? ''),
   };
 }

@@ -68,7 +68,7 @@ test('an unknown or malformed entry costs only itself', () => {
   const good = { name: 'sendText', args: { ...HELLO, tap: 'good' } };
   const bad = [
     { name: 'later', args: HELLO },
-    { name: 'leaveGroup', args: { group: 'here' } },
+    { name: 'removeMember', args: { group: 'here' } },
     { name: 'react' },
     null,
   ];
@@ -132,7 +132,7 @@ function refuse(): never {
 test.each([
   ['missing', undefined],
   ['blocked', { read: refuse, write: refuse, flush: refuse }],
-  ['damaged', memory('[{"name":"leaveGroup","args":{"group":"here"}}]')],
+  ['damaged', memory('[{"name":"removeMember","args":{"group":"here"}}]')],
 ])('a tap is sent if the storage is %s', async (_, storage) => {
   const { asked, journal } = open(storage);
   expect(await journal.ask('sendText', HELLO)).toEqual(ok('id'));
@@ -208,3 +208,41 @@ test('the taps of a group end with the group', async () => {
   fake.change({ ...fake.answers.app, groups: [], selected: null });
   await expect.poll(storage.read).toBe('');
 });
+
+test('a leave that the worker has not got is repeated at the next start', async () => {
+  const storage = memory();
+  const { actions } = await openChat(storage, { leaveGroup: never });
+  void actions.leaveGroup({ group: 'here', wasOpen: true });
+  await Promise.resolve();
+  const { fake } = await openChat(storage);
+  expect(fake.requests).toContainEqual({ name: 'leaveGroup', args: { ...HERE, wasOpen: true } });
+});
+
+test.each([0, 1, 2])(
+  'forwards are stored in one write, and keep their order if the page closes after %i',
+  async (answered) => {
+    const storage = memory();
+    const arrived = [];
+    const arrive = async ({ text }) => arrived.push(text) && ok('id');
+    const untilCut = (args) => (arrived.length < answered ? arrive(args) : never());
+    const { actions } = await openChat(storage, { forwardText: untilCut, forwardFile: untilCut });
+    storage.write.mockClear();
+    const messages = [
+      { text: 'one', file: null, linkPreview: null },
+      { text: 'two', file: 'm2', linkPreview: null },
+      { text: 'three', file: null, linkPreview: null },
+    ];
+    void actions.forwardTo('lab', messages);
+    await expect.poll(() => entriesIn(storage)).toHaveLength(3 - answered);
+    expect(JSON.parse(storage.write.mock.calls[0][0])).toHaveLength(3);
+
+    const copy = Promise.withResolvers();
+    const forwardFile = (args) => copy.promise.then(() => arrive(args));
+    const next = await openChat(storage, { forwardText: arrive, forwardFile, sendText: arrive });
+    void next.actions.sendDraft({ group: 'lab' }, 'four');
+    await new Promise((resolve) => setImmediate(resolve));
+    copy.resolve();
+    await expect.poll(() => arrived).toEqual(['one', 'two', 'three', 'four']);
+    await expect.poll(storage.read).toBe('');
+  },
+);

@@ -51,12 +51,21 @@ export interface TapJournalDeps {
   readonly order?: TextOrder;
 }
 
+const DRAFT_REQUESTS: readonly RequestName[] = ['returnToDraft', 'saveDraft', 'saveDraftTarget'];
+
 export class TapJournal {
   readonly #deps: TapJournalDeps;
   #entries: readonly Entry[] = [];
   /** Each sends an entry that is not stored yet. */
   readonly #unsent: (() => void)[] = [];
   readonly #replays = new Map<GroupRef, Promise<unknown>>();
+  /** By group: the answer to the last entry of a series, until it has come. */
+  readonly #lastInSeries = new Map<GroupRef, Promise<unknown>>();
+  /** For each entry of a series that this run has made, all its entries. */
+  readonly #series = new WeakMap<Entry, readonly Entry[]>();
+  /** Present while a group has unanswered entries that may change its stored drafts. */
+  readonly #draftChanges = new Map<GroupRef, Promise<unknown>>();
+  readonly #draftChangeCounts = new Map<GroupRef, number>();
 
   constructor(deps: TapJournalDeps) {
     this.#deps = deps;
@@ -71,8 +80,12 @@ export class TapJournal {
     for (const entry of this.#entries) {
       const { group } = entry.args;
       const answered = this.#sendInTurn(entry);
+      if (group !== undefined && DRAFT_REQUESTS.includes(entry.name))
+        this.#trackDraftChange(group, answered);
       // A held text may wait long, and `TextOrder` reports its refusal.
       if (entry.after !== undefined || group === undefined) continue;
+      // No composer is told if a replayed text returns to its draft.
+      if (entry.ifRefused !== undefined) this.#trackDraftChange(group, answered);
       const done = answered.then((answer) => isRefusal(answer) && onRefused(group, answer.error));
       this.#replays.set(group, Promise.all([this.#replays.get(group), done]));
     }
@@ -95,25 +108,49 @@ export class TapJournal {
     return this.#replays.get(group);
   }
 
-  /**
-   * Sends any request, through the journal if its effect says so. A change of a draft is journalled while its group has other entries. So a
-   * tap is stored together with the end of the draft that it has consumed, and what the user types next is replayed after it.
-   */
+  /** Resolves once the entries so far that may change the group's stored drafts are answered; undefined if it has none. */
+  whenDraftsSettled(group: GroupRef): Promise<unknown> | undefined {
+    return this.#draftChanges.get(group);
+  }
+
+  /** Call it before reading a group's stored drafts, and its result afterwards. That says whether no entry can have changed them meanwhile. */
+  watchDrafts(group: GroupRef): () => boolean {
+    const wasSettled = !this.#draftChanges.has(group);
+    const count = this.#draftChangeCounts.get(group);
+    return () => wasSettled && count === this.#draftChangeCounts.get(group);
+  }
+
+  #trackDraftChange(group: GroupRef, answered: Promise<unknown>): void {
+    this.#draftChangeCounts.set(group, (this.#draftChangeCounts.get(group) ?? 0) + 1);
+    keepUntilDone(
+      this.#draftChanges,
+      group,
+      Promise.all([this.#draftChanges.get(group), answered]),
+    );
+  }
+
+  /** Sends any request, through the journal if {@link keeps} says so. */
   readonly ask: Ask = (name, args) => {
     const call = { name, args } as Call;
     if (call.name === 'sendText') return this.sendText(call.args, call.args);
-    const { effect } = REQUESTS[name];
-    const isTap =
-      effect === 'journalled' || (call.name === 'saveDraftFile' && call.args.sending !== undefined);
-    const followsTap =
-      effect === 'draft' &&
-      this.#entries.some((entry) => entry.args.group === (args as Entry['args']).group);
-    if (isTap || followsTap) return this.keep(call);
+    if (this.keeps(call)) return this.keep(call);
     this.#flush();
     return this.#deps.ask(name, args);
   };
 
-  /** The text waits for the batch of files `after`. If it is refused, it returns to the draft of this topic or thread. */
+  /**
+   * Whether a request must be journalled now. A change of a draft is journalled while its group has other entries. So a tap is stored
+   * together with the end of the draft that it has consumed, and what the user types next is replayed after it.
+   */
+  keeps(call: Call): boolean {
+    const { effect } = REQUESTS[call.name];
+    if (effect === 'journalled') return true;
+    if (call.name === 'saveDraftFile' && call.args.sending !== undefined) return true;
+    const { group } = call.args as Entry['args'];
+    return effect === 'draft' && this.#entries.some((entry) => entry.args.group === group);
+  }
+
+  /** The text waits for the batch of files `after`. If it is refused, it returns to the draft of this topic or thread. It keeps a given `tap`. */
   sendText(
     args: Args<'sendText'>,
     { thread, topic }: DraftScope = {},
@@ -126,7 +163,8 @@ export class TapJournal {
       ...(thread && { thread }),
     };
     return this.#add({
-      ...this.#withId({ name: 'sendText', args }),
+      name: 'sendText',
+      args: { ...args, tap: args.tap ?? this.#deps.newId() },
       ifRefused: this.#withId({ name: 'returnToDraft', args: draft }),
       ...(after !== undefined && { after }),
     }) as Promise<ResponseTo<'sendText'>>;
@@ -144,6 +182,18 @@ export class TapJournal {
     return this.#add(entry) as Promise<ResponseTo<Kept['name']>>;
   }
 
+  /**
+   * Journals requests of one group in one write, and sends each once the one before it is answered. The group's later texts wait for the
+   * last. A refusal drops the rest, whose answers are null. A replay sends all that are left, since no screen could offer them again.
+   */
+  keepInOrder<Kept extends Call>(
+    calls: readonly Kept[],
+  ): readonly Promise<ResponseTo<Kept['name']> | null>[] {
+    const entries = calls.map((call): Entry => ({ ...this.#withId(call), isInSeries: true }));
+    for (const entry of entries) this.#series.set(entry, entries);
+    return entries.map((entry) => this.#add(entry) as Promise<ResponseTo<Kept['name']> | null>);
+  }
+
   /** Drops the entries of a group that is deleted. */
   forget(group: GroupRef): void {
     this.#remove((entry) => entry.args.group === group);
@@ -156,7 +206,13 @@ export class TapJournal {
   #add(entry: Entry): Promise<unknown> {
     this.#entries = [...this.#entries, entry];
     queueMicrotask(() => this.#flush());
-    return new Promise((resolve) => void this.#unsent.push(() => resolve(this.#sendInTurn(entry))));
+    const answered = new Promise(
+      (resolve) => void this.#unsent.push(() => resolve(this.#sendInTurn(entry))),
+    );
+    const { group } = entry.args;
+    if (group !== undefined && DRAFT_REQUESTS.includes(entry.name))
+      this.#trackDraftChange(group, answered);
+    return answered;
   }
 
   #flush(): void {
@@ -171,15 +227,28 @@ export class TapJournal {
     const { after, ifRefused } = entry;
     const { order } = this.#deps;
     if (after === undefined || ifRefused === undefined || order === undefined)
-      return this.#send(entry);
+      return this.#sendAfterSeries(entry);
     const held = { ...ifRefused.args, after } as unknown as HeldText;
-    return order.hold(held, () => this.#send(entry) as Promise<ResponseTo<'sendText'>>);
+    return order.hold(held, () => this.#sendAfterSeries(entry) as Promise<ResponseTo<'sendText'>>);
+  }
+
+  #sendAfterSeries(entry: Entry): Promise<unknown> {
+    const { group } = entry.args;
+    const isInSeries = entry.isInSeries === true;
+    if (group === undefined || !(isInSeries || entry.name === 'sendText')) return this.#send(entry);
+    const isDropped = (): boolean => isInSeries && !this.#entries.includes(entry);
+    const answered =
+      this.#lastInSeries.get(group)?.then(() => (isDropped() ? null : this.#send(entry))) ??
+      this.#send(entry);
+    if (isInSeries) keepUntilDone(this.#lastInSeries, group, answered);
+    return answered;
   }
 
   async #send(entry: Entry): Promise<unknown> {
     const answer = await this.#deps.ask(entry.name, entry.args);
     const undone = isRefusal(answer) && entry.ifRefused && this.#add(entry.ifRefused);
-    this.#remove((other) => other === entry);
+    const dropped = (isRefusal(answer) && this.#series.get(entry)) || [entry];
+    this.#remove((other) => dropped.includes(other));
     await undone;
     return answer;
   }
@@ -199,6 +268,16 @@ export class TapJournal {
       return undefined;
     }
   }
+}
+
+/** Sets `work` as the group's value, and removes it when it ends, unless it was replaced. */
+function keepUntilDone(
+  byGroup: Map<GroupRef, Promise<unknown>>,
+  group: GroupRef,
+  work: Promise<unknown>,
+): void {
+  byGroup.set(group, work);
+  void work.then(() => byGroup.get(group) === work && byGroup.delete(group));
 }
 
 function isRefusal(answer: unknown): answer is Extract<Result<never, PeerError>, { ok: false }> {

@@ -146,7 +146,10 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
     selectedGroup(app)?.draftTopics?.includes(topic) === true ||
     draftAttachments.some(
       (file) =>
-        file.group === app.selected && file.thread === undefined && (file.topic ?? null) === topic,
+        file.group === app.selected &&
+        file.person === undefined &&
+        file.thread === undefined &&
+        (file.topic ?? null) === topic,
     )
   );
 }

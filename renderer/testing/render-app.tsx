@@ -1,7 +1,7 @@
 /** Renders the whole app on a fake bridge. */
 import { render } from '@testing-library/react';
 import { App } from '../app.tsx';
-import { createChatStore } from '../store/chat-store.ts';
+import { type ChatStore, createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';
 import type { FakeBridge } from './fake-bridge.ts';
 
@@ -9,7 +9,10 @@ import type { FakeBridge } from './fake-bridge.ts';
 const WIDE_PX = 1200;
 
 /** Renders the app; tests query it through `screen`. */
-export function renderApp(fake: FakeBridge, width = WIDE_PX): { readonly close: () => void } {
+export function renderApp(
+  fake: FakeBridge,
+  width = WIDE_PX,
+): { readonly chat: ChatStore; readonly close: () => void } {
   window.innerWidth = width;
   const chat = createChatStore(fake.bridge);
   const { unmount } = render(
@@ -18,6 +21,7 @@ export function renderApp(fake: FakeBridge, width = WIDE_PX): { readonly close: 
     </ChatProvider>,
   );
   return {
+    chat,
     close: () => {
       unmount();
       chat.close();

@@ -836,8 +836,8 @@ export const WINDOW_REQUESTS = {
 
 /** Requests that affect several groups or the user's other devices; handled by main/user/user-services.ts. */
 export const USER_REQUESTS = {
-  /** Forwards a message with its file to another group. */
-  forwardFile: appRequest('awaited', { from: group, message, to: group, text }, orError<MessageId>),
+  /** Forwards a message of the group `from` with its file. */
+  forwardFile: groupRequest('journalled', { from: group, message, text }, orError<MessageId>),
   /** The STUN and TURN servers for a call in this group. Takes at most 7 s. A TURN credential lasts a day. */
   getCallServers: groupRequest('transient', {}, (): CallServers => ({
     iceServers: [],
@@ -845,8 +845,15 @@ export const USER_REQUESTS = {
   })),
   /** Begins to move a club to the new server whose first admin has this link. */
   moveClub: appRequest('awaited', { club: group, link }, orError<null>),
-  /** Leaves permanently. The group's local data and keys are deleted once a relay or a member has all that the user has sent. */
-  leaveGroup: groupRequest('awaited', {}, orError<null>),
+  /**
+   * Leaves permanently, after making `successor` an admin. The group's local data and keys are deleted once a relay or a member has all
+   * that the user has sent. That proof is waived if the group was not open when the user confirmed (`wasOpen`; by default, whether it is now).
+   */
+  leaveGroup: groupRequest(
+    'journalled',
+    { successor: v.optional(key), wasOpen: v.optional(v.boolean()) },
+    orError<null>,
+  ),
   /** Deletes the data of a group in `AppView.leaving` without waiting any longer. */
   giveUpLeftGroup: appRequest('journalled', { ref: group }, noResult),
   /** Forgets `AppView.failedJobs`. */

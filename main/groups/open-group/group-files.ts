@@ -133,7 +133,7 @@ export class GroupFiles {
   forward(
     attachment: Attachment,
     file: CompleteFile,
-    text: string,
+    caption: Pick<GroupArgs<'forwardFile'>, 'tap' | 'text'>,
   ): Promise<ResponseTo<'forwardFile'>> {
     return catchingDiskErrors(async () => {
       const { files, messages } = await this.#peerHandle.whenRunning();
@@ -147,7 +147,7 @@ export class GroupFiles {
         throw error;
       }
       const copied = { ...attachment, digest: await fileImport.end() };
-      return localised(await messages.sendFile(copied, { text, withoutMentions: true }));
+      return localised(await messages.sendFile(copied, { ...caption, withoutMentions: true }));
     });
   }
 

@@ -61,6 +61,7 @@ import type { ServiceParts } from '../services/parts.ts';
 import { humansOf, isServerMember, SERVER_NAME } from '../../../shared/mailbox/server-member.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
+import type { Tapped } from '../../../shared/taps.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
@@ -263,7 +264,7 @@ export class MembershipCommands {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  async setAdmin({ isAdmin, who }: Appointment): Promise<SendOutcome> {
+  async setAdmin({ isAdmin, tap, who }: Appointment & Tapped): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!group.roster.isPersonAuthorised(who))
@@ -273,7 +274,7 @@ export class MembershipCommands {
     }
     if (!isAdmin && !group.roster.mayRemoveOrDemote(group.self, who))
       return EARLIER_ADMIN_REJECTION;
-    return outbox.send(APPOINTMENT, { who: group.personOf(who), isAdmin });
+    return outbox.send(APPOINTMENT, { who: group.personOf(who), isAdmin }, tap);
   }
 
   /** Forbids or allows browsers; for admins. */

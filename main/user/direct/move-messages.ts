@@ -64,7 +64,7 @@ function resend(
   const { file, id, list, text } = row;
   const completeFile = source.files.completeFile(id);
   if (file !== undefined && completeFile !== null)
-    return target.files.forward(file, completeFile, text);
+    return target.files.forward(file, completeFile, { text });
   if (list !== undefined && list.event?.isCancelled !== true)
     return runCommand(target.peerHandle, ({ messages }) =>
       messages.sendList({ ...list, schedule: list.event, text }),

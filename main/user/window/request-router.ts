@@ -88,24 +88,26 @@ export async function answerRequest(
     const route = ROUTES.find(({ table }) => Object.hasOwn(table, name satisfies RoutedName));
     const answer = (): unknown =>
       must(route, 'every request has a route').answer(handlers, name, checked.value);
-    const { group, tap } = checked.value as Tapped & { readonly group?: GroupRef };
-    return await (tap === undefined ? answer() : answerTap(handlers, group, answer));
+    const tapped = checked.value as TapArgs;
+    return await (tapped.tap === undefined ? answer() : answerTap(handlers, tapped, answer));
   } catch (error) {
     logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
     throw new Error(t.errors.internal, { cause: error });
   }
 }
 
+type TapArgs = Tapped & { readonly group?: GroupRef; readonly wasOpen?: boolean };
+
 /**
- * A tap is not refused because the app starts or ends. At the start it waits for its group. At the end it gets no answer, so it stays in
- * the renderer's journal.
+ * A tap is not refused because the app starts or ends. At the start it waits for its group, unless it is meant for a group that does not
+ * open. At the end it gets no answer, so it stays in the renderer's journal.
  */
 async function answerTap(
   { groups }: RequestHandlers,
-  ref: GroupRef | undefined,
+  { group: ref, wasOpen }: TapArgs,
   answer: () => unknown,
 ): Promise<unknown> {
-  const session = ref === undefined ? null : groups.get(ref);
+  const session = ref === undefined || wasOpen === false ? null : groups.get(ref);
   const given = await (session === null ? answer() : session.opener.afterOpening(answer));
   const isRefused = (given as { readonly ok: boolean } | null)?.ok === false;
   return isRefused && groups.isShutDown ? new Promise(() => undefined) : given;

@@ -8,9 +8,10 @@ import {
   namesWith,
   TOPIC_REQUESTS,
 } from '../../../shared/ipc/requests.ts';
+import { sendFile } from '../../peer/mailbox/scenarios/testing/blobs.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
-import { meet } from '../direct/testing/chats.ts';
+import { meet, peerIn } from '../direct/testing/chats.ts';
 import { answerRequest } from './request-router.ts';
 
 const SITE = 'https://choir.test/plan';
@@ -25,7 +26,7 @@ async function choir(absent: readonly string[] = []) {
   const ask = (name, args) =>
     answerRequest(
       { name, args: { group, ...args } },
-      { groups: ada.manager, controller: ada.session },
+      { groups: ada.manager, controller: ada.session, user: ada.user },
       SILENT,
     );
   return { ada, ask, group };
@@ -157,4 +158,58 @@ test('an early message stays queued until it is durable, and is sent once', asyn
   await ada.say('Choir', 'The end');
   await until(() => expect(ada.texts('Choir')).toEqual(['Hello', 'The end']));
   expect([ada.store.earlyMessages(group), ada.store.draft(group)]).toEqual([[], '']);
+});
+
+test('a leave that is replayed at the start appoints its successor, and waits for a member', async () => {
+  const [ada, ben] = [await TestApp.open('Ada'), await TestApp.open('Ben')];
+  await meet('Choir', ada, ben);
+  await ben.quit();
+  const { ref: group } = ada.group('Choir');
+  const successor = ada.status('Choir').members.find(({ name }) => name === 'Ben').key;
+  for (const _ of ['the tap', 'its repetition']) {
+    await ada.kill();
+    const started = ada.start();
+    valueOf(await ada.request('leaveGroup', { group, successor, wasOpen: true, tap: 'leave' }));
+    await started;
+    expect([ada.manager.list(), ada.user.view().leaving]).toMatchObject([[], [{ name: 'Choir' }]]);
+  }
+  await ben.start();
+  await until(() => {
+    expect(ben.people('Choir')).toEqual(['Ben']);
+    expect(ben.status('Choir').members.find(({ name }) => name === 'Ben').admin).toBe(true);
+  }, 120_000);
+});
+
+test('a repeated leave does not end a membership that has begun since', async () => {
+  const [ada, ben] = [await TestApp.open('Ada'), await TestApp.open('Ben')];
+  await meet('Choir', ada, ben);
+  const tap = { group: ben.group('Choir').ref, wasOpen: true, tap: 'leave' };
+  valueOf(await ben.request('leaveGroup', tap));
+  await until(() => expect(ben.store.groups()).toEqual([]));
+  const invite = valueOf(
+    await ada.request('makeInvite', {
+      group: ada.group('Choir').ref,
+      until: Date.now() + 60_000,
+      uses: 1,
+    }),
+  );
+  await ben.join(invite.link, 'Choir', 'Ben');
+  valueOf(await ben.request('leaveGroup', tap));
+  expect([ben.groupNames, ben.user.view().leaving]).toEqual([['Choir'], undefined]);
+});
+
+test('a file that is forwarded while both groups open is sent once', async () => {
+  const { ada, ask, group: from } = await choir();
+  const message = await sendFile(peerIn(ada, 'Choir'), Uint8Array.of(1));
+  await meet('Band', ada);
+  const tap = { from, group: ada.group('Band').ref, message, text: 'The score', tap: 'forward' };
+  const answers = [];
+  for (const _ of ['the tap', 'its repetition']) {
+    await ada.kill();
+    const started = ada.start();
+    answers.push(valueOf(await ask('forwardFile', tap)));
+    await started;
+  }
+  expect(answers[1]).toBe(answers[0]);
+  await until(() => expect(ada.texts('Band')).toEqual(['The score']));
 });

@@ -73,8 +73,8 @@ export function Composer(props: {
 }) {
   const { hint, onSend, place } = props;
   const isThread = place.thread !== undefined;
-  // Files are stored in their group's folder, which a chat that is being made lacks.
-  const takesFiles = place.person === undefined;
+  // A poll or a recording is sent at once, which needs the chat that is being made.
+  const hasGroup = place.person === undefined;
   const files = useDraftAttachments(place);
   const hasFiles = files.some(({ sending }) => sending === null);
   const compose = useCompose(place, hasFiles, onSend);
@@ -96,7 +96,7 @@ export function Composer(props: {
   const isTouch = useIsTouch();
   const { records } = useCapabilities();
   const offersVoice =
-    records && takesFiles && text === '' && !hasFiles && draftTarget?.kind !== 'edit';
+    records && hasGroup && text === '' && !hasFiles && draftTarget?.kind !== 'edit';
 
   useTypeToFocus(field, (target) => isForThread(target) === isThread);
   // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
@@ -139,7 +139,7 @@ export function Composer(props: {
         />
       )}
       <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
-        {takesFiles && <AddButtons place={place} />}
+        {hasGroup && <AddButtons place={place} />}
         <ComposerField
           place={place}
           field={field}

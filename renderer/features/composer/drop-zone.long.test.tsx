@@ -1,10 +1,17 @@
 /** Tests that every drop or paste is either accepted or refused with a reason. */
-import { cleanup, createEvent, fireEvent, screen } from '@testing-library/react';
+import { act, cleanup, createEvent, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, conversationOf, groupCard, snapshot, textRow } from '../../testing/samples.ts';
+import {
+  appView,
+  conversationOf,
+  groupCard,
+  keyOf,
+  snapshot,
+  textRow,
+} from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -105,4 +112,23 @@ test('an open dialog gets a dropped file if it asks for one, and the draft behin
   drop(await screen.findByRole('button', { name: t.pictures.add }), transferOf([picture]));
   await screen.findByRole('dialog', { name: t.pictures.crop });
   expect(screen.queryByRole('button', { name: /^Do not send/, hidden: true })).toBeNull();
+});
+
+test('a file that is pasted into a chat that is being made waits in its draft', async () => {
+  const fake = createFakeBridge({ app: appView({ groups }) });
+  const made = Promise.withResolvers();
+  const { chat } = renderApp({
+    ...fake,
+    bridge: { ...fake.bridge, openDirectChat: () => made.promise },
+  });
+  await screen.findByRole('textbox', { name: 'Message' });
+  act(() => void chat.actions.openDirectChat({ who: keyOf(2), name: 'Ben' }));
+  const field = screen.getByRole('textbox', { name: 'Message' });
+  fireEvent.paste(field, { clipboardData: transferOf([list]) });
+  await screen.findByRole('button', { name: 'Do not send list.txt' });
+  made.resolve({ ok: true, value: 'lab' });
+  await expect
+    .poll(() => fake.requests.filter(({ name }) => name === 'saveDraftFile'))
+    .toMatchObject([{ args: { group: 'lab', name: 'list.txt' } }]);
+  await screen.findByRole('button', { name: 'Do not send list.txt' });
 });

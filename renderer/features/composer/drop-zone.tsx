@@ -29,9 +29,12 @@ export function DropZone() {
   const [drag, setDrag] = useState<DragPosition | null>(null);
   const group = useChat(({ app }) => drag?.listedGroup ?? app.selected);
   const rejection = useChat((state) => rejectionIn(state, group));
-  const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
+  const title = useChat(
+    ({ app, destination }) =>
+      app.groups.find(({ ref }) => ref === group)?.name ?? destination?.person?.name ?? '',
+  );
   const conversation = useChat(
-    useShallow((state) => (group === null ? null : placeIn(state, group))),
+    useShallow((state) => (group === null ? personPlaceIn(state) : placeIn(state, group))),
   );
   const thread = useChat((state) => (group === state.app.selected ? state.threadRoot : null));
   const placeAt = (target: EventTarget | null): Place | null =>
@@ -88,8 +91,9 @@ export function DropZone() {
     const { files, hasFolder } = pastedFilesIn(clipboard);
     if (dialog !== null) return chooseIn(dialog, files);
     const place = placeAt(event.target);
-    if (place === null || !acceptsFiles || (files.length === 0 && !hasFolder)) return;
+    if (place === null || (files.length === 0 && !hasFolder)) return;
     event.preventDefault();
+    if (rejection !== null) return showWarning(rejection);
     if (hasFolder) showWarning(t.files.noFolders);
     attachFiles(place, files);
   });
@@ -104,12 +108,17 @@ export function DropZone() {
   );
 }
 
+/** The chat of two on screen, while it is being made. */
+function personPlaceIn({ destination }: ChatState): Place | null {
+  return destination?.person === undefined ? null : destination;
+}
+
 /** Why a group cannot accept files now; null if it can. */
 function rejectionIn(
   { app, destination, phase, status }: ChatState,
   ref: GroupRef | null,
 ): string | null {
-  if (ref === null && destination !== null) return t.files.notOpenYet;
+  if (ref === null && destination?.person !== undefined) return null;
   const group = app.groups.find((card) => card.ref === ref);
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;

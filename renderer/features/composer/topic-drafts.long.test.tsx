@@ -81,3 +81,20 @@ test('the draft of a closed topic stays accessible', async () => {
   await turnTo(FOOD, { draft: 'A long recipe' });
   expect((await field()).value).toBe('A long recipe');
 });
+
+test('the field of a group that opens has its draft from the first moment', async () => {
+  const { phase } = snapshot();
+  const fake = createFakeBridge({
+    snapshot: snapshot({ phase: { kind: 'opening' }, status: null }),
+  });
+  const bridge = { ...fake.bridge };
+  const { chat } = renderApp({ ...fake, bridge });
+  await expect.poll(() => chat.store.getState().phase.kind).toBe('opening');
+  const loaded = Promise.withResolvers();
+  bridge.getSnapshot = () => loaded.promise;
+  act(() => fake.emit('phase-changed', phase));
+  await screen.findByRole('main', { name: t.conversation.chat });
+  expect(screen.queryByRole('textbox', { name: 'Message' })).toBeNull();
+  loaded.resolve(snapshot({ draft: 'Half a thought' }));
+  expect((await screen.findByRole('textbox', { name: 'Message' })).value).toBe('Half a thought');
+});

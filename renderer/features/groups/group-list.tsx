@@ -238,7 +238,7 @@ const GroupLine = memo(function GroupLine(props: {
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ draftAttachments }) =>
-    draftAttachments.some((file) => file.group === group.ref),
+    draftAttachments.some((file) => file.group === group.ref && file.person === undefined),
   );
   const container = useRef<HTMLLIElement>(null);
   const [hasMenu, setHasMenu] = useState(false);

@@ -29,7 +29,10 @@ test('the last member is also warned when leaving a group that was not selected'
   await askToLeave(1);
   await screen.findByText(t.leaving.last);
   await userEvent.click(screen.getByRole('button', { name: t.leaving.leave }));
-  expect(fake.requests.find(({ name }) => name === 'leaveGroup')?.args).toEqual({ group: 'other' });
+  expect(fake.requests.find(({ name }) => name === 'leaveGroup')?.args).toEqual({
+    group: 'other',
+    wasOpen: true,
+  });
 });
 
 test('a refused leave stays in the dialog, which says why', async () => {

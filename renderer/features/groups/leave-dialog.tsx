@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { canPostMail } from '../../../shared/mailbox/availability.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import {
@@ -29,7 +29,7 @@ import '../../ui/menu/menu.css';
 
 export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
-  const { leaveGroup, setAdmin } = useActions();
+  const { leaveGroup } = useActions();
   const [chosen, setChosen] = useState<PersonKey | null>(null);
   const [isLeaving, setLeaving] = useState(false);
   // The confirmation is unmounted while the request runs, so it can't keep the error itself.
@@ -58,11 +58,12 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
   const title = texts.title(sanitizeLine(group.name));
   async function leave(): Promise<Result<unknown, PeerError>> {
     setRefusal(null);
-    const appointed =
-      successor === undefined ? ok(null) : await setAdmin({ who: successor, isAdmin: true });
-    if (!appointed.ok) return appointed;
     setLeaving(true);
-    const left = await leaveGroup({ group: group.ref });
+    const left = await leaveGroup({
+      group: group.ref,
+      wasOpen: group.phase === 'open',
+      ...(successor !== undefined && { successor }),
+    });
     if (left.ok) return left;
     setLeaving(false);
     setRefusal(left.error.message);

@@ -16,15 +16,14 @@ export function ForwardDialog(props: {
   readonly onClose: () => void;
 }) {
   const { messages, onClose } = props;
-  const { addLinkPreview, forwardFile, forwardText, getFile, selectTopic } = useActions();
+  const { forwardTo, getFile, selectTopic, showWarning } = useActions();
   const { problem, run } = useCommand();
   const mounted = useMounted();
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
   const forwardedCounts = useRef(new Map<GroupRef, number>());
   const state = useChat((chat) => chat);
-  const from = state.app.selected;
 
-  function forwardTo(item: PaletteItem): void {
+  function choose(item: PaletteItem): void {
     if (item.kind !== 'group') return;
     const { group } = item;
     const showGroup = (): void => {
@@ -37,27 +36,19 @@ export function ForwardDialog(props: {
     void run(() => forwardAll(group), showGroup);
   }
 
-  /** Sends sequentially to preserve the order. */
   async function forwardAll(group: GroupRef): Promise<Result<null, { readonly message: string }>> {
-    const rest = messages.slice(forwardedCounts.current.get(group) ?? 0);
+    const earlierCount = forwardedCounts.current.get(group) ?? 0;
+    const rest = messages.slice(earlierCount);
     // Check the files first, so that a missing one does not cause a partial forward.
     const files = rest.flatMap(({ file }) => file ?? []);
     const states = await Promise.all(files.map((message) => getFile({ message })));
     const missing = states.filter((file) => file !== null && !isDownloaded(file));
     if (missing.length > 0) return err({ message: t.forwarding.notHere(missing.length) });
-    for (const { file, linkPreview, text } of rest) {
-      const outcome =
-        file === null || from === null
-          ? await forwardText({ group, text })
-          : await forwardFile({ from, message: file, to: group, text });
-      if (!outcome.ok) return outcome;
-      if (linkPreview !== null) {
-        // Reuse the existing preview without contacting the site again.
-        void addLinkPreview({ group, message: outcome.value, preview: linkPreview });
-      }
-      forwardedCounts.current.set(group, (forwardedCounts.current.get(group) ?? 0) + 1);
-    }
-    return ok(null);
+    const { refusal, sentCount } = await forwardTo(group, rest);
+    forwardedCounts.current.set(group, earlierCount + sentCount);
+    if (refusal === null) return ok(null);
+    if (!mounted.current) showWarning(refusal.message);
+    return err(refusal);
   }
 
   return (
@@ -67,7 +58,7 @@ export function ForwardDialog(props: {
         messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
       }
       sectionsFor={(query) => forwardTargetsFor(state, query)}
-      onChoose={forwardTo}
+      onChoose={choose}
       onClose={onClose}
       error={problem}
     />

@@ -1,5 +1,5 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
-import { use, useMemo } from 'react';
+import { type ComponentProps, use, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
@@ -49,6 +49,16 @@ import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
 
 // The windows of a join import it from here, which puts this window's styles before theirs.
 export { HostHint };
+
+/** A group that opens gets its composer together with its draft. After a tap that leads here, the composer is there at once, and stays. */
+function ComposerWithDraft(props: ComponentProps<typeof Composer>) {
+  const isDue = useChat(
+    ({ destination, storedDrafts }) => destination !== null || storedDrafts !== null,
+  );
+  const [wasDue, setWasDue] = useState(isDue);
+  if (isDue && !wasDue) setWasDue(true);
+  return (isDue || wasDue) && <Composer key={props.place.topic} {...props} />;
+}
 
 export function ChatWindow(props: {
   /** Null from the tap that leads here until the snapshot arrives. */
@@ -134,7 +144,7 @@ export function ChatWindow(props: {
               )}
             </BannerPlace>
           )}
-          {isWritable && <Composer key={place.topic} place={place} hint={hint} />}
+          {isWritable && <ComposerWithDraft place={place} hint={hint} />}
         </main>
       </div>
       {isLoaded && hasThread && (

@@ -1,4 +1,5 @@
 /** The actions of a composer. Each takes its place as an argument, and none sends to what happens to be on screen. */
+import { t } from '../../../shared/i18n/texts.ts';
 import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -109,11 +110,13 @@ async function sendDraft(
   const { drafts, files } = deps;
   const { isAlsoSent, target } = drafts.at(place);
   const replyTo = replyToOf(target);
+  const hasFiles = files.unsentAt(place).length > 0;
+  // Until its chat is made, a file can't be stored, and so neither can the tap that sends it.
+  if (hasFiles && place.person !== undefined) return drafts.setError(place, t.files.notOpenYet);
   // Submit first: the journal then stores the end of the draft together with the tap.
-  const submitting =
-    files.unsentAt(place).length > 0
-      ? files.sendFiles(place, { text: text.trim(), replyTo }).then((unsent) => unsent === '')
-      : submitText(deps, place, { text, replyTo }, preview);
+  const submitting = hasFiles
+    ? files.sendFiles(place, { text: text.trim(), replyTo }).then((unsent) => unsent === '')
+    : submitText(deps, place, { text, replyTo }, preview);
   if (target !== null) drafts.setTarget(place, null);
   drafts.setText(place, '');
   drafts.setAlsoSent(place, false);

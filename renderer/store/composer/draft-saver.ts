@@ -14,13 +14,18 @@ export type DraftSaver = ReturnType<typeof createDraftSaver>;
 export function createDraftSaver(journal: TapJournal, store: StateStore) {
   /** Pending saves, by their request and place. */
   const unsaved = new Map<string, DraftCall>();
-  /** The last saves that were sent, until they are answered. */
+  /** The last saves that were sent and not journalled, until they are answered. */
   const unanswered = new Map<string, DraftCall>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function send(key: string, call: DraftCall, isKept: boolean): Promise<void> {
+    // A second entry for the same save would be replayed after a text that has returned to the draft since, and erase it.
+    if (isKept || journal.keeps(call)) {
+      unanswered.delete(key);
+      return void journal.keep(call);
+    }
     unanswered.set(key, call);
-    await (isKept ? journal.keep(call) : journal.ask(call.name, call.args));
+    await journal.ask(call.name, call.args);
     if (unanswered.get(key) === call) unanswered.delete(key);
   }
 

@@ -2,8 +2,9 @@
  * The drafts of the conversation on screen and of its threads, by place. They have a zustand store of their own, so that a keystroke runs
  * no selector of the message list.
  *
- * A composer is there before its stored draft is known. Until then nothing is saved, since that would overwrite the stored draft. What
- * was typed is joined with that draft when it arrives, or is added to it by the main process if the user leaves first.
+ * After a switch, a composer is there before its stored draft is known. Until then nothing is saved, since that would overwrite the stored
+ * draft. If the user is typing when it arrives, it stays out of the field, so that it is not sent unread. If the user leaves first, the
+ * main process adds what was typed to it.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DraftTarget, StoredDraft } from '../../../shared/ipc/contract.ts';
@@ -37,8 +38,8 @@ interface Entry extends Draft {
   readonly returned: string;
   /** The text that was added to the stored draft before that was loaded. */
   readonly handedOver: string;
-  /** A stored edit that was loaded while the user was typing. It takes the field once that is empty. */
-  readonly laterEdit: DraftTarget | null;
+  /** A stored draft that was loaded while the user was typing. It is saved above `text`, and takes the field once that is empty. */
+  readonly deferred: StoredDraft | null;
 }
 
 export type DraftsState = ReadonlyMap<string, Entry>;
@@ -52,7 +53,7 @@ const BLANK = {
   isChanged: false,
   returned: '',
   handedOver: '',
-  laterEdit: null,
+  deferred: null,
 } as const satisfies Partial<Entry>;
 
 export function draftAt(drafts: DraftsState, place: Place): Draft {
@@ -100,13 +101,17 @@ export class Drafts {
   }
 
   setText(place: Place, text: string): void {
-    this.#saveText(place, { text, error: null, returned: '' });
-    const { laterEdit, target } = this.#entryAt(place);
-    if (text === '' && laterEdit !== null && target === null) this.setTarget(place, laterEdit);
+    const { deferred, target } = this.#entryAt(place);
+    if (text !== '' || deferred === null)
+      return this.#saveText(place, { text, error: null, returned: '' });
+    this.#saveText(place, { text: deferred.text, error: null, returned: '', deferred: null });
+    if (target === null && deferred.target !== null) this.setTarget(place, deferred.target);
+    // Like an emptied draft, so that the journal stores it with the tap.
+    this.#saver.flush();
   }
 
   setTarget(place: Place, target: DraftTarget | null): void {
-    const entry = this.#update(place, { target, error: null, isChanged: true, laterEdit: null });
+    const entry = this.#update(place, { target, error: null, isChanged: true });
     if (entry.isLoaded) this.#saver.saveTarget(place, target);
   }
 
@@ -157,7 +162,8 @@ export class Drafts {
 
   #saveText(place: Place, part: Partial<Entry> & Pick<Entry, 'text'>): void {
     const entry = this.#update(place, { ...part, isChanged: true });
-    if (entry.isLoaded) this.#saver.saveText(place, entry.text);
+    if (entry.isLoaded)
+      this.#saver.saveText(place, joinLines(entry.deferred?.text ?? '', entry.text));
   }
 
   #load(state: ChatState): void {
@@ -174,7 +180,8 @@ export class Drafts {
     }
     for (const [key, { place, target, text }] of stored) {
       const entry = this.store.getState().get(key);
-      if (entry?.isChanged !== true) this.#update(place, { text, target, isLoaded: true });
+      if (entry?.isChanged !== true)
+        this.#update(place, { text, target, isLoaded: true, deferred: null });
       else if (!entry.isLoaded) this.#join(entry, { text, target });
     }
   }
@@ -183,13 +190,13 @@ export class Drafts {
     const earlier = stored.text.startsWith(handedOver)
       ? stored.text.slice(handedOver.length).replace(/^\n/, '')
       : stored.text;
-    const isEditLater = stored.target?.kind === 'edit' && text !== '';
+    const isDeferred = text !== '' && (earlier !== '' || stored.target !== null);
     this.#update(place, {
       isLoaded: true,
-      target: target ?? (isEditLater ? null : stored.target),
-      laterEdit: isEditLater ? stored.target : null,
+      target: target ?? (isDeferred ? null : stored.target),
+      deferred: isDeferred ? { text: earlier, target: stored.target } : null,
     });
-    this.#saveText(place, { text: joinLines(earlier, text) });
+    this.#saveText(place, { text: text === '' ? earlier : text });
     if (target !== null) this.#saver.saveTarget(place, target);
   }
 

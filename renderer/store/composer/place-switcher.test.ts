@@ -1,16 +1,18 @@
 /** From the tap that leaves a place nothing is sent to it, and nothing that is typed is dropped, however late the answers come. */
 import { expect, onTestFinished, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { appView, changeTo, groupCard, keyOf, snapshot } from '../../testing/samples.ts';
 import { createChatStore } from '../chat-store.ts';
 import { draftAt } from './drafts.ts';
-import { shownPlace } from './place.ts';
+import { belongsTo, shownPlace } from './place.ts';
 
 const TRIP = 'aa'.repeat(8);
 const BEN = { who: keyOf(2), name: 'Ben' };
 const REFUSAL = err({ code: 'BAD_COMMAND', message: 'No.', fatal: false });
 const EDIT = { kind: 'edit', message: 'm1', text: 'Helo', typed: 'Hello' };
+const REPLY = { kind: 'reply', message: 'm1' };
 
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
@@ -94,13 +96,18 @@ test('a snapshot or event from before the tap does not lead back', async () => {
   expect([...shown]).toEqual(['choir']);
 });
 
-test('what is typed before the snapshot is joined with the stored draft', async () => {
+test('a stored draft waits behind what is typed before the snapshot, and both are saved', async () => {
   const chat = await open('getSnapshot');
   void chat.actions.selectGroup({ group: 'choir' });
   chat.type('new');
-  await chat.answer(snapshot({ draft: 'old' }));
-  expect(chat.draft().text).toBe('old\nnew');
+  await chat.answer(snapshot({ draft: 'old', draftTarget: REPLY }));
+  expect(chat.draft()).toMatchObject({ text: 'new', target: null });
   await expect.poll(() => chat.asked('saveDraft')).toEqual([{ group: 'choir', text: 'old\nnew' }]);
+  chat.say('new words');
+  await settle();
+  expect(chat.asked('sendText')).toEqual([{ group: 'choir', text: 'new words', replyTo: null }]);
+  expect(chat.draft()).toMatchObject({ text: 'old', target: REPLY });
+  expect(chat.asked('saveDraft').at(-1)).toEqual({ group: 'choir', text: 'old' });
 });
 
 test('a stored edit does not take the field from a text that is being typed', async () => {
@@ -164,6 +171,26 @@ test('a chat that is made after the user has gone on gets its draft, and not the
   expect(chat.place()).toEqual({ group: 'choir' });
   expect(chat.asked('openDirectChat')).toMatchObject([{ inBackground: true }]);
   expect(chat.asked('writeToPerson')).toMatchObject([{ text: 'Hi Ben', isDraft: true }]);
+});
+
+test.each([
+  ['stays', () => undefined],
+  ['has gone on', ({ actions }) => actions.selectGroup({ group: 'here' })],
+])('a file waits for a chat that is being made, if the user %s', async (_, go) => {
+  const chat = await open('openDirectChat');
+  void chat.actions.openDirectChat(BEN);
+  chat.actions.attachFiles(chat.place(), [new File(['pegs'], 'list.txt')]);
+  chat.say('For the tent');
+  expect(chat.draft()).toMatchObject({ text: 'For the tent', error: t.files.notOpenYet });
+  void go(chat);
+  await settle();
+  const state = chat.store.getState();
+  expect(belongsTo(state, state.draftAttachments[0], { group: 'here' })).toBe(false);
+  expect(chat.asked('saveDraftFile')).toEqual([]);
+  await chat.answer();
+  const [file] = chat.store.getState().draftAttachments;
+  expect(belongsTo(chat.store.getState(), file, { group: 'ben' })).toBe(true);
+  expect(chat.asked('saveDraftFile')).toMatchObject([{ group: 'ben', name: 'list.txt' }]);
 });
 
 test('saving ends an edit at once, and a refusal brings it back before what was typed since', async () => {

@@ -8,6 +8,7 @@ import type { TopicId } from '../../../shared/model.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { Drafts } from './drafts.ts';
 import type { Feed } from '../feed.ts';
+import type { DraftAttachments } from '../files/draft-attachments.ts';
 import {
   type ChosenPerson,
   draftArgsOf,
@@ -40,6 +41,7 @@ interface PlaceSwitcherDeps {
   readonly store: StateStore;
   readonly feed: Feed;
   readonly drafts: Drafts;
+  readonly files: Pick<DraftAttachments, 'moveToChat'>;
 }
 
 export class PlaceSwitcher {
@@ -115,7 +117,7 @@ export class PlaceSwitcher {
 
   /** Goes on from the person to the chat, unless the user has gone elsewhere. Resolves to whether the chat exists. */
   async #awaitChat(place: Place, asking: Promise<ResponseTo<'openDirectChat'>>): Promise<boolean> {
-    const { bridge, drafts, feed, requests, store } = this.#deps;
+    const { bridge, drafts, feed, files, requests, store } = this.#deps;
     this.#unanswered.push(place);
     const chat = await asking;
     // The chat's card says whether it is open, and so whether its composer can stay.
@@ -125,6 +127,7 @@ export class PlaceSwitcher {
     // The last answer switches, so that no text overtakes one that was sent to the person.
     const isLast = !this.#unanswered.some((other) => isSamePlace(other, place));
     const isDue = isLast && isSamePlace(place, shownPlace(store.getState()));
+    if (chat.ok && isLast) files.moveToChat(place, placeIn(store.getState(), chat.value));
     if (!chat.ok || app === null || !isDue) return chat.ok;
     const group = chat.value;
     drafts.moveToChat(place, () => store.apply({ kind: 'chat-made', app, group }));

@@ -52,6 +52,7 @@ export function placeIn(state: ChatState, group: GroupRef): Place {
 export function belongsTo({ app, status }: ChatState, origin: Place, place: Place): boolean {
   if (isSamePlace(origin, place)) return true;
   const isDropped =
+    origin.person === undefined &&
     origin.thread === undefined &&
     origin.group === app.selected &&
     status !== null &&

@@ -1,23 +1,56 @@
-/** The action that forwards a message; a picture is forwarded with its whole album. */
+/** The actions that forward messages; a picture is forwarded with its whole album. */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
 import type { IpcRequests } from '../requests.ts';
-import type { ChatState } from '../chat-state.ts';
+import type { ChatState, ForwardedMessage } from '../chat-state.ts';
 import { finalRowAt, PAGE_SIZE, pageOf, topicFilterOf, withRows } from './conversation.ts';
 import { forwardDialogFor, rowIndexOf } from './references.ts';
 import { isText, rowAt, totalRowCount, type ShownRow, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
+import type { TapJournal } from '../tap-journal.ts';
+
+export interface ForwardingActions {
+  /** Opens the forward dialog. A picture is forwarded with its whole album. */
+  readonly forwardMessage: (message: ShownText) => Promise<void>;
+  /** Journals all these messages of the selected group at once, and sends them in order, up to the first that is refused. */
+  readonly forwardTo: (
+    group: GroupRef,
+    messages: readonly ForwardedMessage[],
+  ) => Promise<{ readonly sentCount: number; readonly refusal: PeerError | null }>;
+}
 
 export function createForwarding(
-  requests: Pick<IpcRequests, 'loadRows'>,
+  requests: Pick<IpcRequests, 'addLinkPreview' | 'loadRows'>,
+  journal: Pick<TapJournal, 'keepInOrder'>,
   store: StateStore,
-): (message: ShownText) => Promise<void> {
-  return async (message) => {
-    const { app, conversation, status } = store.getState();
-    const isPicture = message.content.file?.media === 'picture';
-    const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
-    if (store.getState().app.selected === app.selected)
-      store.setFields({ dialog: forwardDialogFor(messages, status) });
+): ForwardingActions {
+  return {
+    async forwardMessage(message) {
+      const { app, conversation, status } = store.getState();
+      const isPicture = message.content.file?.media === 'picture';
+      const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
+      if (store.getState().app.selected === app.selected)
+        store.setFields({ dialog: forwardDialogFor(messages, status) });
+    },
+    async forwardTo(group, messages) {
+      const from = store.getState().app.selected;
+      const answers = journal.keepInOrder(
+        messages.map(({ file, text }) =>
+          file === null || from === null
+            ? ({ name: 'forwardText', args: { group, text } } as const)
+            : ({ name: 'forwardFile', args: { from, group, message: file, text } } as const),
+        ),
+      );
+      for (const [index, { linkPreview: preview }] of messages.entries()) {
+        const sent = await answers[index];
+        if (sent?.ok !== true) return { sentCount: index, refusal: sent?.error ?? null };
+        // Reuse the existing preview without contacting the site again.
+        if (preview !== null) void requests.addLinkPreview({ group, message: sent.value, preview });
+      }
+      return { sentCount: messages.length, refusal: null };
+    },
   };
 }
 

@@ -1,7 +1,6 @@
 /** Draft attachments: files that the user is about to send. They stay with their place when the user switches away. */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { PendingSend, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
-import { assert } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type AttachmentMetadata,
@@ -13,7 +12,7 @@ import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type Caption, FileSender, type FileSenderDeps, hasMailbox } from './file-sender.ts';
 import type { SendOrder } from './send-order.ts';
-import { belongsTo, draftArgsOf, type Place } from '../composer/place.ts';
+import { belongsTo, draftArgsOf, isSamePlace, type Place } from '../composer/place.ts';
 import type { StateStore } from '../state-store.ts';
 
 export interface DraftAttachment extends Place {
@@ -42,7 +41,7 @@ export interface VoiceRecording extends Place {
 }
 
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
-export type DraftAttachmentActions = Omit<DraftAttachments, 'start' | 'unsentAt'>;
+export type DraftAttachmentActions = Omit<DraftAttachments, 'moveToChat' | 'start' | 'unsentAt'>;
 
 /** Keeps the store's `draftAttachments`: probes each file, persists it, and hands it to the {@link FileSender}. */
 export class DraftAttachments {
@@ -101,7 +100,6 @@ export class DraftAttachments {
 
   /** Attaches files to a draft. Many files need confirmation, unless `isConfirmed`. */
   readonly attachFiles = (place: Place, all: readonly File[], isConfirmed = false): void => {
-    assert(place.person === undefined, 'a chat that is not made takes no files');
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#store.showWarning(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
@@ -113,6 +111,16 @@ export class DraftAttachments {
       this.#reduceAhead(place),
     );
   };
+
+  /** Moves the files that have waited for a chat of two into its draft, where they are stored. */
+  moveToChat(person: Place, chat: Place): void {
+    const { dialog } = this.#store.getState();
+    if (dialog?.kind === 'many-files' && isSamePlace(dialog.to, person))
+      this.#store.setFields({ dialog: { ...dialog, to: chat } });
+    this.#change((file) =>
+      isSamePlace(file, person) ? { ...file, ...chat, person: undefined } : file,
+    );
+  }
 
   /** Makes the reduced pictures while the user writes the caption, as they are the slowest part of sending. */
   async #reduceAhead(place: Place): Promise<void> {
@@ -208,8 +216,9 @@ export class DraftAttachments {
 
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
+    if (this.#sender.isSubmitted(id)) return;
     const attachment = this.#store.getState().draftAttachments.find((file) => file.id === id);
-    if (attachment !== undefined) this.#sender.passCaptionToNextFile(attachment);
+    if (attachment !== undefined) this.#sender.passCaptionOn(attachment);
     this.#detach(id);
     if (attachment?.isRecording !== true || attachment.fileMetadata === null) return;
     const { fileMetadata, file } = attachment;

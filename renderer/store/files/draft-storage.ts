@@ -59,6 +59,8 @@ export class DraftAttachmentStorage {
       this.#trackWrite(this.#requests.dropDraftFile({ group: file.group, key }));
     }
     for (const file of files) {
+      // A chat that is being made has no folder yet.
+      if (file.person !== undefined) continue;
       const stored = this.#stored.get(file.id);
       if (stored === undefined) this.#store(file);
       else if (stored.file.isUnchanged !== file.isUnchanged || stored.file.sending !== file.sending)

@@ -58,6 +58,8 @@ export class FileSender {
   readonly #deps: FileSenderDeps;
   #queue: Promise<unknown> = Promise.resolve();
   #unloadingUntil = 0;
+  /** The id of the file whose `sendFile` is unanswered. */
+  #submitted: number | null = null;
 
   constructor(deps: FileSenderDeps) {
     this.#deps = deps;
@@ -72,15 +74,46 @@ export class FileSender {
     this.#unloadingUntil = performance.now() + UNLOAD_MS;
   }
 
-  /** Moves a file's caption to the next file of its batch. Call it before removing the file. */
-  passCaptionToNextFile({ group, id, sending }: DraftAttachment): void {
-    if (sending === null || sending.text === '') return;
+  /** Whether it is too late to remove the file, since it is becoming a message. */
+  isSubmitted(id: number): boolean {
+    return id === this.#submitted;
+  }
+
+  /**
+   * Moves a file's caption to the next file of its batch, or else sends it alone. Call it just before removing the file, so that the
+   * journal stores both in one write.
+   */
+  passCaptionOn(removed: DraftAttachment): void {
+    if (!isOutgoing(removed)) return;
+    const { group, id, sending } = removed;
+    const { at, isThreadOnly, replyTo, text, thread } = sending;
+    if (text === '' && replyTo === null) return;
+    const caption = {
+      replyTo,
+      text,
+      ...(thread && { thread }),
+      ...(isThreadOnly && { isThreadOnly }),
+    };
     const next = this.#deps.store
       .getState()
       .draftAttachments.filter(isOutgoing)
-      .find((file) => file.id !== id && file.group === group && file.sending.at === sending.at);
-    const { replyTo, text } = sending;
-    if (next) this.#deps.update(next.id, { sending: { ...next.sending, replyTo, text } });
+      .find((file) => file.id !== id && file.group === group && file.sending.at === at);
+    if (next) this.#deps.update(next.id, { sending: { ...next.sending, ...caption } });
+    else if (text !== '') void this.#sendAlone(removed, caption);
+  }
+
+  /** The text takes the file's tap, since a file that is restored may be a message already. */
+  async #sendAlone(file: OutgoingFile, caption: Caption): Promise<void> {
+    const { drafts, journal, order, store } = this.#deps;
+    const { at, tap, topic } = file.sending;
+    const draft = draftArgsOf(file);
+    const after = order.batchBefore(file.group, at);
+    const args = { group: file.group, ...caption, tap, ...(topic && { topic }) };
+    const outcome = await journal.sendText(args, draft, after);
+    // `SendOrder` reports the refusal of a text that it has held.
+    if (outcome.ok || after !== undefined) return;
+    store.showWarning(outcome.error.message);
+    drafts.restore(draft, withoutSpoilerMarks(caption.text));
   }
 
   /** Returns the caption's text if it was not sent, else an empty string. That text is back in its draft. */
@@ -109,9 +142,7 @@ export class FileSender {
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending });
     this.#deps.order.begin(group, shared.at);
-    return this.#enqueue(group, shared.at, () =>
-      this.#sendAll(place, batch, { ...caption, ...placement }),
-    );
+    return this.#enqueue(group, shared.at, () => this.#sendAll(place, batch));
   }
 
   /** Finishes the sends among the restored files. */
@@ -137,8 +168,7 @@ export class FileSender {
       // The window may have closed after the first file became a message. Its caption must not return, even if its bytes are lost.
       const isSent = (await requests.findSentFile({ group, tap: first.sending.tap })) !== null;
       if (isSent) detach(first.id);
-      const rest = batch.slice(isSent ? 1 : 0);
-      return rest[0] === undefined ? '' : this.#sendAll(first, rest, rest[0].sending);
+      return this.#sendAll(first, batch);
     });
   }
 
@@ -155,54 +185,38 @@ export class FileSender {
     return done;
   }
 
-  /** The text goes with the first file that the user has not removed meanwhile, or else alone. */
-  async #sendAll(
-    place: Place,
-    batch: readonly OutgoingFile[],
-    {
-      isThreadOnly,
-      replyTo,
-      text,
-      thread,
-      topic,
-    }: Caption & Pick<PendingSend, 'isThreadOnly' | 'thread' | 'topic'>,
-  ): Promise<string> {
-    const { detach, drafts, journal, requests, store, update } = this.#deps;
-    const draft = draftArgsOf(place);
-    let caption: Caption = { replyTo, text };
-    for (const file of batch) {
-      const sending = { ...file.sending, ...caption };
-      const sent = await this.#sendOne({ ...file, sending }).catch(() => {
-        update(file.id, { isLost: true });
+  /** Skips the files that are gone. The first of the others has the caption. */
+  async #sendAll(place: Place, batch: readonly OutgoingFile[]): Promise<string> {
+    const { detach, drafts, requests, store, update } = this.#deps;
+    const current = (id: number): OutgoingFile | undefined =>
+      store
+        .getState()
+        .draftAttachments.filter(isOutgoing)
+        .find((file) => file.id === id);
+    for (const { id } of batch) {
+      const file = current(id);
+      if (file === undefined) continue;
+      const sent = await this.#sendOne(file).catch(() => {
+        update(id, { isLost: true });
         return err({ message: t.files.unreadable(sanitizeLine(file.file.name)) });
       });
-      if (sent === null) continue;
-      if (!sent.ok) {
-        if (performance.now() < this.#unloadingUntil) return '';
-        store.showWarning(sent.error.message);
-        // First, so that the journal stores the caption's return together with the end of the send.
-        const typed = withoutSpoilerMarks(caption.text);
-        const returning = typed !== '' && requests.returnToDraft({ ...draft, text: typed });
-        for (const { id } of batch) update(id, { sending: null, uploadedBytes: 0 });
-        if (returning !== false) await returning.then(() => drafts.restore(draft, typed));
-        return caption.text;
+      this.#submitted = null;
+      if (sent === null || current(id) === undefined) continue;
+      if (sent.ok) {
+        detach(id);
+        continue;
       }
-      detach(file.id);
-      caption = NO_CAPTION;
+      if (performance.now() < this.#unloadingUntil) return '';
+      store.showWarning(sent.error.message);
+      // First, so that the journal stores the caption's return together with the end of the send.
+      const [draft, typed] = [draftArgsOf(place), withoutSpoilerMarks(file.sending.text)];
+      const returning = typed !== '' && requests.returnToDraft({ ...draft, text: typed });
+      for (const unsent of batch) update(unsent.id, { sending: null, uploadedBytes: 0 });
+      if (typed !== '') drafts.restore(draft, typed);
+      await returning;
+      return file.sending.text;
     }
-    if (caption.text === '') return '';
-    const args = {
-      group: place.group,
-      ...caption,
-      ...(topic && { topic }),
-      ...(thread && { thread }),
-      ...(isThreadOnly && { isThreadOnly }),
-    };
-    const outcome = await journal.sendText(args, draft);
-    if (outcome.ok) return '';
-    store.showWarning(outcome.error.message);
-    drafts.restore(draft, withoutSpoilerMarks(caption.text));
-    return caption.text;
+    return '';
   }
 
   /** Uploads and sends one file. Returns null if the user removed it meanwhile. */
@@ -231,12 +245,11 @@ export class FileSender {
       const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
       const appended = await requests.appendToFileImport({ group, bytes });
       if (!appended.ok) return appended;
-      if (metadataOf(id) === undefined) {
-        await requests.discardFileImport({ group });
-        return null;
-      }
+      if (metadataOf(id) === undefined) break;
       update(id, { uploadedBytes: at + bytes.length });
     }
+    if (metadataOf(id) === undefined) return requests.discardFileImport({ group });
+    this.#submitted = id;
     return requests.sendFile({
       group,
       ...fileMetadata,

@@ -50,6 +50,11 @@ export class SendOrder implements TextOrder {
     return this.#batches.findLast((batch) => batch.group === group)?.at ?? held?.after;
   }
 
+  /** The batch that a text must wait for if it takes the place of batch `at`. */
+  batchBefore(group: GroupRef, at: number): number | undefined {
+    return this.#batches.findLast((batch) => batch.group === group && batch.at < at)?.at;
+  }
+
   async hold(
     held: HeldText,
     send: () => Promise<ResponseTo<'sendText'>>,

@@ -12,6 +12,8 @@ const entrySchema = v.object({
   ifRefused: v.optional(callSchema),
   /** For a text: the batch of files that it waits for. */
   after: v.optional(v.number()),
+  /** It is sent once its group's earlier entries with this mark are answered. */
+  isInSeries: v.optional(v.boolean()),
 });
 
 export type Entry = v.InferOutput<typeof entrySchema>;

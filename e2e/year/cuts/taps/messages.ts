@@ -80,7 +80,12 @@ export const MESSAGE_TAPS = {
     request: 'forwardFile',
     async args(visit) {
       const message = await visit.ask('sendFile', await importFile(visit, 'Minutes'));
-      return { from: await visit.group(), message, to: await visit.group('Committee'), text: TEXT };
+      return {
+        from: await visit.group(),
+        message,
+        group: await visit.group('Committee'),
+        text: TEXT,
+      };
     },
   },
   list: {
