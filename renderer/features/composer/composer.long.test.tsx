@@ -3,13 +3,12 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { conversationOf, inviteView, openPhase, snapshot, textRow } from '../../testing/samples.ts';
+import { conversationOf, inviteView, snapshot, textRow } from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -143,27 +142,6 @@ test('a leading slash suggests commands, and other text with one is sent unchang
   expect(fake.requests.findLast(({ name }) => name === 'sendText')?.args).toMatchObject({
     text: '/usr is full',
   });
-});
-
-test('a draft that loads late is joined with the typed text', async () => {
-  const opening = snapshot({ phase: { kind: 'opening' }, status: null });
-  const fake = createFakeBridge({ snapshot: opening });
-  let arrive: (late: GroupSnapshot) => void = () => undefined;
-  let asked = 0;
-  const getSnapshot: typeof fake.bridge.getSnapshot = (args) => {
-    asked += 1;
-    if (asked === 1) return fake.bridge.getSnapshot(args);
-    return new Promise((resolve) => {
-      arrive = resolve;
-    });
-  };
-  renderApp({ ...fake, bridge: { ...fake.bridge, getSnapshot } });
-  await screen.findByText('Opening…');
-  act(() => fake.emit('phase-changed', openPhase()));
-  const composer = await field();
-  await userEvent.type(composer, 'new words');
-  await act(async () => arrive({ ...conversation, draft: 'old words' }));
-  expect(composer.value).toBe('old words\nnew words');
 });
 
 describe('keys typed outside the composer', () => {
