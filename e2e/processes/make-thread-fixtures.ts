@@ -16,7 +16,7 @@ import { createRecoveryWords } from '../../main/user/recovery/recovery-file.ts';
 import { archiveLines } from '../../shared/archive/archive.ts';
 import { archivesOf, LAB_DAYS, slackZip } from '../../shared/archive/testing/slack-exports.ts';
 import { eventListOf } from '../../shared/i18n/event-text.ts';
-import { storedText } from '../../shared/markup/typed-text.ts';
+import { asSpoiler } from '../../shared/markup/spoilers.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { DAMAGE } from '../damaged-log.ts';
 import { freePort } from '../free-port.ts';
@@ -69,7 +69,7 @@ test('threads and topics with their read marks, a changed series, a safety check
   await ask('cancelEvent', { message: series, occurrence: 4, endsSeries: true });
   const ring = { call: Date.now(), outcome: 'missed', seconds: 0, reason: 'declined' };
   await finalAt(bens, peer.messages.summariseCall(ring));
-  const styled = await say(storedText('The winner is ||Ben||.\n- oars\n- ropes'));
+  const styled = await say(`The winner is ${asSpoiler('Ben')}.\n• oars\n• ropes`);
 
   const topics = {
     boats: await ask('getOrCreateTopic', { name: 'Boats' }),
@@ -108,8 +108,9 @@ test('threads and topics with their read marks, a changed series, a safety check
   await ada.request('markRead', { group, seq: await shownSeq(), ...inBoats });
 
   const { digits } = await ada.request('getSafetyNumber', { group });
-  const compared = await ada.request('confirmSafetyNumber', { group, digits });
-  expect(compared).toHaveLength(5);
+  const who = bens.status().key;
+  const compared = await ada.request('confirmSafetyNumber', { group, digits, who });
+  expect(compared).toHaveLength(1);
 
   // A job that fails after its tap was answered is in a table without a file of its own in backups.
   const work = vi.spyOn(PeopleService.prototype, 'work');

@@ -77,10 +77,13 @@ describe.each(releasesSince('72161344e'))('of %s', (release) => {
     expect(ada.group('Club').snapshot().topicUnread?.unread).toEqual({ [topics.trips]: 1 });
   });
 
-  test('a safety check is still known', async () => {
+  test('a safety check is still known, and gives no shield', async () => {
     const { compared, frozen } = thaw('threads');
     const { ada } = await openAda(join(frozen, 'ada'));
-    expect(ada.group('Club').snapshot().verifiedKeys).toEqual(compared);
+    const group = ada.group('Club');
+    expect(compared).not.toEqual([]);
+    expect(group.openGroup.verification.getSafetyNumber().hasListCheck).toBe(true);
+    expect(group.snapshot().comparisons).toEqual([]);
   });
 
   test('without user.db, the spare list brings the group back with its choices', async () => {
