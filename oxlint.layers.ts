@@ -19,7 +19,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ],
     ['model.ts'],
     ['protocol-number.ts', 'thread-marks.ts'],
-    ['features.ts', 'unconfirmed-members.ts'],
+    ['features.ts'],
     ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
     ['files/', 'fork-policy.ts', 'judge/', 'names.ts', 'safety-check.ts', 'succession.ts'],

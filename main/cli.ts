@@ -188,6 +188,7 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
   if (
     name === 'admin' ||
     name === 'unadmin' ||
+    name === 'confirm' ||
     name === 'remove' ||
     name === 'admit' ||
     name === 'decline'

@@ -267,6 +267,76 @@ test('a link whose record is lost together with its revocation lets nobody in', 
   await group.join(BEN, ADA);
 });
 
+/** The last entry revokes a link, and Ben's copies of it are damaged. Ada and Eve keep running. */
+async function withLostEnd() {
+  const group = await HeadlessGroup.of([ADA, BEN, EVE]);
+  const { key, link } = await group.peer(ADA).ask({ cmd: 'invite', uses: 0, hours: 0 });
+  const revocation = await written(group, ADA, { cmd: 'revoke', invite: key });
+  await sleep(5_000);
+  await group.kill(BEN);
+  damageCopies(group.dataOf(BEN), revocation);
+  return { group, link };
+}
+
+test('a lost end of the log comes back from a leader that has gone on', async () => {
+  const { group } = await withLostEnd();
+  await group.commit(EVE, 'meanwhile');
+  const ben = await group.start(BEN);
+  await ben.reaches({ healing: 'done' });
+  await ben.reads('meanwhile');
+});
+
+test('a fork does not stand in for a lost end of the log', async () => {
+  const { group, link } = await withLostEnd();
+  await group.kill();
+  const ben = await group.start(BEN);
+  ben.send({ cmd: 'go-on' });
+  await sleep(60_000);
+  const stranger = group.spawn(STRANGER, '--invite', link);
+  await sleep(60_000);
+  expect(stranger.all('ready')).toEqual([]);
+  await group.confirmMembers(BEN);
+  await ben.say('alone');
+  await ben.event('final', { text: 'alone' });
+});
+
+test('an admin is asked if no hash can prove the entry that she has', async () => {
+  const group = await HeadlessGroup.of([ADA, BEN]);
+  const records = [await written(group, BEN, 'first'), await written(group, ADA, 'second')];
+  await group.commit(ADA, 'later 1', 'later 2');
+  await group.kill();
+  for (const id of [ADA, BEN]) damageCopies(group.dataOf(id), records[1]);
+  await group.restart(ADA, BEN);
+  await sleep(90_000);
+  await group.kill(BEN);
+  damageCopies(group.dataOf(BEN), records[0], () => 'row');
+  await group.start(BEN);
+  await sleep(90_000);
+  await group.confirmMembers(ADA);
+  expect(statusOf(group, BEN).unconfirmed).toBeUndefined();
+  expect(await group.peer(BEN).peer.history.find(records[0].id)).toEqual(records[0]);
+});
+
+test('a lost dismissal does not let a void deletion erase its text', async () => {
+  const group = await HeadlessGroup.of([ADA, BEN, EVE]);
+  const { key } = group.peer(EVE).status;
+  await group.commit(ADA, { cmd: 'admin', member: key });
+  const message = await group.commit(BEN, 'Ben was here');
+  await group.kill(EVE);
+  const dismissal = await written(group, ADA, { cmd: 'admin', member: key, on: false });
+  group.cutOff(EVE);
+  await (await group.start(EVE)).say({ cmd: 'delete', message });
+  group.cutOff();
+  await group.settled();
+  await group.commit(ADA, 'later 1', 'later 2');
+  await group.kill();
+  for (const id of [ADA, BEN, EVE]) damageCopies(group.dataOf(id), dismissal);
+  await group.restart(ADA, BEN, EVE);
+  await sleep(30_000);
+  await group.confirmMembers(ADA, { dismiss: [key] });
+  expect(group.holdersOf('Ben was here')).toEqual([ADA, BEN, EVE]);
+});
+
 test.each([
   ['alone', 0],
   ['with the entry before it', 1],

@@ -12,6 +12,7 @@ import { clubUrlOf } from './invite-url.ts';
 import { JoinRequests } from './join-requests.ts';
 import { logBatchOf } from './log-batch.ts';
 import type { ProgramHost } from './programs/program-host.ts';
+import { confirmCommand } from './terminal/confirm-command.ts';
 import { errorLine } from './terminal/command.ts';
 import { answerRequests } from './terminal/invite-requests.ts';
 import { SERVER_REMOVED } from './terminal/status-lines.ts';
@@ -39,6 +40,7 @@ export function controlHandlersOf(
     },
     member: ({ command, name }) => {
       if (isRemoved()) return [errorLine({ code: 'REMOVED', message: SERVER_REMOVED })];
+      if (command === 'confirm') return programs.queue.run(() => confirmCommand(peer, name));
       return programs.queue.run(() =>
         command === 'admit' || command === 'decline'
           ? answerRequests(new JoinRequests(peer), name, `/${command}`, { reportsOutcome: true })

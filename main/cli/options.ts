@@ -74,6 +74,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep admit [TAG|all] --data DIR  lets in those who ask with a link, or lists them; also decline
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
+       lockstep confirm --data DIR    after damage to the disk: lists the members, to be confirmed
        lockstep send [TEXT] --data DIR  posts the text, or standard input, and ends once somebody
                                       has it; also --topic NAME, --file PATH, --wait SECONDS (30)
        lockstep hook add NAME --data DIR  a URL that takes what Slack's webhooks take: a secret;

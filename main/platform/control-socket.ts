@@ -91,7 +91,7 @@ const ARGUMENTS = {
   status: v.unknown(),
   invite: v.optional(v.object({ uses: inviteLimit, hours: inviteLimit, asks: v.boolean() })),
   member: v.object({
-    command: v.picklist(['admin', 'unadmin', 'remove', 'admit', 'decline']),
+    command: v.picklist(['admin', 'unadmin', 'remove', 'admit', 'decline', 'confirm']),
     name: v.string(),
   }),
   /** The first sequence number. */

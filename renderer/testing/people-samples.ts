@@ -3,7 +3,7 @@ import type { AppView } from '../../shared/ipc/contract.ts';
 import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { ListedRight, UnconfirmedMembers } from '../../shared/unconfirmed-members.ts';
+import type { ListedRight, UnconfirmedMembers } from '../../shared/status/unconfirmed-members.ts';
 import { appView, groupCard, keyOf, member, status } from './samples.ts';
 
 export function appWithPeople(people: Partial<PeopleView> = {}): AppView {

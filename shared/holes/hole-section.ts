@@ -1,13 +1,14 @@
 /**
  * What two devices tell each other about holes (holes.ts), in a letter or in a frame. Stored letters may end after the segments.
  *
- *     holes · is an answer 1 · count 2 · [segment] · suspects · deletions · is confirmed 1 · ranges · records
+ *     holes · is an answer 1 · count 2 · [segment] · suspects · deletions · is confirmed 1 · count 2 · [device 32] · ranges · records
  *     ranges: count 2 · [from 8 · to 8]
  */
-import type { Message } from '../protocol/types.ts';
+import type { Message, PeerKey } from '../protocol/types.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../protocol/wire/entry-codec.ts';
+import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { RANGES_MAX, type SeqRange } from '../util/seq-ranges.ts';
 import { type LogSegment, readSegment, writeSegment } from '../protocol/wire/log-segment.ts';
 
@@ -23,8 +24,9 @@ export interface HoleSection {
   readonly suspects: readonly SeqRange[];
   /** Deletions that the sender has only in tombstones. */
   readonly deletions: readonly Message[];
-  /** The sender's user, an admin, has confirmed the members although these entries are lost. The records hold her corrections. */
+  /** The sender's user, an admin, has confirmed the members for these devices, which have lost these entries. The records hold her corrections. */
   readonly confirmation: {
+    readonly devices: readonly PeerKey[];
     readonly covers: readonly SeqRange[];
     readonly records: readonly Message[];
   } | null;
@@ -48,6 +50,8 @@ export function writeHoleSection(w: ByteWriter, section: HoleSection): void {
   writeRecords(w, deletions);
   w.u8(Number(confirmation !== null));
   if (confirmation === null) return;
+  w.u16(confirmation.devices.length);
+  for (const device of confirmation.devices) w.key(device);
   writeRanges(w, confirmation.covers);
   writeRecords(w, confirmation.records);
 }
@@ -63,7 +67,13 @@ export function readHoleSection(r: ByteReader): HoleSection {
     answer,
     suspects: readRanges(r),
     deletions: readRecords(r),
-    confirmation: r.flag() ? { covers: readRanges(r), records: readRecords(r) } : null,
+    confirmation: r.flag()
+      ? {
+          devices: Array.from({ length: r.count(r.u16(), KEY_BYTES) }, () => r.key()),
+          covers: readRanges(r),
+          records: readRecords(r),
+        }
+      : null,
   };
 }
 

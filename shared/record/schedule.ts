@@ -1,4 +1,5 @@
 /** An event is a list with a *schedule*: its time and place. The schedule is a record of its own. */
+import { withSpoilerMarks } from '../markup/spoilers.ts';
 import type { MessageId, PersonKey } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { DAY_MS } from '../util/durations.ts';
@@ -125,11 +126,18 @@ export function withAgenda(title: string, agenda: string): string {
 }
 
 export function titleOf(text: string): string {
-  return text.split(BLANK_LINE, 1)[0] ?? '';
+  return divisible(text).split(BLANK_LINE, 1)[0] ?? '';
 }
 
 export function agendaOf(text: string): string {
-  return text.slice(titleOf(text).length + BLANK_LINE.length);
+  return divisible(text).slice(titleOf(text).length + BLANK_LINE.length);
+}
+
+/** A spoiler that spans the blank line is marked in each line, so that neither part uncovers it. */
+function divisible(text: string): string {
+  const [title = ''] = text.split(BLANK_LINE, 1);
+  const marked = withSpoilerMarks(text);
+  return marked.startsWith(withSpoilerMarks(title)) ? text : marked;
 }
 
 const DATE_LINE_MARK = '\n🗓️ ';

@@ -77,6 +77,8 @@ export interface Damage {
   readonly lost?: readonly MessageId[];
   /** The lost records that may have taken a right away: entries, and this device's records that were not final. */
   readonly suspects?: { readonly entries: readonly SeqRange[]; readonly own: readonly MessageId[] };
+  /** The log has been forked since. Entries from the fork's first seq on are not the lost ones. */
+  readonly hasForked?: true;
   /** The lost entries that were tombstones. A member that has missed their deletion must not fill them with the text. */
   readonly erased?: readonly Seq[];
 }
@@ -95,8 +97,8 @@ export interface Recovery {
    */
   readonly oldCopy?: 'vouched' | 'in-new-fork';
   readonly damage?: Damage;
-  /** This user has confirmed the members although these entries are lost. */
-  readonly confirmed?: readonly SeqRange[];
+  /** This user has confirmed the members for these devices, which have lost these entries. */
+  readonly confirmed?: Readonly<Record<PeerKey, readonly SeqRange[]>>;
 }
 
 export const HEALTHY: Recovery = {
@@ -140,7 +142,7 @@ export type RecoveryEvent =
   | { readonly kind: 'healed' }
   /** The suspect records have come back, or an admin's confirmation has replaced them. */
   | { readonly kind: 'rights-known' }
-  | { readonly kind: 'confirmed'; readonly ranges: readonly SeqRange[] }
+  | { readonly kind: 'confirmed'; readonly lost: NonNullable<Recovery['confirmed']> }
   /** The log was rewritten, while no peer ran: for an own fork, for another member's, or for a repair. */
   | { readonly kind: 'forked' }
   | Following
@@ -258,13 +260,13 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       return { ...state, damage: { ...damage, suspects: { entries: [], own: [] } } };
     }
     case 'confirmed':
-      return { ...state, confirmed: rangesCovering([...(state.confirmed ?? []), ...event.ranges]) };
+      return { ...state, confirmed: { ...state.confirmed, ...event.lost } };
     case 'forked': {
       // The author of a fork has its whole history. An earlier tap still covers a rival that prevails (R7).
       const repair = state.repair && { askedAt: state.repair.askedAt, cuts: 0, after: 0 };
       const isOldCopy = wasRestored(state) || doubt?.kind === 'restored';
       return {
-        ...state,
+        ...afterFork(state),
         doubt: null,
         conflict: null,
         repair,
@@ -272,7 +274,7 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       };
     }
     case 'followed':
-      return onFollowed(state, event);
+      return afterFork(onFollowed(state, event));
     case 'cut': {
       const { after, now } = event;
       const last = runningRepairOf(state, now);
@@ -286,6 +288,11 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     default:
       return assertNever(event, 'recovery event');
   }
+}
+
+function afterFork(state: Recovery): Recovery {
+  const { damage } = state;
+  return damage?.isOpen === true ? { ...state, damage: { ...damage, hasForked: true } } : state;
 }
 
 function damageAfter(
@@ -307,6 +314,7 @@ function damageAfter(
       own: union(open?.suspects?.own, suspects?.own),
     },
     erased: union(before?.erased, erased),
+    ...(open?.hasForked && { hasForked: true }),
   };
 }
 

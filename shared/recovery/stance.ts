@@ -243,6 +243,8 @@ function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {
   // A fork that a member has followed outlives its author's membership.
   if (author === 'removed' && !hasFollowers) return 'forget';
   if (!prevails(fork, status)) return 'forget';
+  // Its author may be an admin only because her dismissal is lost here.
+  if (situation.areRightsUnknown === true) return 'ask';
   const repair = runningRepairOf(situation.recovery, now.wall);
   // Without weights the order of rivals can go in a circle: each pair is judged at another entry, and a cut makes the log too short to judge.
   if (hasForkFailed || repair?.left?.includes(fork.id) === true) return 'ask';

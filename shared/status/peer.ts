@@ -1,6 +1,6 @@
 /** What a peer reports about its group, and about each file. */
 import type { PeerId, PeerKey, PersonKey, ReplicaStatus, Seq, TopicView } from '../model.ts';
-import type { UnconfirmedMembers } from '../unconfirmed-members.ts';
+import type { UnconfirmedMembers } from './unconfirmed-members.ts';
 import type { Applicant, OwnApproval } from './applicants.ts';
 import type { GroupInfoView } from './group-info.ts';
 import type { FileServerState, MailboxStatus } from './mailbox.ts';

@@ -17,6 +17,7 @@ import {
   fakeMembership,
   fakeMessages,
   NO_APPLICANTS,
+  NOTHING_TO_CONFIRM,
   NO_DEVICES,
   NO_FILES,
   NO_NOTES,
@@ -330,6 +331,7 @@ const openPeer = async (options, onEvent) => {
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
     outbox: { once: (_tap, command) => command() },
     approvals: NO_APPLICANTS,
+    confirmation: NOTHING_TO_CONFIRM,
     membership: fakeMembership(() => link),
     history: {
       find: () => Promise.resolve(null),

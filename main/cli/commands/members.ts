@@ -31,16 +31,22 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   return { code: 0, output: wantsJson(argv) ? safeJson(persons) : lines.join('\n'), note };
 }
 
-/** `lockstep admin`, `unadmin`, `remove`, `admit` and `decline`: the terminal's commands of these names. */
+const OPTIONAL_ARGUMENTS: Readonly<Record<string, string>> = {
+  admit: '[TAG|all]',
+  decline: '[TAG|all]',
+  confirm: '[all|"without N…"|"by ID"]',
+};
+
+/** `lockstep admin`, `unadmin`, `remove`, `admit`, `decline` and `confirm`: the terminal's commands of these names. */
 export async function runMemberCommand(
   command: ControlArguments['member']['command'],
   argv: readonly string[],
 ): Promise<SubcommandResult> {
-  const isAnswer = command === 'admit' || command === 'decline';
-  const usage = `Usage: lockstep ${command} ${isAnswer ? '[TAG|all]' : 'NAME'} --data DIR`;
+  const optional = OPTIONAL_ARGUMENTS[command];
+  const usage = `Usage: lockstep ${command} ${optional ?? 'NAME'} --data DIR`;
   const { others, positional: name } = splitPositional(argv);
   const folder = parseDataFolder(others, usage);
-  if (name === '' && !isAnswer) return { code: 2, output: usage };
+  if (name === '' && optional === undefined) return { code: 2, output: usage };
   if (!folder.ok) return { code: 2, output: folder.error };
   const lines = await queryControlSocket(folder.value, 'member', { command, name });
   if (!lines.ok) return { code: 1, output: lines.error };

@@ -1,7 +1,7 @@
 /** `/confirm`: after damage, an admin confirms the members and invites, and another member accepts her word. */
 import type { PeerError } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { correctionsOf, type ListedRight } from '../../../shared/unconfirmed-members.ts';
+import { correctionsOf, type ListedRight } from '../../../shared/status/unconfirmed-members.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { asNotices, errorLine, type Lines, usageError } from './command.ts';

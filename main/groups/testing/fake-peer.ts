@@ -95,7 +95,7 @@ export class FakePeer {
       ...fakeListsAndTopics(() => this.outcome),
       outbox: { once: (_tap, command) => command() },
       approvals: NO_APPLICANTS,
-      confirmation: { confirmMembers: async () => ok(null), acceptMembers: async () => ok(null) },
+      confirmation: NOTHING_TO_CONFIRM,
       membership: fakeMembership(() => this.invite),
       history: {
         find: () => Promise.resolve(null),
@@ -154,6 +154,11 @@ export const UNDECIDED_REACH: Peer['reach'] = {
   turnSwitchesOff: async () => {},
   inheritNatTraversal: async () => {},
   wake: () => {},
+};
+
+export const NOTHING_TO_CONFIRM: Peer['confirmation'] = {
+  confirmMembers: async () => ok(null),
+  acceptMembers: async () => ok(null),
 };
 
 export const NO_APPLICANTS: Peer['approvals'] = {

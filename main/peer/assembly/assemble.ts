@@ -181,6 +181,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   // group/
   const missingRecords: MissingRecords = new MissingRecords({
     ...runtimeParts,
+    forkedAt: () => group.forks.at(-1)?.from ?? Infinity,
     canTakeRights: () => rightsEndableBy(group.self, group.roster, wallNow()).length > 0,
   });
   const group: GroupState = new GroupState({

@@ -175,6 +175,7 @@ export class RecordApplier {
     const detached = await this.#deps.detachedMessages.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
+    await this.#deps.missingRecords.open();
     this.#deps.repeater.resume(durable);
     this.#deps.infoIndex.refresh();
     await this.#deps.deviceDeletions.repair();

@@ -56,7 +56,6 @@ export class Startup {
     if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
-    await this.#deps.missingRecords.open();
     if (lifecycle.isClosingOrFailed) return ok(null);
     // The app takes back a leave that was interrupted, but not one that an old copy has learnt of.
     const mayReturn =

@@ -30,7 +30,15 @@ interface AdditionIndex {
 
 export type AdminDeletionsDeps = Pick<
   ServiceParts,
-  'erasures' | 'files' | 'group' | 'guard' | 'history' | 'lifecycle' | 'outbox' | 'runner'
+  | 'erasures'
+  | 'files'
+  | 'group'
+  | 'guard'
+  | 'history'
+  | 'lifecycle'
+  | 'missingRecords'
+  | 'outbox'
+  | 'runner'
 >;
 
 export class AdminDeletions implements MessageListener {
@@ -124,9 +132,17 @@ export class AdminDeletions implements MessageListener {
     if (isReplay || stage !== 'final') return;
     if (deletion === null) return this.#deleteLateAdditions(addedToIn(message.body));
     if (group.roster.adminDeletions.get(deletion.message)?.id !== message.id) return;
+    if (this.#mayBeVoid(message)) return;
     erasures.apply(message);
     files.onMessageDeleted(deletion.message, 'any');
     this.#deleteLateAdditions(deletion.message);
+  }
+
+  /** A missing dismissal makes its admin's later deletions look valid. Erasing can't be undone, so a text that is still whole stays so. */
+  #mayBeVoid({ author }: Message): boolean {
+    const { group, missingRecords } = this.#deps;
+    const isFormerAdmin = !group.roster.admins.has(author);
+    return missingRecords.areRightsUnknown || (isFormerAdmin && missingRecords.holes.length > 0);
   }
 
   #trackAddition({ author, body, id }: Message, isFinal: boolean): void {
@@ -185,6 +201,7 @@ export class AdminDeletions implements MessageListener {
     for await (const entries of history.all('tombstones', Infinity))
       for (const { id } of entries) unerased.delete(id);
     for (const [target, deletion] of unerased) {
+      if (this.#mayBeVoid(deletion)) continue;
       erasures.apply(deletion);
       files.onMessageDeleted(target, 'any');
     }

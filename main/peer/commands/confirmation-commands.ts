@@ -1,6 +1,6 @@
 /** The user's commands for a group whose members' rights are unknown after damage (services/member-confirmation.ts). */
 import type { PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
-import type { MemberCorrections } from '../../../shared/unconfirmed-members.ts';
+import type { MemberCorrections } from '../../../shared/status/unconfirmed-members.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
 import type { ServiceParts } from '../services/parts.ts';

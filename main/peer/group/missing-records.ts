@@ -3,7 +3,12 @@
  * nothing. So a feature that would act on an absence asks here, and gets `yes`, `no` or `unknown`.
  */
 import { wholeAmong } from '../../../shared/holes/holes.ts';
-import { rangesWithout, type SeqRange, withSeq } from '../../../shared/util/seq-ranges.ts';
+import {
+  rangesCovering,
+  rangesWithout,
+  type SeqRange,
+  withSeq,
+} from '../../../shared/util/seq-ranges.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { isRepairing, runningRepairOf } from '../../../shared/recovery/recovery.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -15,6 +20,8 @@ export type Answer = 'yes' | 'no' | 'unknown';
 export interface MissingRecordsDeps extends Pick<RuntimeParts, 'recovery' | 'runner' | 'store'> {
   /** Whether the user has any right over others: as an admin, over another device, or over an open invite. */
   readonly canTakeRights: () => boolean;
+  /** The first seq of the group's last fork. */
+  readonly forkedAt: () => Seq;
 }
 
 /** The missing records that may have taken a right away. */
@@ -35,7 +42,7 @@ export class MissingRecords {
     this.#deps = deps;
   }
 
-  /** Call after the replay, and before the peer listens. */
+  /** Call once the stored records are applied, and before anything acts on them. */
   async open(): Promise<void> {
     this.#suspects = await this.#findSuspects();
     if (this.#suspects === null) this.#deps.recovery.dispatch({ kind: 'rights-known' });
@@ -134,7 +141,9 @@ export class MissingRecords {
     // A healing that was stored without this knowledge says nothing about its holes.
     const { entries: ranges = damage?.isOpen === true ? this.#holes : [], own: ids = [] } =
       damage?.suspects ?? {};
-    const entries = this.lackedAmong(ranges);
+    const forkedAt = damage?.hasForked === true ? this.#deps.forkedAt() : Infinity;
+    const replaced = rangesWithout(ranges, [[1, forkedAt - 1]]);
+    const entries = rangesCovering([...this.lackedAmong(ranges), ...replaced]);
     const lost = ids.length > 0 && canTakeRights() ? ids : [];
     const logged = lost.length === 0 ? [] : await store.findIds(lost);
     const own = lost.filter((id) => !logged.includes(id));

@@ -2,10 +2,12 @@
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import type { FrameKind } from '../network/connections.ts';
 
-const SENT: readonly FrameKind[] = ['heartbeat', 'fetch', SUBPROTOCOL.holes];
+const SENT: readonly FrameKind[] = ['heartbeat', 'fetch', 'behind', SUBPROTOCOL.holes];
 const RECEIVED: readonly FrameKind[] = [
   'heartbeat',
   'addresses',
+  // Only a leader with a quorum sends these, and a quorum knows of every final removal.
+  'accept',
   'entries',
   SUBPROTOCOL.compactEntries,
   SUBPROTOCOL.holes,

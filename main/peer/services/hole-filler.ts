@@ -19,12 +19,7 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { deletedIdIn, isErased } from '../../../shared/record/record.ts';
 import { fillingsIn, holesRaisedTo, isHole, wholeAmong } from '../../../shared/holes/holes.ts';
-import {
-  RANGES_MAX,
-  rangesCovering,
-  rangesWithout,
-  type SeqRange,
-} from '../../../shared/util/seq-ranges.ts';
+import { RANGES_MAX, rangesWithout, type SeqRange } from '../../../shared/util/seq-ranges.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { sha256 } from '../keys/identity.ts';
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
@@ -133,7 +128,7 @@ export class HoleFiller implements MessageListener {
   }
 
   get #question(): HoleSection {
-    const suspects = rangesCovering(this.#deps.missingRecords.suspectEntries);
+    const suspects = this.#deps.missingRecords.suspectEntries;
     return { ...EMPTY_HOLE_SECTION, holes: this.#named, suspects };
   }
 

@@ -2,6 +2,7 @@
  * The deletions that a hole has taken from the log. Each tombstone embeds its deletion, so the text stays erased, and the deletion can be
  * passed on to a member that still has the text.
  */
+import { isHole } from '../../../shared/holes/holes.ts';
 import type { Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
@@ -56,7 +57,7 @@ export class LostDeletions {
       for (const message of erasureTargetsOf(deletion.body)) {
         const [target] = await history.read({ only: { message }, from: 1, to: runner.commitIndex });
         if (target === undefined || erase(sha256, target, deletion) === null) continue;
-        if (!this.#mayBeValid(deletion, target.seq)) continue;
+        if (!(await this.#mayBeValid(deletion, target.seq))) continue;
         erasures.apply(deletion, 'outside-log');
         files.onMessageDeleted(message, 'any');
         hasErased = true;
@@ -65,13 +66,17 @@ export class LostDeletions {
     if (hasErased) lifecycle.emit({ kind: 'restored' });
   }
 
-  #mayBeValid(deletion: Message, targetSeq: Seq): boolean {
-    const { group, missingRecords } = this.#deps;
-    const later = missingRecords.holes.filter(([, to]) => to > targetSeq);
-    if (adminDeletionIn(deletion.body) !== null)
-      return later.some(([, to]) => group.roster.wasAdminAt(deletion.author, to));
-    const isByOwner =
-      deviceDeletionIn(deletion.body) === null || group.devicesErasedBy(deletion).length > 0;
-    return later.length > 0 && isByOwner;
+  /** An admin's right counts as of the hole that has the deletion's id. If no hole has it, she must be an admin now. */
+  async #mayBeValid(deletion: Message, targetSeq: Seq): Promise<boolean> {
+    const { group, history, missingRecords, runner } = this.#deps;
+    const { author, body, id } = deletion;
+    const [logged] = await history.read({ only: { message: id }, from: 1, to: runner.commitIndex });
+    if (logged !== undefined && !isHole(logged)) return false;
+    if (missingRecords.holes.every(([, to]) => to <= targetSeq)) return false;
+    if (adminDeletionIn(body) === null)
+      return deviceDeletionIn(body) === null || group.devicesErasedBy(deletion).length > 0;
+    return logged === undefined
+      ? group.roster.admins.has(author)
+      : group.roster.wasAdminAt(author, logged.seq);
   }
 }

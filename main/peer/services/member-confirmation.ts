@@ -6,7 +6,7 @@
  * another person's device, that person has to accept it.
  */
 import type { HoleSection } from '../../../shared/holes/hole-section.ts';
-import { rangesWithout, type SeqRange } from '../../../shared/util/seq-ranges.ts';
+import { rangesCovering, rangesWithout, type SeqRange } from '../../../shared/util/seq-ranges.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -18,10 +18,13 @@ import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 
+/** A device that still names its suspects after this time can't use this log's entries, as when no hash proves them. */
+const FILLING_MS = 60_000;
+
 export class MemberConfirmation implements StatusExtension {
   readonly #deps: GroupParts;
-  /** The suspect entries that each device has named last. */
-  readonly #suspectsOf = new Map<PeerKey, readonly SeqRange[]>();
+  /** The suspect entries that each device has named last, and whether it has done so for {@link FILLING_MS}. */
+  readonly #askers = new Map<PeerKey, { suspects: readonly SeqRange[]; isOverdue: boolean }>();
   /** The admins' devices that have confirmed, each with its membership records since the first suspect entry. */
   readonly #confirmations = new Map<PeerKey, readonly Message[]>();
   #hasEnded = false;
@@ -40,24 +43,29 @@ export class MemberConfirmation implements StatusExtension {
   /** The devices that wait for a confirmation, as far as this user is concerned. */
   get waiting(): readonly PeerKey[] {
     const { group, missingRecords } = this.#deps;
-    const others = group.isAdmin ? [...this.#suspectsOf] : [];
+    const others = [...(group.isAdmin ? this.#askers : [])].filter(
+      ([device, { isOverdue, suspects }]) =>
+        group.roster.isAuthorised(device) &&
+        !this.#isConfirmedFor(device) &&
+        (isOverdue || missingRecords.lackedAmong(suspects).length > 0),
+    );
     return [
       ...(missingRecords.areRightsUnknown ? [group.self] : []),
-      ...others.flatMap(([device, suspects]) =>
-        group.roster.isAuthorised(device) && this.#unconfirmedAmong(suspects).length > 0
-          ? device
-          : [],
-      ),
+      ...others.map(([device]) => device),
     ];
   }
 
-  #unconfirmedAmong(suspects: readonly SeqRange[]): readonly SeqRange[] {
-    const { missingRecords, recovery } = this.#deps;
-    return rangesWithout(missingRecords.lackedAmong(suspects), recovery.current.confirmed ?? []);
+  /** What this device has lost itself is confirmed for all that have lost the same. */
+  #isConfirmedFor(device: PeerKey): boolean {
+    const { group, recovery } = this.#deps;
+    const { confirmed = {} } = recovery.current;
+    const covered = rangesCovering([device, group.self].flatMap((key) => confirmed[key] ?? []));
+    const suspects = this.#askers.get(device)?.suspects;
+    return suspects !== undefined && rangesWithout(suspects, covered).length === 0;
   }
 
   extend(status: PeerStatus): PeerStatus {
-    if (this.#suspectsOf.size === 0 && !this.#deps.missingRecords.areRightsUnknown) return status;
+    if (this.#askers.size === 0 && !this.#deps.missingRecords.areRightsUnknown) return status;
     const { mayConfirm, waiting: devices } = this;
     const confirmedBy = [...this.#confirmations.keys()];
     if (devices.length === 0) return status;
@@ -69,40 +77,51 @@ export class MemberConfirmation implements StatusExtension {
   /** Call with each device's newest section. */
   receive(from: PeerKey, { confirmation, suspects }: HoleSection): void {
     const { group, missingRecords, status } = this.#deps;
-    const wasWaiting = this.#suspectsOf.delete(from);
-    if (suspects.length > 0) this.#suspectsOf.set(from, suspects);
+    this.#trackAsker(from, suspects);
     const isWanted =
       confirmation !== null &&
       missingRecords.areRightsUnknown &&
       group.roster.admins.has(from) &&
+      confirmation.devices.includes(group.self) &&
       rangesWithout(missingRecords.suspectEntries, confirmation.covers).length === 0 &&
       confirmation.records.every(
         (record) =>
           isMembership(record) && group.isIntact(record) && group.hasValidSignature(record),
       );
-    if (isWanted) this.#confirmations.set(from, confirmation.records);
-    if (wasWaiting || suspects.length > 0 || isWanted) status.invalidate();
+    if (!isWanted) return;
+    this.#confirmations.set(from, confirmation.records);
+    status.invalidate();
+  }
+
+  #trackAsker(device: PeerKey, suspects: readonly SeqRange[]): void {
+    const { lifecycle, status } = this.#deps;
+    if (suspects.join() === (this.#askers.get(device)?.suspects ?? []).join()) return;
+    status.invalidate();
+    if (suspects.length === 0) return void this.#askers.delete(device);
+    const asker = { suspects, isOverdue: false };
+    this.#askers.set(device, asker);
+    lifecycle.timeouts.after(FILLING_MS, () => {
+      asker.isOverdue = true;
+      status.invalidate();
+    });
   }
 
   /** A device that has been reopened names no suspects any more. */
   onConnected(device: PeerKey): void {
-    if (this.#suspectsOf.delete(device)) this.#deps.status.invalidate();
+    this.#trackAsker(device, []);
   }
 
   /** Whether this user has confirmed for what a device lacks. */
   isOwedTo(device: PeerKey): boolean {
-    const { missingRecords } = this.#deps;
-    const suspects = this.#suspectsOf.get(device) ?? [];
-    if (missingRecords.areRightsUnknown || missingRecords.lackedAmong(suspects).length === 0)
-      return false;
-    return this.#unconfirmedAmong(suspects).length === 0;
+    return !this.#deps.missingRecords.areRightsUnknown && this.#isConfirmedFor(device);
   }
 
   /** This user's confirmation, if one of these devices waits for it. */
-  async forDevices(devices: readonly PeerKey[]): Promise<HoleSection['confirmation']> {
-    const { history, recovery, runner } = this.#deps;
-    const covers = recovery.current.confirmed ?? [];
-    if (!devices.some((device) => this.isOwedTo(device))) return null;
+  async forDevices(asking: readonly PeerKey[]): Promise<HoleSection['confirmation']> {
+    const { history, runner } = this.#deps;
+    const devices = asking.filter((device) => this.isOwedTo(device));
+    if (devices.length === 0) return null;
+    const covers = rangesCovering(devices.flatMap((key) => this.#askers.get(key)?.suspects ?? []));
     const { commit = 0, uncommitted = [] } = history.snapshot() ?? {};
     const final = await history.read({
       only: 'control-records',
@@ -110,15 +129,18 @@ export class MemberConfirmation implements StatusExtension {
       to: commit,
     });
     await runner.whenDurable();
-    return { covers, records: [...final, ...uncommitted].filter(isMembership) };
+    return { devices, covers, records: [...final, ...uncommitted].filter(isMembership) };
   }
 
   /** Call once the admin's corrections are durable. */
   async confirm(): Promise<void> {
-    const { missingRecords, recovery } = this.#deps;
-    const asked = [...this.#suspectsOf.values()].flat();
-    const ranges = [...missingRecords.suspectEntries, ...asked];
-    recovery.dispatch({ kind: 'confirmed', ranges });
+    const { group, missingRecords, recovery } = this.#deps;
+    const lostBy = (device: PeerKey): readonly SeqRange[] =>
+      device === group.self
+        ? missingRecords.suspectEntries
+        : (this.#askers.get(device)?.suspects ?? []);
+    const lost = Object.fromEntries(this.waiting.map((device) => [device, lostBy(device)]));
+    recovery.dispatch({ kind: 'confirmed', lost });
     await this.#end();
   }
 

@@ -34,7 +34,7 @@ export class OwnExclusion {
    */
   askIfNotFinal(): void {
     const { group, lifecycle, options } = this.#deps;
-    if (!group.roster.excluded.has(group.self) || group.roster.isExclusionFinal(group.self)) return;
+    if (!group.roster.excluded.has(group.self) || this.#isCertain) return;
     this.#isAsking = true;
     const askingMs = ASKING_MS[options.staysOpenIfExcluded === true ? 'open' : 'ending'];
     lifecycle.timeouts.after(askingMs, () => {
@@ -43,11 +43,17 @@ export class OwnExclusion {
     });
   }
 
+  /** A final exclusion may be void too, if its author's dismissal is missing here. */
+  get #isCertain(): boolean {
+    const { group, missingRecords } = this.#deps;
+    return group.roster.isExclusionFinal(group.self) && !missingRecords.areRightsUnknown;
+  }
+
   /** Call after the roster has changed. Returns whether the peer has stopped. */
   stopIfExcluded(): boolean {
     const { roster, self } = this.#deps.group;
     const isExcluded = roster.excluded.has(self);
-    if (!isExcluded || roster.isExclusionFinal(self)) this.#isAsking = false;
+    if (!isExcluded || this.#isCertain) this.#isAsking = false;
     if (!isExcluded || this.#isAsking) return false;
     this.#deps.lifecycle.stopAsExcluded();
     return true;

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { correctionsOf, type ListedRight } from '../../../shared/unconfirmed-members.ts';
+import { correctionsOf, type ListedRight } from '../../../shared/status/unconfirmed-members.ts';
 import { authorName, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay, formatTime } from '../../text/dates.ts';

@@ -172,11 +172,11 @@ export const group = {
       mayConfirm:
         'Die Unterhaltung auf diesem Gerät war beschädigt, darum weiß es nicht, ob jemand entfernt wurde. Nachrichten warten, bis ein Mitglied das Fehlende zurückgibt oder du bestätigst, wer dazugehört.',
       others: (names: string) =>
-        `Ein beschädigtes Gerät von ${names} weiß nicht, ob jemand entfernt wurde. Es bekommt erst wieder Nachrichten, wenn ein Admin bestätigt, wer dazugehört.`,
+        `Ein beschädigtes Gerät von ${names} weiß nicht, ob jemand entfernt wurde. Es bekommt vorerst keine Nachrichten. Wenn kein Mitglied das Fehlende zurückgeben kann, muss ein Admin bestätigen, wer dazugehört.`,
       confirmedBy: (names: string) =>
         `Dieses Gerät war beschädigt und weiß nicht, wer noch Admin ist. Die Mitglieder wurden von ${names} bestätigt. Mach nur weiter, wenn du weißt, dass die Person Admin ist.`,
       accept: (name: string) => `${name} ist Admin`,
-      check: 'Mitglieder prüfen…',
+      check: 'Mitglieder prüfen …',
       refused: 'Das geht erst, wenn die Mitglieder bestätigt sind.',
       dialog: {
         title: 'Wer gehört dazu?',

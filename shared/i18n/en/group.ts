@@ -178,7 +178,7 @@ export const group = {
       mayConfirm:
         'The conversation on this device was damaged, so it can’t tell whether somebody was removed. Messages wait until a member has given back what is missing, or you have confirmed who belongs here.',
       others: (names: string) =>
-        `A damaged device of ${names} can’t tell whether somebody was removed. It gets no messages until an admin has confirmed who belongs here.`,
+        `A damaged device of ${names} can’t tell whether somebody was removed. It gets no messages for now. If no member can give back what it lacks, an admin has to confirm who belongs here.`,
       confirmedBy: (names: string) =>
         `This device was damaged, and can’t tell who is still an admin. The members were confirmed by ${names}. Go on only if you know that they are one.`,
       accept: (name: string) => `${name} is an admin`,

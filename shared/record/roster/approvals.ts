@@ -2,6 +2,7 @@
  * The records of approval invites. Such an invite admits nobody: its holder, the *applicant*, asks, and a member who hears that writes an
  * application (../../application.ts) and a request. Whoever may answer sees the request, and admits the applicant with an ordinary invite, or declines.
  */
+import { beginningOf } from '../../markup/spoilers.ts';
 import { truncateWithEllipsis } from '../../markup/truncate.ts';
 import type { InviteKey, MessageId, PeerKey } from '../../model.ts';
 import type { ByteReader } from '../../protocol/wire/byte-reader.ts';
@@ -52,7 +53,9 @@ export function approvalRecordIn(body: Uint8Array): ApprovalRecord | null {
 
 /** Cuts a long text. */
 export function writeFirstMessage(w: ByteWriter, text: string): void {
-  const bytes = encodeUtf8(truncateWithEllipsis(text, FIRST_MESSAGE_LENGTH));
+  const bytes = encodeUtf8(
+    truncateWithEllipsis(beginningOf(text, FIRST_MESSAGE_LENGTH + 1), FIRST_MESSAGE_LENGTH),
+  );
   w.u16(bytes.length);
   w.bytes(bytes);
 }

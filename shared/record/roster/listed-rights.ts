@@ -1,7 +1,7 @@
 /** The rights in a roster that one device's user can end. */
 import { isUsableWithinGrace } from '../../invites/grace.ts';
 import type { PeerKey } from '../../model.ts';
-import type { ListedRight } from '../../unconfirmed-members.ts';
+import type { ListedRight } from '../../status/unconfirmed-members.ts';
 import type { Roster } from './roster.ts';
 
 /** `now` is in milliseconds since 1970. A person's only device is not listed beside the person. */

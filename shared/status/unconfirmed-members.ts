@@ -1,5 +1,5 @@
-/** What a user is asked after damage has cost a device a record that may have taken a right away (recovery/README.md). */
-import type { InviteKey, InviteView, PeerKey, PersonKey } from './model.ts';
+/** What a user is asked after damage has cost a device a record that may have taken a right away (../recovery/README.md). */
+import type { InviteKey, InviteView, PeerKey, PersonKey } from '../model.ts';
 
 /** What the user changes while confirming the members. */
 export interface MemberCorrections {
