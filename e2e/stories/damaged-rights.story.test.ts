@@ -3,6 +3,8 @@ import { randomInt } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { CommandQueue } from '../../main/cli/command-queue.ts';
+import { controlHandlersOf } from '../../main/cli/control-handlers.ts';
 import {
   finalTexts,
   letPass,
@@ -197,6 +199,26 @@ describe('a lost removal', () => {
     expect(group.holdersOf('later')).toEqual([ADA]);
     await group.confirmMembers(ADA, { remove: [key] });
     expect(await group.peer(EVE).ended()).toBe(1);
+  });
+
+  test('is made up for with `lockstep confirm`, by the admin and then by the member', async () => {
+    const { eve, group, removal } = await withoutEve([ADA, BEN, EVE], 'one', 'two');
+    for (const id of [ADA, BEN]) damageCopies(group.dataOf(id), removal, () => 'row');
+    const [, ben] = await group.restart(ADA, BEN);
+    const confirm = async (id, name = '') => {
+      const programs = { handlers: {}, queue: new CommandQueue() };
+      const handlers = controlHandlersOf(group.peer(id).peer, null, null, programs);
+      return (await handlers.member({ command: 'confirm', name })).join('\n');
+    };
+    await group.peer(ADA).reaches({ unconfirmed: { mayConfirm: true } });
+    const [, number] = new RegExp(`(\\d+)\\. .* \\(${EVE}\\) is a member`).exec(await confirm(ADA));
+    expect(await confirm(ADA, 'without 99')).toContain('shows what it takes');
+    expect(await confirm(ADA, `without ${number}`)).toContain('the members are confirmed');
+    await until(async () => expect(await confirm(BEN)).toContain(`/confirm by ${ADA}`), 120_000);
+    expect(await confirm(BEN, `by ${ADA}`)).toContain('the members are confirmed');
+    await ben.reaches({ healing: 'done' });
+    for (const id of [ADA, BEN]) expect(memberAt(group, id, eve).excluded).toBe(true);
+    expect(await confirm(BEN)).toContain('no device waits');
   });
 
   test('is not settled by the word of the removed admin, nor by that of a plain member', async () => {

@@ -1,4 +1,8 @@
 import { previewOf } from '../notifications.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { readFirstMessage, writeFirstMessage } from '../record/roster/approvals.ts';
+import { agendaOf, titleOf } from '../record/schedule.ts';
 import { plainHitOf } from '../view/plain-hit.ts';
 import { parseSearch, searchableTextOf } from '../view/search-text.ts';
 import { parseText } from './parse-text.ts';
@@ -50,7 +54,10 @@ test('no cut uncovers a typed spoiler', () => {
   const beginnings = Array.from(text, (_, length) => plainText(beginningOf(text, length)));
   const hit = plainHitOf({ text }, [[0, 4]], parseSearch('lake'));
   const shown = [...beginnings, previewOf(text), hit.text, searchableTextOf({ text })];
-  expect(shown.join()).not.toContain('Q');
+  const writer = new ByteWriter();
+  writeFirstMessage(writer, text);
+  const parts = [titleOf(text), agendaOf(text), readFirstMessage(new ByteReader(writer.take()))];
+  expect([...shown, ...parts.map((part) => plainText(part))].join()).not.toContain('Q');
 });
 
 test('no surrounding markup and no truncation uncovers a spoiler', () => {
