@@ -406,10 +406,12 @@ describe('corruption', () => {
     ["kind = 1, body = x'00'"],
   ])('with %s an entry is not returned, even before the background check', async (sql) => {
     const folder = await folderWith(1_500);
-    tamperTypes(folder, `UPDATE log SET ${sql} WHERE seq = 100`);
+    // By its first byte the next entry would be a control record, whose hash the opening checks.
+    const next = "UPDATE log SET body = x'01' WHERE seq = 101";
+    tamperTypes(folder, `UPDATE log SET ${sql} WHERE seq = 100; ${next}`);
     const opened = LogDatabase.open(folder);
     if (!opened.ok) throw new Error(opened.error.message);
-    const range = { from: 90, to: 110, bytesMax: 1_000_000 };
+    const range = { from: 90, to: 100, bytesMax: 1_000_000 };
     expect(() => opened.value.readEntries(range)).toThrow('entry 100 is unreadable');
     opened.value.close();
   });
